@@ -90,6 +90,30 @@ impl fmt::Display for ClassifiedEmptyDir<'_> {
     }
 }
 
+/// Parts of the image names of programs whose data is metrics, alerts, logs or traces.
+const MONITORING_IMAGES: [&str; 9] = [
+    "alertmanager",
+    "grafana",
+    "jaeger",
+    "loki",
+    "prometheus",
+    "pushgateway",
+    "tempo",
+    "thanos",
+    "victoria",
+];
+
+/// Returns whether all containers of a pod that mount a data directory belong to monitoring.
+pub(crate) fn is_monitoring(spec: &PodSpec) -> bool {
+    let has_data = |container: &&Container| {
+        let mut mounts = container.volume_mounts.iter();
+        mounts.any(|it| classify_mount(spec, container, &it.mount_path) > EmptyDirContent::Unknown)
+    };
+    spec.containers.iter().filter(has_data).all(|container| {
+        container.image.split(['/', ':', '-']).any(|word| MONITORING_IMAGES.contains(&word))
+    })
+}
+
 /// Classifies each emptyDir volume of a pod.
 pub(crate) fn classify_empty_dirs(spec: &PodSpec) -> Vec<ClassifiedEmptyDir<'_>> {
     let volumes = spec.volumes.iter().filter(|volume| volume.empty_dir.is_some());

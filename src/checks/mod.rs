@@ -1,7 +1,7 @@
 //! Checks that turn a cluster snapshot, or the result of a simulation, into findings.
 //!
-//! `drain`, `rollout` and `failure` check what a drain, a rollout and a node failure would do, and
-//! `standing` checks the cluster as it is. `placement`, `pdb` and `leases` each build a command's
+//! `drain`, `rollout` and `failure` check what a drain, a rollout and a node failure would do, with
+//! the grades of `impact`. `standing` checks the cluster as it is. `placement`, `pdb` and `leases` each build a command's
 //! document from the standing checks of one topic. `control_plane` and `accelerators` have checks
 //! of their own, and `verify` merges the results into one checklist. `results`, `budgets` and this
 //! file hold the shared helpers.
@@ -12,6 +12,7 @@ pub(crate) mod budgets;
 pub(crate) mod control_plane;
 pub mod drain;
 pub(crate) mod failure;
+pub(crate) mod impact;
 pub mod leases;
 pub mod pdb;
 pub mod placement;
@@ -29,6 +30,7 @@ use crate::document::harm::Harm;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::abbreviated_list;
 
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
 
 /// Creates a finding with no evidence, consequence or remedy yet.
@@ -44,6 +46,7 @@ pub(crate) fn new_finding(
         severity,
         certainty,
         object,
+        aliases: Vec::new(),
         node: None,
         message: message.into(),
         evidence: Vec::new(),
@@ -147,4 +150,9 @@ pub(crate) fn describe_first_request(affected: &[String]) -> String {
         [only] => only.clone(),
         [first, ..] => format!("{first}, and others"),
     }
+}
+
+/// Builds the reference to a workload.
+pub(crate) fn workload_ref(key: &WorkloadKey) -> ObjectRef {
+    object_ref(&key.kind, &key.namespace, &key.name)
 }

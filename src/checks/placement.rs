@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::objects::{DaemonSet, Node, Pod};
-use crate::cluster::snapshot::{NotReadReason, Snapshot};
+use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::document::placement::{
     ComponentPlacement, DaemonSetCount, ElectionState, Leadership, LossOfNode, LossOfZone,
@@ -294,17 +294,20 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all_namespaces: bool) -> BTreeSet<Gap>
             gaps.insert(gap.decisive());
         }
     }
-    if facts.whole_cluster {
+    let has_claim =
+        |it: &WorkloadFacts<'_>| it.pods.iter().any(|pod| pod.spec.claim_names().next().is_some());
+    for workload in &facts.workloads {
+        let namespace = &workload.key.namespace;
+        let storage =
+            snapshot.claims.in_namespace(namespace).err().or_else(|| snapshot.volumes.all().err());
         let limits = [
-            snapshot.quotas.all().err(),
-            snapshot.claims.all().err(),
-            snapshot.volumes.all().err(),
+            ("quotas", snapshot.quotas.in_namespace(namespace).err()),
+            ("volumes", storage.filter(|_| has_claim(workload))),
         ];
-        // Files rarely have these kinds. A role that lacks them is something that the user can fix.
-        let forbidden = limits.iter().flatten().filter(|it| it.reason == NotReadReason::Forbidden);
-        gaps.extend(
-            forbidden.map(|it| Gap::unread("whether quotas and volumes let rollouts finish", it)),
-        );
+        for (limit, missing) in limits {
+            let what = || format!("whether {limit} let rollouts finish");
+            gaps.extend(missing.map(|missing| Gap::unread(what(), &missing)));
+        }
     }
     let is_checked = |namespace: &str| {
         facts.workloads.iter().any(|workload| workload.key.namespace == namespace)

@@ -11,7 +11,6 @@ use crate::cluster::snapshot::{
 use crate::document::accepted::AcceptRule;
 use crate::document::action::PlanAction;
 use crate::document::codes::Code;
-use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{
     Certainty, Finding, MissingPermission, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
 };
@@ -23,6 +22,7 @@ use crate::document::view::View;
 use crate::gpustack::install::Install;
 use crate::kubernetes::versions;
 
+use super::impact::conclusion::{Alternatives, Conclusion};
 use super::{new_finding, object_ref};
 
 /// Options shared by the read-only views, such as `placement` and `pdb`.
@@ -164,24 +164,16 @@ fn gaps_have_same_cause(one: &Gap, other: &Gap) -> bool {
     }
 }
 
-/// Adds `not-assessed` findings, marks accepted findings and sorts worst first. Also returns the
-/// not-assessed entries and, if the verdict is unknown, the verdict that holds if they are
-/// harmless.
+/// Concludes a result that does not depend on assumptions.
 pub(crate) fn finalize_findings(
     mut findings: Vec<Finding>,
     gaps: &BTreeSet<Gap>,
     about: &ObjectRef,
     request: &ViewOptions,
-) -> (Vec<Finding>, Vec<NotAssessed>, Option<ConditionalResult>) {
-    let groups = GapGroup::group_by_cause(gaps, false);
-    findings.extend(not_assessed_findings(&groups, about, &request.kubectl));
-    for finding in &mut findings {
-        finding.accepted = request.accept.iter().any(|accepted| accepted.matches(finding));
-    }
+) -> Conclusion {
     sort_findings(&mut findings);
-    let provided = ConditionalResult::new(GapGroup::conditions(&groups, "a workload"), &findings)
-        .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown);
-    (findings, GapGroup::entries(&groups), provided)
+    let alternatives = Alternatives::new(vec![findings], &request.accept);
+    alternatives.conclude(gaps, about, "a workload", &request.kubectl)
 }
 
 /// Assembles a view's document from its rows, findings and gaps.
@@ -196,7 +188,8 @@ pub(crate) fn build_view<T>(
     findings.retain(|it| {
         it.object.namespace.as_deref().is_none_or(|it| request.includes_namespace(it))
     });
-    let (findings, not_assessed, provided) = finalize_findings(findings, gaps, about, request);
+    let Conclusion { findings, not_assessed, provided } =
+        finalize_findings(findings, gaps, about, request);
     let (header, verdict) = (Header { provided, ..header }, Verdict::from_findings(&findings));
     View { header, verdict, findings, rows, not_assessed }
 }

@@ -27,18 +27,23 @@ pub enum Target {
 impl AcceptRule {
     /// Returns whether the rule accepts the finding.
     pub fn matches(&self, finding: &Finding) -> bool {
-        let object = &finding.object;
+        let mut objects = std::iter::once(&finding.object).chain(&finding.aliases);
+        finding.code == self.code && objects.any(|object| self.target.covers(object))
+    }
+}
+
+impl Target {
+    fn covers(&self, object: &ObjectRef) -> bool {
         let is_in = |namespace: &str| object.namespace.as_deref() == Some(namespace);
-        finding.code == self.code
-            && match &self.target {
-                Target::All => true,
-                Target::Name(name) => match name.split_once('/') {
-                    Some((namespace, name)) => is_in(namespace) && object.name == name,
-                    None => object.name == *name,
-                },
-                Target::Namespace(namespace) => is_in(namespace),
-                Target::Object(covered) => covered == object,
-            }
+        match self {
+            Self::All => true,
+            Self::Name(name) => match name.split_once('/') {
+                Some((namespace, name)) => is_in(namespace) && object.name == name,
+                None => object.name == *name,
+            },
+            Self::Namespace(namespace) => is_in(namespace),
+            Self::Object(covered) => covered == object,
+        }
     }
 }
 

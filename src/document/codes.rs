@@ -139,6 +139,8 @@ codes! {
         node, or does not start.";
     RolloutRejected "rollout-rejected": "The API server rejects a change, so its rollout does not \
         start.";
+    RolloutSharesVolume "rollout-shares-volume": "A new and an old pod write to one ReadWriteOnce \
+        volume at the same time.";
     RolloutBreaksSpread "rollout-breaks-spread": "A rollout leaves replicas less evenly spread than \
         their constraint allows.";
     ToleratesEverything "tolerates-everything": "A component tolerates every taint, including that \

@@ -106,10 +106,12 @@ impl Downtime {
         until: String,
     ) -> Self {
         let class = match (kind, length) {
-            (OutageKind::Lost | OutageKind::MayBeLost, _) => HarmClass::DataLoss,
+            (OutageKind::Lost | OutageKind::MayBeLost, _) => HarmClass::NeedsAction,
             (OutageKind::StaysTerminating | OutageKind::StayTerminating, _) => HarmClass::Degraded,
+            (OutageKind::RequestsFail, OutageLength::UntilReplaced) => HarmClass::Dependency,
+            (OutageKind::RequestsFail, _) => HarmClass::Cascade,
             (_, OutageLength::UntilUncordoned | OutageLength::Permanent) => HarmClass::NeedsAction,
-            (OutageKind::RequestsFail | OutageKind::NoEndpoint, _) => HarmClass::Dependency,
+            (OutageKind::NoEndpoint, _) => HarmClass::Extension,
             _ => HarmClass::Outage,
         };
         Self { length, subject, name, kind, until, harm: Harm { class, downtime: None } }
@@ -358,7 +360,7 @@ pub(crate) fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) ->
     };
     let more = format!("{} {go} down", pluralize(distinct.len(), "more workload"));
     let mut clauses = describe_grouped_outages([*worst]);
-    if worst.harm.class == HarmClass::DataLoss {
+    if worst.harm.class.is_data_loss() {
         clauses.iter_mut().for_each(|clause| clause.push_str(", and loses data"));
     }
     clauses.into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
@@ -449,8 +451,8 @@ mod tests {
             ),
             (
                 vec![&api, &web, &tool, &pods],
-                "tool is deleted permanently|pod creation fails until the uncordon|\
-                    web has no Ready pod until then|-o wide shows 1 more",
+                "pod creation fails until the uncordon|tool is deleted permanently|\
+                    web has no Ready pod until the uncordon|-o wide shows 1 more",
             ),
         ] {
             assert_eq!(describe_grouped_outages(all).join("|"), expected);

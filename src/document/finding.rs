@@ -245,6 +245,9 @@ pub struct Finding {
     pub certainty: Certainty,
     /// The affected object.
     pub object: ObjectRef,
+    /// Other objects by which the user can accept the finding, such as a webhook's Service.
+    #[serde(skip)]
+    pub aliases: Vec<ObjectRef>,
     /// The affected node; `null` if there is none.
     pub node: Option<String>,
     /// What happens, in one sentence.

@@ -12,12 +12,39 @@ pub enum HarmClass {
     Degraded,
     /// A workload is down and recovers by itself.
     Outage,
-    /// An outage of a dependency of other workloads: a webhook, an API or DNS.
+    /// An outage of a webhook or an API that only some requests need.
+    Extension,
+    /// Data that is cheap to lose, such as metrics.
+    MinorDataLoss,
+    /// An outage of what other workloads depend on.
     Dependency,
+    /// An outage of GPUStack's server or gateway.
+    Platform,
     /// An outage that lasts until a person acts, for example by an uncordon or by unsealing.
     NeedsAction,
-    /// Data or a pod is lost permanently.
+    /// The data of a database or of a claim is lost.
     DataLoss,
+    /// An outage that does not end by itself and takes others down, such as a deadlock.
+    Cascade,
+}
+
+impl HarmClass {
+    pub(crate) fn is_data_loss(self) -> bool {
+        matches!(self, Self::MinorDataLoss | Self::DataLoss)
+    }
+}
+
+/// How much others depend on a workload or a backend.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Importance {
+    #[default]
+    Ordinary,
+    /// It serves a webhook or an aggregated API.
+    Extension,
+    /// Other workloads need it: DNS, storage, or a webhook that every pod must pass.
+    Dependency,
+    /// It is GPUStack's server or gateway, which all models need.
+    Platform,
 }
 
 /// The harm of one loss. The greater value is the worse.
@@ -35,6 +62,23 @@ const RANK_OF_UNKNOWN: u32 = 300;
 impl Harm {
     /// The harm of a finding that nothing has rated.
     pub const UNRATED: Self = Self { class: HarmClass::Outage, downtime: None };
+
+    /// Rates an outage.
+    pub(crate) fn of_outage(
+        importance: Importance,
+        ends_by_itself: bool,
+        downtime: Option<DurationRange>,
+    ) -> Self {
+        let class = match (importance, ends_by_itself) {
+            (Importance::Ordinary, true) => HarmClass::Outage,
+            (Importance::Extension, true) => HarmClass::Extension,
+            (Importance::Dependency, true) => HarmClass::Dependency,
+            (Importance::Platform, true) => HarmClass::Platform,
+            (Importance::Ordinary | Importance::Extension, false) => HarmClass::NeedsAction,
+            (Importance::Dependency | Importance::Platform, false) => HarmClass::Cascade,
+        };
+        Self { class, downtime }
+    }
 
     /// Returns a sort key that, within a class, ranks what is certain above what is only possible.
     pub const fn rank(self, is_certain: bool) -> (HarmClass, bool, Self) {

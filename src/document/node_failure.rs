@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
-use crate::document::harm::{Harm, HarmClass};
+use crate::document::harm::{Harm, HarmClass, Importance};
 use crate::document::header::Header;
 use crate::document::preflight::CountRange;
 use crate::document::seconds::DurationRange;
@@ -170,9 +170,8 @@ pub struct WorkloadRecovery {
     pub cause: RecoveryCause,
     /// The same, in words.
     pub why: String,
-    /// Whether the workload serves a webhook or an API.
     #[serde(skip)]
-    pub is_dependency: bool,
+    pub importance: Importance,
 }
 
 impl WorkloadRecovery {
@@ -195,14 +194,11 @@ impl WorkloadRecovery {
     }
 
     pub fn harm(&self) -> Harm {
-        let class = match self.cause {
-            _ if !self.goes_down() => HarmClass::Degraded,
-            RecoveryCause::NotRecreated => HarmClass::DataLoss,
-            _ if self.stays_down() => HarmClass::NeedsAction,
-            _ if self.is_dependency => HarmClass::Dependency,
-            _ => HarmClass::Outage,
-        };
-        Harm { class, downtime: self.downtime_seconds.or(self.recovery_seconds) }
+        let downtime = self.downtime_seconds.or(self.recovery_seconds);
+        match self.goes_down() {
+            true => Harm::of_outage(self.importance, !self.stays_down(), downtime),
+            false => Harm { class: HarmClass::Degraded, downtime },
+        }
     }
 }
 

@@ -115,8 +115,8 @@ pub(crate) fn format_finding_subject(finding: &Finding) -> String {
 
 /// Capitalizes a clause that starts a sentence. A leading name keeps its case.
 pub(crate) fn capitalize_clause(clause: &str) -> String {
-    const COMMON_WORDS: &str = "a all an aggregated each every it its lease model models no \
-        nothing one only pod pods replacements the there up webhook webhooks what where \
+    const COMMON_WORDS: &str = "a all an aggregated both could each every it its lease model models \
+        no nothing one only pod pods replacements the there up webhook webhooks what where \
         whether which without your";
     let first = clause.split(' ').next().unwrap_or_default();
     if COMMON_WORDS.split(' ').any(|word| word == first) {

@@ -14,7 +14,7 @@ use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::FindingKey;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
-use crate::document::harm::{Harm, HarmClass};
+use crate::document::harm::{Harm, HarmClass, Importance};
 use crate::document::header::Header;
 use crate::document::models::{MigrationStep, ServedModel};
 use crate::document::no_fix_reason::NoFixReason;
@@ -351,14 +351,15 @@ impl std::fmt::Display for CountRange {
 /// The factors that make a workload's outage worse than its duration suggests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutageImpact {
-    /// Whether the workload serves a webhook, an aggregated API or the cluster's DNS.
-    pub is_dependency: bool,
+    pub importance: Importance,
     /// The Services that its evicted pods are endpoints of.
     pub services: Vec<ObjectRef>,
     /// The manual step that a replacement needs to become Ready, such as `it is unsealed`.
     pub ready_precondition: Option<&'static str>,
-    /// Whether an application's data is deleted or left behind with its pods.
-    pub loses_data: bool,
+    /// The harm of the data that is deleted or left behind with its pods.
+    pub lost_data: Option<HarmClass>,
+    /// Whether it already lacks replicas, and drops to half of them or fewer while it stays up.
+    pub lacks_majority: bool,
 }
 
 /// A workload that loses Ready pods.
@@ -538,21 +539,20 @@ impl WorkloadLoss {
 
     /// Returns the harm of its loss of Ready pods, without that of lost data.
     pub(crate) fn outage_harm(&self) -> Harm {
-        let class = match (self.is_down(), self.recovers_by_itself()) {
-            (false, _) => HarmClass::Degraded,
-            (true, false) => HarmClass::NeedsAction,
-            _ if self.impact.is_dependency => HarmClass::Dependency,
-            _ => HarmClass::Outage,
-        };
-        Harm { class, downtime: self.downtime_seconds }
+        match self.is_down() {
+            true => Harm::of_outage(
+                self.impact.importance,
+                self.recovers_by_itself(),
+                self.downtime_seconds,
+            ),
+            false => Harm::default(),
+        }
     }
 
     /// Returns the harm of all that happens to it.
     pub fn harm(&self) -> Harm {
-        match self.impact.loses_data {
-            true => Harm { class: HarmClass::DataLoss, downtime: self.downtime_seconds },
-            false => self.outage_harm(),
-        }
+        let outage = self.outage_harm();
+        Harm { class: outage.class.max(self.impact.lost_data.unwrap_or_default()), ..outage }
     }
 
     /// Sorts outages before lost replicas, and each by harm. Equal ones keep their order.
@@ -589,7 +589,8 @@ impl WorkloadLoss {
                         }
                         _ => known.downtime_seconds.or(loss.downtime_seconds),
                     };
-                    known.impact.loses_data |= loss.impact.loses_data;
+                    known.impact.lost_data = known.impact.lost_data.max(loss.impact.lost_data);
+                    known.impact.lacks_majority |= loss.impact.lacks_majority;
                     known.lowest = known.lowest.min(loss.lowest);
                     known.quorum_loss = known.quorum_loss.max(loss.quorum_loss);
                     known.gated |= loss.gated;

@@ -84,6 +84,10 @@ pub struct RolloutRow {
     /// it does not end by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub downtime_seconds: Option<DurationRange>,
+    /// Whether the strategy is `OnDelete`, so that no pod is replaced until you delete it; absent
+    /// otherwise.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_old_pods: bool,
     /// How long its pods took to become Ready; absent if none shows that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub startup_seconds: Option<DurationRange>,

@@ -60,6 +60,11 @@ impl DurationRange {
         }
     }
 
+    /// Formats a number of seconds for a sentence, such as `2 min`.
+    pub(crate) fn format_seconds(seconds: u32) -> String {
+        RoundedDuration::new(seconds).format_long()
+    }
+
     /// Formats the duration for a table cell: `~11m`, or `20s-3m` for a wide range.
     pub(crate) fn format_short(self) -> String {
         match self.midpoint() {

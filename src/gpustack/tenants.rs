@@ -150,6 +150,28 @@ pub(crate) fn has_kueue_finalizer(pod: &Pod) -> bool {
     pod.metadata.finalizers.iter().any(|finalizer| finalizer == KUEUE_FINALIZER)
 }
 
+/// Returns whether these are the labels of Kueue's controller.
+pub(crate) fn is_kueue(labels: &StringMap) -> bool {
+    labels.get_str("app.kubernetes.io/name") == Some("kueue")
+        && labels.get_str("control-plane") == Some("controller-manager")
+}
+
+/// Returns whether Kueue is known to have no Ready pod.
+pub(crate) fn is_kueue_down(snapshot: &Snapshot) -> bool {
+    let is_working = |pod: &Pod| {
+        is_kueue(&pod.metadata.labels) && pod.is_ready() && snapshot.is_pod_running(pod)
+    };
+    snapshot.pods.all().is_ok() && !snapshot.pods.loaded().iter().any(is_working)
+}
+
+/// Returns whether Kueue is installed, or may be.
+pub(crate) fn may_have_kueue(snapshot: &Snapshot) -> bool {
+    snapshot
+        .deployments
+        .all()
+        .map_or(true, |all| all.iter().any(|it| is_kueue(&it.spec.template.metadata.labels)))
+}
+
 /// Returns whether Kueue decides when the pod may be scheduled.
 pub(crate) fn is_managed_by_kueue(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;

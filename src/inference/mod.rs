@@ -60,11 +60,12 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
     }
     let owners = unread_kinds(snapshot, CONTROLLER_KINDS);
     owners::infer_from_pods(snapshot, &owners);
-    record_assumption(
-        snapshot,
-        &owners,
-        "each pod's controller still exists and keeps the current number of replicas",
-    );
+    let mut assumption =
+        "each pod's controller still exists and keeps the current number of replicas".to_owned();
+    if snapshot.inferred.iter().any(|(kind, ..)| *kind == Kind::Job) {
+        assumption.push_str(", and each Job retries a lost pod");
+    }
+    record_assumption(snapshot, &owners, &assumption);
     let mut admission = unread_kinds(snapshot, ADMISSION_KINDS);
     let is_forbidden = |kind: &&Kind| {
         permanent_read_failure(snapshot, **kind)

@@ -135,6 +135,7 @@ impl InferredControllers {
                 status: DaemonSetStatus {
                     desired_number_scheduled: count,
                     number_ready: count_ready(pods),
+                    updated_number_scheduled: count,
                 },
             }),
             Kind::Job => self.jobs.push(Job {

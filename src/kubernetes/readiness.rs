@@ -1,11 +1,11 @@
-//! Detects replacement pods that can never become Ready, because of a readiness gate or a broken
-//! container configuration.
+//! Detects new pods that cannot become Ready, from their readiness gates and from their peers.
 //!
 //! A pod with a readiness gate is Ready only after a controller sets the gate's condition
 //! (`pkg/kubelet/status/generate.go`, GeneratePodReadyCondition).
 
-use crate::cluster::objects::{Deployment, Pod, PodSpec, ReadinessGate};
+use crate::cluster::objects::{Deployment, Lease, Pod, PodSpec, ReadinessGate};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::leases::{self, HolderFormat};
 
 /// Prefixes of known gate conditions, each with the Deployment that sets it
 /// (`kubernetes-sigs/aws-load-balancer-controller`, TargetHealthPodConditionTypePrefix;
@@ -68,18 +68,61 @@ pub(crate) fn container_config_error<'p>(
     mut template_pods: impl Iterator<Item = &'p Pod>,
 ) -> Option<NeverReady> {
     const CONFIG_ERROR_REASON: &str = "CreateContainerConfigError";
-    let pod = template_pods.find(|pod| {
-        let statuses =
-            pod.status.container_statuses.iter().chain(pod.status.init_container_statuses.iter());
-        let mut waiting = statuses.filter_map(|status| status.state.waiting.as_ref());
-        !pod.metadata.is_terminating()
-            && waiting.any(|waiting| waiting.reason == CONFIG_ERROR_REASON)
-    })?;
+    let pod = template_pods.find(|pod| waiting_reasons(pod).any(|it| it == CONFIG_ERROR_REASON))?;
     let (namespace, name) = pod.key();
     Some(NeverReady {
         reason: format!("it has the template of {name}, which is in {CONFIG_ERROR_REASON}"),
         broken: format!("the configuration of {name}"),
         namespace: namespace.to_owned(),
+    })
+}
+
+/// Returns why the containers of a pod that is not terminating do not run.
+fn waiting_reasons(pod: &Pod) -> impl Iterator<Item = &str> {
+    let statuses =
+        pod.status.container_statuses.iter().chain(pod.status.init_container_statuses.iter());
+    let waiting = statuses.filter_map(|status| status.state.waiting.as_ref());
+    waiting.filter(|_| !pod.metadata.is_terminating()).map(|it| it.reason.as_str())
+}
+
+/// Returns why a new pod may fail, if no pod of its template is Ready, and one of them crashes or
+/// cannot pull its image.
+pub(crate) fn failing_template(template_pods: &[&Pod]) -> Option<String> {
+    const FAILURES: [&str; 5] = [
+        "CrashLoopBackOff",
+        "ErrImageNeverPull",
+        "ErrImagePull",
+        "ImagePullBackOff",
+        "InvalidImageName",
+    ];
+    if template_pods.iter().any(|pod| pod.is_ready()) {
+        return None;
+    }
+    template_pods.iter().find_map(|pod| {
+        let reason = waiting_reasons(pod).find(|it| FAILURES.contains(it))?;
+        Some(format!("it has the image of {}, which is in {reason}", pod.metadata.name))
+    })
+}
+
+/// Returns the Lease that a workload's pods seem to need in order to be Ready: its holder is the
+/// only Ready pod, although the others run and have never restarted.
+pub(crate) fn lease_needed_for_readiness<'a>(
+    snapshot: &'a Snapshot,
+    pods: &[&Pod],
+) -> Option<&'a Lease> {
+    let (ready, standbys): (Vec<&Pod>, Vec<&Pod>) = pods.iter().partition(|pod| pod.is_ready());
+    let is_idle = |pod: &&Pod| {
+        snapshot.is_pod_running(pod)
+            && !pod.status.has_restarted()
+            && waiting_reasons(pod).next().is_none()
+    };
+    let [leader] = ready.as_slice() else { return None };
+    if standbys.is_empty() || !standbys.iter().all(is_idle) {
+        return None;
+    }
+    snapshot.leases.loaded_in_namespace(&leader.metadata.namespace).iter().find(|lease| {
+        let holder = leases::resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
+        holder.pod().is_some_and(|pod| pod.key() == leader.key())
     })
 }
 

@@ -7,7 +7,7 @@
 //! than the probes allow. A pod that is merely slower than its peers still counts, because it may
 //! have started with a cold cache, as its replacement will.
 
-use crate::cluster::objects::{Container, Pod, PodSpec, Probe, UnixSeconds};
+use crate::cluster::objects::{Container, Hook, Pod, PodSpec, Probe, UnixSeconds};
 
 /// The longest believable time from scheduling to the start of the containers. It covers image
 /// pulls and init containers that download a model.
@@ -39,7 +39,16 @@ pub struct StartupRange {
 /// Estimates the start of a new pod from the pods of the same workload. Returns `None` if none of
 /// them shows how long its first start took.
 pub(crate) fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<StartupRange> {
-    let samples: Vec<u32> = pods.into_iter().filter_map(first_start).collect();
+    estimate_with_delay(pods, 0)
+}
+
+/// Like [`estimate`], for a new pod whose probes wait `delay` seconds, which may be longer than
+/// those of its peers did.
+pub(crate) fn estimate_with_delay<'a>(
+    pods: impl IntoIterator<Item = &'a Pod>,
+    delay: u32,
+) -> Option<StartupRange> {
+    let samples = Vec::from_iter(pods.into_iter().filter_map(|pod| first_start(pod, delay)));
     let (fastest, slowest) = (*samples.iter().min()?, *samples.iter().max()?);
     Some(StartupRange {
         min: (fastest - fastest / 5).saturating_sub(CONTROL_LOOP_SECONDS / 2),
@@ -47,17 +56,60 @@ pub(crate) fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<St
     })
 }
 
+/// Returns the seconds for which the initial delays of its probes keep a new pod unready
+/// (`pkg/kubelet/prober/worker.go`, doProbe).
+pub(crate) fn initial_delay(spec: &PodSpec) -> u32 {
+    let probes = spec
+        .containers
+        .iter()
+        .flat_map(|it| it.readiness_probe.iter().chain(it.startup_probe.iter()));
+    probes.map(|probe| clamp_seconds(probe.initial_delay_seconds)).max().unwrap_or(0)
+}
+
 /// Returns the seconds to allow for a pod to terminate. The cluster keeps no record of that, so a
-/// raised grace period is taken as the sign of a slow shutdown.
+/// raised grace period, or a hook of unknown length, is taken as the sign of a slow shutdown.
 pub(crate) fn shutdown_seconds(spec: &PodSpec) -> u32 {
-    match spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, clamp_seconds) {
-        grace if grace > DEFAULT_GRACE => grace,
-        grace => grace.min(ASSUMED_EXIT_SECONDS),
+    let grace = grace_seconds(spec);
+    let hook = pre_stop_hooks(spec).map(|hook| sleep_seconds(hook).unwrap_or(grace)).max();
+    match grace > DEFAULT_GRACE {
+        true => grace,
+        false => grace.min(hook.unwrap_or(0).saturating_add(ASSUMED_EXIT_SECONDS)),
     }
 }
 
-/// Returns the seconds from the scheduling of a pod until it first became Ready.
-fn first_start(pod: &Pod) -> Option<u32> {
+/// Returns the seconds for which `preStop` hooks certainly keep a terminating pod running
+/// (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, killContainer).
+pub(crate) fn pre_stop_seconds(spec: &PodSpec) -> u32 {
+    pre_stop_hooks(spec).filter_map(sleep_seconds).max().unwrap_or(0).min(grace_seconds(spec))
+}
+
+fn grace_seconds(spec: &PodSpec) -> u32 {
+    spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, clamp_seconds)
+}
+
+fn pre_stop_hooks(spec: &PodSpec) -> impl Iterator<Item = &Hook> {
+    spec.containers.iter().filter_map(|container| container.lifecycle.as_ref()?.pre_stop.as_ref())
+}
+
+/// Returns the length of a hook that only sleeps.
+fn sleep_seconds(hook: &Hook) -> Option<u32> {
+    if let Some(sleep) = &hook.sleep {
+        return Some(clamp_seconds(sleep.seconds));
+    }
+    let words = hook.exec.as_ref()?.command.iter().flat_map(|it| it.split_whitespace());
+    match Vec::from_iter(words).as_slice() {
+        [program, seconds] | [_, "-c", program, seconds]
+            if program.rsplit('/').next() == Some("sleep") =>
+        {
+            seconds.trim_end_matches('s').parse().ok()
+        }
+        _ => None,
+    }
+}
+
+/// Returns the seconds from the scheduling of a pod until it first became Ready, or would have with
+/// this initial delay.
+fn first_start(pod: &Pod, delay: u32) -> Option<u32> {
     if pod.status.has_restarted() {
         return None;
     }
@@ -83,6 +135,7 @@ fn first_start(pod: &Pod) -> Option<u32> {
         _ if times.containers_started.is_some() && is_ready_once_started(&pod.spec) => 0,
         _ => return None,
     };
+    let warm_up = if delay > initial_delay(&pod.spec) { warm_up.max(delay) } else { warm_up };
     Some(preparation.saturating_add(warm_up))
 }
 

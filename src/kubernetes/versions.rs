@@ -33,8 +33,9 @@ pub(crate) const NUMERIC_TOLERATIONS: EnabledSince = EnabledSince(37);
 /// VolumeLimitScaling).
 pub(crate) const CSI_DRIVER_REQUIRED_ON_NODE: EnabledSince = EnabledSince(37);
 
-/// A `Parallel` StatefulSet updates unready pods first (gate MaxUnavailableStatefulSet).
-pub(crate) const UNREADY_UPDATED_FIRST: EnabledSince = EnabledSince(37);
+/// A StatefulSet honors `maxUnavailable`, and a `Parallel` one updates unready pods first (gate
+/// MaxUnavailableStatefulSet).
+pub(crate) const STATEFUL_SET_MAX_UNAVAILABLE: EnabledSince = EnabledSince(37);
 
 /// An empty selector in a spread constraint counts every pod in the namespace
 /// (`podtopologyspread/common.go`, countPodsMatchSelector). Earlier versions count none.

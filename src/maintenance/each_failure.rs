@@ -2,21 +2,16 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::panic::resume_unwind;
-use std::thread;
 
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::conditional::ConditionalResult;
 use crate::document::each::findings_for_summary;
-use crate::document::finding::{Finding, Verdict};
+use crate::document::finding::Finding;
 use crate::document::header::Header;
-use crate::document::node_failure::{
-    FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause,
-};
+use crate::document::node_failure::{FailureSummary, NodeFailures, Recovery, RecoveryCause};
 use crate::kubernetes::node_lifecycle::zone_key;
-use crate::simulation::eviction::baseline::Baseline;
+use crate::maintenance::independent::{combine_verdicts, evaluate_each};
 
 /// Nodes that fail together.
 #[derive(Clone, Debug)]
@@ -52,22 +47,16 @@ pub(crate) fn assess(
     domains: &[FailureDomain],
     request: &FailureOptions<'_>,
 ) -> NodeFailures {
-    let processors = thread::available_parallelism().map_or(1, usize::from);
-    let documents: Vec<NodeFailure> = thread::scope(|scope| {
-        let chunks = domains.chunks(domains.len().div_ceil(processors).max(1));
-        let workers = Vec::from_iter(
-            chunks.map(|chunk| scope.spawn(|| assess_failure_domains(snapshot, chunk, request))),
-        );
-        let results = workers.into_iter().map(|worker| worker.join());
-        results.flat_map(|result| result.unwrap_or_else(|panic| resume_unwind(panic))).collect()
+    let documents = evaluate_each(snapshot, domains, |baseline, domain| {
+        let mut document = failure::assess(baseline, &domain.nodes, request);
+        document.workloads.retain(|row| {
+            row.goes_down()
+                || row.recovery != Recovery::Automatic && row.cause != RecoveryCause::DaemonSet
+        });
+        document
     });
-    let verdicts = documents.iter().map(|document| document.verdict);
-    let verdict = verdicts.clone().max().unwrap_or(Verdict::Safe);
-    let known = verdicts.filter(|it| *it != Verdict::Unknown).max().unwrap_or(Verdict::Safe);
-    let provided =
-        ConditionalResult::combine(documents.iter().filter_map(|it| it.header.provided.as_ref()))
-            .filter(|_| verdict == Verdict::Unknown)
-            .map(|provided| ConditionalResult { verdict: provided.verdict.max(known), ..provided });
+    let (verdict, provided) =
+        combine_verdicts(documents.iter().map(|it| (it.verdict, it.header.provided.as_ref())));
     let (mut failures, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
     for (domain, document) in domains.iter().zip(documents) {
         let node = domain.nodes.first().and_then(|name| snapshot.nodes.find("", name));
@@ -89,7 +78,8 @@ pub(crate) fn assess(
     failures.sort_by_cached_key(|row| {
         let lasting = row.workloads.iter().filter(|workload| workload.stays_down()).count();
         let down = row.workloads.iter().filter(|workload| workload.goes_down()).count();
-        Reverse((row.verdict, lasting, down))
+        let harm = row.workloads.iter().map(|workload| workload.harm().class).max();
+        Reverse((row.verdict, harm, lasting, down))
     });
     results::sort_findings(&mut findings);
     NodeFailures {
@@ -102,22 +92,4 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
-}
-
-/// Evaluates some domains with shared caches, and keeps only the workloads that a summary lists.
-fn assess_failure_domains(
-    snapshot: &Snapshot,
-    domains: &[FailureDomain],
-    request: &FailureOptions<'_>,
-) -> Vec<NodeFailure> {
-    let baseline = Baseline::new(snapshot);
-    let documents = domains.iter().map(|domain| {
-        let mut document = failure::assess(&baseline, &domain.nodes, request);
-        document.workloads.retain(|row| {
-            row.goes_down()
-                || row.recovery != Recovery::Automatic && row.cause != RecoveryCause::DaemonSet
-        });
-        document
-    });
-    documents.collect()
 }

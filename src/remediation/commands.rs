@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget};
+use crate::cluster::objects::{HorizontalPodAutoscaler, IntOrPercent};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction, WaitCondition, WorkloadTargets};
 use crate::document::preflight::{OutageEnd, ServedKind};
@@ -20,9 +20,6 @@ use super::change::{Change, NamespacedName};
 use super::modified_cluster::nodes_cordoned_together;
 use super::search::Evaluation;
 use super::{replicas, restart, tolerations};
-
-/// A label that no pod has. A PDB that requires it selects nothing.
-const UNMATCHED_LABEL: &str = "gpustack-ha/no-pod";
 
 /// An annotation whose only purpose is to make the disruption controller resync a PDB.
 const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
@@ -235,7 +232,12 @@ impl ActionBuilder<'_> {
             }
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
-            let (new, undo) = self.budget_patch_and_undo(change, budget, old);
+            let mut simulated = self.evaluation.budgets.iter().filter(|new| {
+                new.metadata.namespace == old.metadata.namespace && new.metadata.name == budget.1
+            });
+            let min_available = simulated.find_map(|new| new.spec.min_available.as_ref());
+            let [new, undo] =
+                change.budget_patches(old, min_available.unwrap_or(&IntOrPercent::Int(0)));
             actions.push(patch_action("pdb", budget, new), patch_action("pdb", budget, undo));
         }
         for budget in self.budgets_needing_resync(changes) {
@@ -243,38 +245,6 @@ impl ActionBuilder<'_> {
                 .push(budget_resync_action(&budget, Some("")), budget_resync_action(&budget, None));
         }
         actions
-    }
-
-    /// Returns the merge patch that changes a PDB, and the patch that reverts it.
-    fn budget_patch_and_undo(
-        &self,
-        change: &Change,
-        (namespace, name): &NamespacedName,
-        old: &PodDisruptionBudget,
-    ) -> (Value, Value) {
-        let (new, undo) = match change {
-            Change::EvictUnready(_) => (
-                json!({"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
-                json!({"unhealthyPodEvictionPolicy": old.spec.unhealthy_pod_eviction_policy}),
-            ),
-            Change::DisableBudget(_) => (
-                json!({"selector": {"matchLabels": {UNMATCHED_LABEL: ""}}}),
-                json!({"selector": {"matchLabels": {UNMATCHED_LABEL: null}}}),
-            ),
-            _ => {
-                let is_same_budget = |new: &&PodDisruptionBudget| {
-                    *new.metadata.namespace == **namespace && new.metadata.name == *name
-                };
-                let new = self.evaluation.budgets.iter().find(is_same_budget).map(|new| &new.spec);
-                let min_available = new.and_then(|new| new.min_available.clone());
-                (
-                    json!({"minAvailable": min_available, "maxUnavailable": null}),
-                    json!({"minAvailable": old.spec.min_available,
-                        "maxUnavailable": old.spec.max_unavailable}),
-                )
-            }
-        };
-        (json!({"spec": new}), json!({"spec": undo}))
     }
 
     /// Returns the PDBs that share pods with a deselected PDB and therefore need a forced resync.

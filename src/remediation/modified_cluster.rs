@@ -17,6 +17,7 @@ use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod};
 use crate::kubernetes::workloads;
 use crate::simulation::apply::budgets::with_recomputed_status;
+use crate::simulation::apply::edit;
 use crate::simulation::apply::rollout::{self, FailedRollout, FailureCause};
 use crate::simulation::apply::{admission, nodes, pods, scheduler};
 use crate::simulation::eviction::baseline::Baseline;
@@ -340,17 +341,12 @@ fn apply_budget_changes(
     Ok(Some(snapshot))
 }
 
+/// Applies the patch that the plan prints.
 fn change_budget(budget: &mut PodDisruptionBudget, change: &Change) {
-    match change {
-        Change::EvictUnready(_) => {
-            budget.spec.unhealthy_pod_eviction_policy = Some("AlwaysAllow".to_owned());
-        }
-        Change::DisableBudget(_) => budget.spec.selector = None,
-        Change::RelaxBudget(_, pods) => {
-            let least = (budget.status.current_healthy - pods).max(0);
-            budget.spec.max_unavailable = None;
-            budget.spec.min_available = Some(IntOrPercent::Int(least));
-        }
-        _ => {}
+    let evictions = if let Change::RelaxBudget(_, pods) = change { *pods } else { 0 };
+    let min_available = IntOrPercent::Int((budget.status.current_healthy - evictions).max(0));
+    let [patch, _] = change.budget_patches(budget, &min_available);
+    if let Some(patched) = edit::merge_patched(budget, &patch) {
+        *budget = patched;
     }
 }

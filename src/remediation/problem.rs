@@ -10,6 +10,7 @@ use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, OutageKind, OutageLength};
 use crate::document::drained_by::{DrainedBy, NODE_PLACEHOLDER};
 use crate::document::finding::{Certainty, Finding, ObjectRef};
+use crate::document::harm::Importance;
 use crate::document::models::ModelFate;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::pluralize;
@@ -323,7 +324,12 @@ pub(super) fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadK
     // do not name its workload.
     let harmless = |loss: &&WorkloadLoss| {
         !counting.iter().any(|finding| extra_pod_may_resolve_finding(loss, finding))
-            && (all_explained || loss.is_down() && !loss.impact.is_dependency)
+            && (all_explained
+                || loss.is_down()
+                    && matches!(
+                        loss.impact.importance,
+                        Importance::Ordinary | Importance::Platform
+                    ))
     };
     let losses = document.losses.iter().filter(harmless);
     losses

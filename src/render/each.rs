@@ -8,7 +8,6 @@ use crate::document::downtime::{Downtime, OutageKind, OutageLength, sorted_by_ha
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::each::{NodePreflight, PerNodePreflights};
 use crate::document::finding::{Certainty, Finding, Verdict};
-use crate::document::harm::HarmClass;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, join_sentences, pluralize, singular_or_plural, with_period,
@@ -270,7 +269,7 @@ fn name_with_duration(down: &Downtime) -> String {
         OutageLength::UntilReplaced => down.format_short_duration(),
         OutageLength::UntilUncordoned | OutageLength::Permanent => None,
     };
-    let data = (down.harm.class == HarmClass::DataLoss).then(|| "loses data".to_owned());
+    let data = down.harm.class.is_data_loss().then(|| "loses data".to_owned());
     let possible = (down.kind == OutageKind::MayHaveNoReadyPod).then(|| "possible".to_owned());
     match Vec::from_iter(length.into_iter().chain(possible).chain(data)).join(", ") {
         notes if notes.is_empty() => down.name.clone(),

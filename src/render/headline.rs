@@ -116,7 +116,7 @@ fn first_line(doc: &DrainPreflight) -> String {
 fn more_harmful_finding<'a>(doc: &'a DrainPreflight, lead: &Finding) -> Option<&'a Finding> {
     let counting = doc.findings.iter().filter(|finding| finding.affects_verdict());
     let worst = counting.rev().max_by_key(|finding| finding.rank())?;
-    let is_worse = worst.harm.class > lead.harm.class.max(HarmClass::Dependency);
+    let is_worse = worst.harm.class > lead.harm.class.max(HarmClass::Extension);
     (is_worse && lead.code != Code::NotAssessed).then_some(worst)
 }
 
@@ -182,7 +182,7 @@ fn to_do_text(doc: &DrainPreflight) -> String {
     }
     accepted_reminder(&doc.findings).unwrap_or_else(|| {
         let given = doc.header.assumed.iter().any(|assumed| assumed.is_given());
-        let first = match workload_below_quorum(doc) {
+        let first = match doc.losses.iter().find(|loss| loss.impact.lacks_majority) {
             Some(loss) => format!("if {} needs a quorum, repair it first. Otherwise ", loss.name),
             None if given => "make this change. Then ".to_owned(),
             None => String::new(),
@@ -261,7 +261,7 @@ fn safe_drain_side_effects(doc: &DrainPreflight) -> impl Iterator<Item = String>
             format!("{pods} until you uncordon {}", phrasing::describe_nodes(&doc.nodes))
         }),
     };
-    let below_quorum = workload_below_quorum(doc).map(|loss| {
+    let below_quorum = doc.losses.iter().find(|loss| loss.impact.lacks_majority).map(|loss| {
         let WorkloadLoss { name, lowest, desired: wanted, .. } = loss;
         format!("{name} lacks replicas already, and has {lowest} of {wanted} during the drain")
     });
@@ -282,14 +282,6 @@ fn safe_drain_side_effects(doc: &DrainPreflight) -> impl Iterator<Item = String>
 
 fn is_about_pending_pods(finding: &Finding) -> bool {
     matches!(finding.code, Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned)
-}
-
-/// Returns a workload that is already short of replicas and drops to half or fewer during the
-/// drain.
-fn workload_below_quorum(doc: &DrainPreflight) -> Option<&WorkloadLoss> {
-    doc.losses.iter().find(|loss| {
-        loss.lowest > 0 && loss.before < loss.desired && 2 * loss.lowest <= loss.desired
-    })
 }
 
 /// Warns about nodes that are already cordoned, because the final uncordon could disrupt someone

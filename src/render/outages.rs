@@ -48,7 +48,7 @@ fn duration_cell(loss: &WorkloadLoss) -> String {
     let length =
         Downtime::from_loss(loss).format_short_duration().unwrap_or_else(|| "unknown".to_owned());
     let possible = if loss.always_down { "" } else { " (possible)" };
-    let data = if loss.impact.loses_data { ", loses data" } else { "" };
+    let data = if loss.impact.lost_data.is_some() { ", loses data" } else { "" };
     format!("{length}{possible}{data}")
 }
 

@@ -15,33 +15,40 @@ use crate::render::table::{Cell, Table};
 /// Number of rollouts that the table shows without `-o wide`.
 const MAX_ROWS: usize = 12;
 
-/// Codes from the least to the most harmful, at equal severity.
-const BY_HARM: [Code; 8] = [
-    Code::RolloutBreaksSpread,
-    Code::ReplacementPreempts,
-    Code::SingleReplica,
-    Code::ConversionWebhookUnserved,
-    Code::ApiServiceUnserved,
-    Code::WebhookUnserved,
-    Code::RolloutStalls,
-    Code::RolloutRejected,
-];
-
 impl RolloutPreflight {
     /// Returns the finding that the headline describes, among those that pass the filter.
     fn worst(&self, filter: impl Fn(&Finding) -> bool) -> Option<&Finding> {
         let open = self.findings.iter().filter(|it| it.affects_verdict() && filter(it));
-        open.rev().max_by_key(|it| (it.severity, BY_HARM.iter().position(|code| *code == it.code)))
+        // A stall is the cause of its outages, and a webhook affects more requests than an API.
+        open.rev().max_by_key(|it| {
+            let outcome = (it.code == Code::RolloutRejected, it.code == Code::RolloutStalls);
+            (it.severity, outcome, it.rank(), it.code == Code::WebhookUnserved)
+        })
     }
 
     fn unfinished(&self) -> usize {
         self.rollouts.iter().filter(|row| row.outcome != RolloutOutcome::Finishes).count()
     }
 
+    /// Returns the rollouts that replace pods by themselves.
+    fn automatic(&self) -> Vec<&RolloutRow> {
+        self.rollouts.iter().filter(|row| !row.keeps_old_pods).collect()
+    }
+
+    /// Names the workloads whose pods are replaced only when the user deletes them.
+    fn describe_on_delete(&self) -> Option<String> {
+        let rows = self.rollouts.iter().filter(|row| row.keeps_old_pods);
+        let names = Vec::from_iter(rows.map(|row| row.name.clone()));
+        let keeps = singular_or_plural(names.len(), "keeps its", "keep their");
+        let names = (!names.is_empty()).then(|| abbreviated_list(&names, MAX_LISTED_NAMES))?;
+        Some(format!("{names} {keeps} old pods until you delete them (OnDelete)"))
+    }
+
     fn describe_all_finished(&self) -> String {
-        match self.rollouts.as_slice() {
-            [] => "no workload restarts".to_owned(),
+        match self.automatic().as_slice() {
+            [] => self.describe_on_delete().unwrap_or_else(|| "no workload restarts".to_owned()),
             [row] => format!("the rollout of {} finishes", row.name),
+            [_, _] => "both rollouts finish".to_owned(),
             rows => format!("all {} rollouts finish", rows.len()),
         }
     }
@@ -50,7 +57,7 @@ impl RolloutPreflight {
     fn healthy_summary(&self) -> String {
         let is_down = |row: &&RolloutRow| row.lowest == 0 && row.before > 0 && row.replicas > 0;
         let down = Vec::from_iter(self.rollouts.iter().filter(is_down).map(|it| it.name.clone()));
-        match self.rollouts.as_slice() {
+        match self.automatic().as_slice() {
             _ if self.unfinished() > 0 => {
                 format!("{} may not finish", pluralize(self.unfinished(), "rollout"))
             }
@@ -82,14 +89,17 @@ impl RolloutPreflight {
         let known = self.worst(|it| it.severity != Severity::Unknown);
         let mut text = match known {
             Some(it) if self.unfinished() > 0 || is_about_outcome(it) => it.message.clone(),
-            Some(it) if self.rollouts.len() == 1 => {
+            Some(it) if self.rollouts.len() == 1 && self.automatic().len() == 1 => {
                 format!("the rollout finishes, but {}", it.message)
             }
             Some(it) => format!("{}, but {}", self.describe_all_finished(), it.message),
             None => self.healthy_summary(),
         };
         if let Some(unknown) = worst.filter(|it| it.severity == Severity::Unknown) {
-            text = format!("{}. As far as is known, {text}", unknown.message);
+            text = match known.is_none() && self.rollouts.is_empty() {
+                true => unknown.message.clone(),
+                false => format!("{}. As far as is known, {text}", unknown.message),
+            };
         }
         let mut notes = Vec::new();
         if self.unfinished() > 1 {
@@ -107,6 +117,8 @@ impl RolloutPreflight {
         notes.extend(
             self.worst(is_other).map(|it| Prose::labelled("Also", with_period(&it.message))),
         );
+        let on_delete = self.describe_on_delete().filter(|_| !self.automatic().is_empty());
+        notes.extend(on_delete.map(|text| Prose::text(with_period(&text))));
         let to_do = worst
             .map(|it| it.remedy.sentence_above_command())
             .or_else(|| accepted_reminder(&self.findings));
@@ -168,6 +180,7 @@ fn is_about_outcome(finding: &Finding) -> bool {
 
 fn outcome(row: &RolloutRow) -> Cell {
     let (text, tint) = match (row.outcome, row.certainty) {
+        (RolloutOutcome::Finishes, _) if row.keeps_old_pods => ("waits for you", None),
         (RolloutOutcome::Finishes, _) => ("finishes", None),
         (RolloutOutcome::Stalls, Certainty::Certain) => ("stalls", Some(Tint::Bad)),
         (RolloutOutcome::Stalls, Certainty::Possible) => ("may stall", Some(Tint::Bad)),

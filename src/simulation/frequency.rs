@@ -14,6 +14,24 @@ pub enum Frequency {
 }
 
 impl Frequency {
+    /// Returns how often a predicate holds for the runs.
+    pub(crate) fn of<T>(runs: &[T], holds: impl Fn(&T) -> bool) -> Self {
+        match runs.iter().filter(|run| holds(run)).count() {
+            0 => Self::Never,
+            count if count == runs.len() => Self::Always,
+            _ => Self::Sometimes,
+        }
+    }
+
+    /// Combines how often something surely happens with how often it may.
+    pub(crate) fn from_bounds(surely: Self, possibly: Self) -> Self {
+        match (surely, possibly) {
+            (Self::Always, _) => Self::Always,
+            (Self::Never, Self::Never) => Self::Never,
+            _ => Self::Sometimes,
+        }
+    }
+
     /// Converts to a certainty, or `None` if the condition never holds.
     pub fn certainty(self) -> Option<Certainty> {
         match self {

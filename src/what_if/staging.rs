@@ -114,7 +114,7 @@ impl<'a> Staging<'a> {
             let Some(workload) = Workload::find(&self.snapshot, &key) else { continue };
             match (previous, update) {
                 (None, _) => rollouts.push(Rollout::update(None, workload)),
-                (previous, Some(_)) => rollouts.push(Rollout::update(previous, workload)),
+                (_, Some(update)) => rollouts.push(Rollout { workload, ..update }),
                 (Some(previous), None) => {
                     not_created.extend(scaled.err().map(|why| (key.clone(), why)));
                     if workload.replicas() > previous.replicas() {

@@ -16,7 +16,7 @@ cases:
     exit: 1
     findings: [single-replica: at-risk]
     absent: [install-not-found, replacement-pending]
-    document: {/losses/0/stops: "new gateway pods wait for a minute or more"}
+    document: {/losses/0/stops: "GPUStack's UI, API and scheduler stop for minutes. Up to version 2.2 no model answers either"}
   a node without GPUStack components is safe:
     {ask: [plain], verdict: safe, outcome: finishes, exit: 0, absent: [install-not-found]}
   placement lists each workload of the chart as a component:

@@ -18,6 +18,7 @@ cases:
       /findings/0/remedy/text: "free room on another node, or loosen the pods' scheduling rules. The scheduler says: node(s) didn't satisfy existing pods anti-affinity rules"
   two replicas with only one eligible node are not called a single replica:
     ask: [placement, -A, --with, "kubectl taint node n2 own=guard:NoSchedule"]
-    verdict: safe
+    verdict: at-risk
     exit: 0
-    document: {/headline/text: "No finding counts against this placement. All replicas on one node: guard, web."}
+    findings: [rollout-stalls: at-risk]
+    absent: [single-replica]

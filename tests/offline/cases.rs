@@ -18,6 +18,8 @@ use crate::{each, fail_on_problems, name_of, recordings, sample, withheld, wordi
 struct Cluster {
     /// Ready nodes with 16 cpu, 64Gi and room for 110 pods.
     nodes: Vec<String>,
+    /// The name of a recording whose objects the cluster starts from.
+    recording: Option<String>,
     /// Namespaces to create in addition to those in `run`.
     #[serde(default)]
     namespaces: Vec<String>,
@@ -87,6 +89,15 @@ struct Case {
     /// An expected substring of standard error.
     #[serde(default)]
     says: String,
+    /// Substrings that the text output must have. Line breaks count as spaces.
+    #[serde(default)]
+    shows: Vec<String>,
+    /// Substrings that neither the text output nor standard error may have.
+    #[serde(default)]
+    hides: Vec<String>,
+    /// Whether `--complete` is not passed, although no kind is left out.
+    #[serde(default)]
+    partial: bool,
     /// Kinds to leave out of the input. If there are any, `--complete` is not passed.
     #[serde(default)]
     without: Vec<String>,
@@ -107,7 +118,9 @@ pub fn trials(file: &Path) -> Vec<Trial> {
     let shared = Arc::clone(&input);
     let flags = [vec!["--force".to_owned()], cluster.each_flags].concat();
     let each = move || each::compare_with_single_preflights(&flags, &shared);
-    let in_sample = sample::is_exhaustive() || sample::contains(&name, recordings::SAMPLE_RATIO);
+    let has_nodes = input.objects.iter().any(|object| object["kind"] == "Node");
+    let in_sample =
+        has_nodes && (sample::is_exhaustive() || sample::contains(&name, recordings::SAMPLE_RATIO));
     let mut trials = Vec::from_iter(in_sample.then(|| Trial::test(format!("each/{name}"), each)));
     for (title, case) in cluster.cases {
         let input = Arc::clone(&input);
@@ -119,6 +132,11 @@ pub fn trials(file: &Path) -> Vec<Trial> {
 impl Cluster {
     fn objects(&self) -> Vec<Value> {
         let mut objects: Vec<Value> = self.nodes.iter().map(|name| node(name)).collect();
+        objects.extend(
+            self.recording
+                .iter()
+                .flat_map(|it| recordings::find_by_name(it).load().input.objects.clone()),
+        );
         let used =
             self.run.keys().filter_map(|name| name.split_once('/')).map(|(namespace, _)| namespace);
         let mut namespaces: Vec<&str> =
@@ -138,7 +156,7 @@ impl Cluster {
     }
 }
 
-fn node(name: &str) -> Value {
+pub fn node(name: &str) -> Value {
     json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}}, "spec": {},
            "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}})
 }
@@ -214,7 +232,7 @@ impl Case {
         let mut arguments = self.ask.clone();
         let partial;
         let input = if self.without.is_empty() {
-            arguments.push("--complete".to_owned());
+            arguments.extend((!self.partial).then(|| "--complete".to_owned()));
             input
         } else {
             let kinds: Vec<_> = gpustack_ha::cluster::kinds::Kind::ALL
@@ -296,6 +314,14 @@ impl Case {
         }
         if answer.document.is_some() {
             problems.extend(wording::wording_problems(document, &answer.page, &input.objects));
+        }
+        let text = Vec::from_iter(answer.page.split_whitespace()).join(" ");
+        for part in self.shows.iter().filter(|part| !text.contains(*part)) {
+            problems.push(format!("{part:?} is not shown in:\n{}", answer.page));
+        }
+        for part in self.hides.iter().filter(|it| text.contains(*it) || answer.errors.contains(*it))
+        {
+            problems.push(format!("{part:?} is shown in:\n{}{}", answer.page, answer.errors));
         }
         if !answer.errors.contains(&self.says) {
             problems.push(format!("{:?} is not said but {:?}", self.says, answer.errors));

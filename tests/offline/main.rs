@@ -7,6 +7,7 @@ mod cases;
 #[path = "../control_plane/compare.rs"]
 mod compare;
 mod each;
+mod grading;
 mod loads;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/observed.rs"]
@@ -37,6 +38,7 @@ use serde_json::{Value, json};
 fn main() {
     let mut trials = recordings::trials();
     trials.extend(captures::trials());
+    trials.extend(grading::trials());
     trials.extend(snapshots::trials());
     trials.extend(withheld::trials());
     for file in yaml_files("tests/clusters") {

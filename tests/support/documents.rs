@@ -47,6 +47,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         fallback_remedies: Vec::new(),
         stays_up: false,
         harm: Harm::UNRATED,
+        aliases: Vec::new(),
         accepted: false,
         location: None,
         values_key: None,

@@ -1,7 +1,7 @@
 //! Computes the document's figures: Ready pods per workload.
 
 use crate::checks::saturating_i64;
-use crate::document::preflight::{CountRange, WorkloadLoss};
+use crate::document::preflight::{CountRange, OutageImpact, WorkloadLoss};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
@@ -40,7 +40,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
         let desired = entry.desired.unwrap_or(entry.ready_before);
         // A workload that is already short of replicas may lose its quorum with the next one.
         let may_lose_majority = entry.ready_before < desired && 2 * lowest <= desired;
-        let quorum_loss = super::quorum::quorum_loss_certainty(trace, index);
+        let quorum_loss = super::quorum::quorum_loss_certainty(context, index);
         if lowest > 0
             && after.least >= entry.ready_before
             && !may_lose_majority
@@ -59,7 +59,10 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             lowest,
             always_down: trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0),
             downtime_seconds: None,
-            impact: outages::outage_impact(context, index),
+            impact: OutageImpact {
+                lacks_majority: may_lose_majority && lowest > 0,
+                ..outages::outage_impact(context, index)
+            },
             after,
             after_uncordon: match after.least < entry.ready_before {
                 true => ready_range_after_uncordon(trace, index),

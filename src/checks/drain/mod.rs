@@ -23,7 +23,6 @@ mod issue;
 mod jobs;
 pub(crate) mod leaders;
 mod loads;
-mod local_data;
 mod local_traffic;
 pub(crate) mod losses;
 mod missed_mutations;
@@ -53,17 +52,19 @@ pub(crate) mod workloads;
 
 use std::time::Duration;
 
+use crate::checks::impact::workload::Role;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::kubectl::CommandBuilder;
+use crate::document::preflight::WorkloadLoss;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::state::RunState;
 use crate::simulation::eviction::trace::Trace;
 
@@ -81,6 +82,10 @@ pub struct CheckContext<'a> {
     /// The drain's flags as command-line arguments.
     pub flag_args: &'a [String],
     pub drained_by: DrainedBy,
+    /// The losses under the worst assumptions. Empty while they are being computed.
+    losses: &'a [WorkloadLoss],
+    /// The longest outage that the user tolerates.
+    max_downtime: Option<Duration>,
     after_uncordon: unschedulable::ReasonsAfterUncordon,
 }
 
@@ -98,7 +103,6 @@ const CHECKS: &[&[DrainCheck]] = &[
     terminating::CHECKS,
     awaited::CHECKS,
     pods::CHECKS,
-    local_data::CHECKS,
     local_traffic::CHECKS,
     quorum::CHECKS,
     jobs::CHECKS,
@@ -115,6 +119,11 @@ impl CheckContext<'_> {
             return None;
         }
         self.install?.component_of(namespace, name)
+    }
+
+    fn role(&self, workload: WorkloadId) -> Role {
+        let model = &self.trace.model;
+        Role::in_model(model, self.install, &model.workloads[workload])
     }
 
     /// Returns the names of the drained nodes, in drain order.

@@ -1,8 +1,7 @@
-//! Estimates how long each outage lasts, rates the findings by harm, and applies `--max-downtime`.
-
-use std::time::Duration;
+//! Estimates how long each outage lasts, and rates the findings by harm.
 
 use crate::catalog::operators;
+use crate::checks::impact::backend::Criticality;
 use crate::checks::object_ref;
 use crate::cluster::objects::Pod;
 use crate::cluster::objects::WorkloadKind;
@@ -12,8 +11,7 @@ use crate::document::harm::{Harm, HarmClass};
 use crate::document::preflight::{OutageImpact, WorkloadLoss};
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::{scheduling, startup};
-use crate::simulation::eviction::ids::{BackendId, WorkloadId};
-use crate::simulation::eviction::model::Model;
+use crate::simulation::eviction::ids::WorkloadId;
 
 use super::leaders::DrainedLeader;
 use super::outcome::BLOCKING_CODES;
@@ -22,10 +20,6 @@ use super::{CheckContext, serving};
 /// The wait until a volume is detached from a healthy node. The cluster keeps no record of it. The
 /// time to attach it is already part of a pod's start.
 const DETACH_DURATION: DurationRange = DurationRange::new(0, 30);
-
-/// Values of the label `k8s-app` on cluster DNS pods
-/// (`cmd/kubeadm/app/phases/addons/dns/manifests.go`, and CoreDNS's chart).
-const DNS_APP_LABELS: [&str; 2] = ["kube-dns", "coredns"];
 
 /// Codes of the findings that report a workload's loss of Ready pods.
 const POD_LOSS_CODES: [Code; 9] = [
@@ -57,27 +51,17 @@ pub(super) fn outage_impact(context: &CheckContext<'_>, workload: WorkloadId) ->
     let backends = Vec::from_iter(
         model.backends.ids_where(|it| it.candidates.iter().any(|pod| members.contains(pod))),
     );
-    let is_dns = |pod: &Pod| {
-        pod.metadata.labels.get_str("k8s-app").is_some_and(|it| DNS_APP_LABELS.contains(&it))
-    };
+    let criticality =
+        backends.iter().filter_map(|id| Criticality::in_model(model, context.install, *id));
     let services = backends.iter().map(|id| &model.backends[*id]);
     OutageImpact {
-        is_dependency: backends.iter().any(|id| is_called_by_api_server(model, *id))
-            || evicted_pods(context, workload).any(is_dns),
+        importance: context.role(workload).importance(criticality.max()),
         services: services.map(|it| object_ref("Service", &it.namespace, &it.name)).collect(),
         ready_precondition: evicted_pods(context, workload).find_map(|pod| {
             operators::identify_operator(context.snapshot, pod)?.ready_precondition()
         }),
-        loses_data: false,
+        ..OutageImpact::default()
     }
-}
-
-/// Returns whether the backend serves an admission webhook, an aggregated API or a conversion
-/// webhook.
-fn is_called_by_api_server(model: &Model<'_>, id: BackendId) -> bool {
-    model.webhooks.iter().any(|hook| hook.backend == Some(id))
-        || model.apis.iter().any(|(_, backend)| *backend == id)
-        || model.conversions.iter().any(|(_, backend)| *backend == id)
 }
 
 /// Estimates how long the workload has no Ready pod. Returns `None` if it stays up, if the outage
@@ -131,36 +115,27 @@ fn waits_for_a_webhook(context: &CheckContext<'_>, workload: WorkloadId) -> bool
 
 fn has_attached_volume(context: &CheckContext<'_>, pod: &Pod) -> bool {
     let snapshot = context.snapshot;
-    let sources = pod.spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref());
     let claims =
-        sources.filter_map(|it| snapshot.claims.find(&pod.metadata.namespace, &it.claim_name));
+        pod.spec.claim_names().filter_map(|it| snapshot.claims.find(&pod.metadata.namespace, it));
     claims.filter_map(|claim| scheduling::single_attach_volume(snapshot, claim)).any(|single| {
         let name = Some(single.volume.metadata.name.as_str());
-        snapshot.volume_attachments.all().map_or(true, |attachments| {
-            attachments.iter().any(|it| it.spec.source.persistent_volume_name.as_deref() == name)
-        })
+        single.is_in_tree()
+            || snapshot.volume_attachments.all().map_or(true, |attachments| {
+                attachments
+                    .iter()
+                    .any(|it| it.spec.source.persistent_volume_name.as_deref() == name)
+            })
     })
 }
 
-/// Gives each finding its harm and its duration, and lowers the outages within `limit` to `info`.
-pub(super) fn assign_harm_and_duration(
-    findings: &mut [Finding],
-    losses: &[WorkloadLoss],
-    limit: Option<Duration>,
-) {
+/// Gives each finding its harm and its duration.
+pub(super) fn assign_harm_and_duration(findings: &mut [Finding], losses: &[WorkloadLoss]) {
     for finding in findings {
-        let concerned =
-            Vec::from_iter(losses.iter().filter(|loss| finding_reports_loss(finding, loss)));
-        let worst = concerned.iter().copied().max_by_key(|loss| loss.outage_harm());
+        let concerned = losses.iter().filter(|loss| finding_reports_loss(finding, loss));
+        let worst = concerned.max_by_key(|loss| loss.outage_harm());
         finding.harm = finding_harm(finding, worst);
-        let Some(worst) = worst.filter(|loss| loss.is_down()) else { continue };
-        add_duration(finding, worst);
-        if matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby)
-            && finding.severity == Severity::AtRisk
-            && concerned.iter().all(|loss| is_tolerable(loss, limit))
-        {
-            finding.severity = Severity::Info;
-            finding.evidence.push("the outage ends within --max-downtime".to_owned());
+        if let Some(worst) = worst.filter(|loss| loss.is_down()) {
+            add_duration(finding, worst);
         }
     }
 }
@@ -174,7 +149,8 @@ fn finding_reports_loss(finding: &Finding, loss: &WorkloadLoss) -> bool {
 fn finding_harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
     let is_certain = finding.certainty == Certainty::Certain;
     let class = match (finding.code, loss) {
-        (Code::LocalData | Code::UnmanagedPod | Code::OrphanedPod, _) => HarmClass::DataLoss,
+        (Code::WebhookDeadlock, _) => HarmClass::Cascade,
+        (Code::UnmanagedPod | Code::OrphanedPod, _) => HarmClass::NeedsAction,
         (code, _) if BLOCKING_CODES.contains(&code) => HarmClass::NeedsAction,
         (Code::JobInterrupted, _) if is_certain => HarmClass::NeedsAction,
         // If the pod was its workload's last, the finding about the workload reports that.
@@ -204,23 +180,13 @@ fn add_duration(finding: &mut Finding, loss: &WorkloadLoss) {
     }
 }
 
-/// Returns whether a short outage is all that happens to the workload.
-fn is_tolerable(loss: &WorkloadLoss, limit: Option<Duration>) -> bool {
-    let may_have_a_quorum = loss.kind == WorkloadKind::StatefulSet && loss.desired >= 3;
-    loss.downtime_seconds.is_some_and(|seconds| seconds.is_within(limit))
-        && loss.after.least >= loss.before.min(2)
-        && !may_have_a_quorum
-        // GPUStack's components serve models again only some time after they are Ready.
-        && loss.stops.is_none()
-}
-
 /// Marks the workloads that lose data.
 pub(super) fn mark_lost_data(losses: &mut [WorkloadLoss], findings: &[Finding]) {
     let lost =
         findings.iter().filter(|it| it.code == Code::LocalData && it.severity > Severity::Info);
     for finding in lost {
         for loss in losses.iter_mut().filter(|loss| loss.matches_finding(finding)) {
-            loss.impact.loses_data = true;
+            loss.impact.lost_data = loss.impact.lost_data.max(Some(finding.harm.class));
         }
     }
 }

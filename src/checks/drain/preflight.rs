@@ -4,8 +4,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::checks::results::{GapGroup, build_header, not_assessed_findings, sort_findings};
-use crate::checks::{acceptance, control_plane, object_ref};
+use crate::checks::impact::conclusion::{Alternatives, Conclusion};
+use crate::checks::results::build_header;
+use crate::checks::{control_plane, object_ref};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::action::{PlanAction, PlanCommand};
@@ -211,41 +212,37 @@ impl DrainSummary {
         // The last trace assumes the worst about what is unknown.
         let last = &traces[traces.len() - 1];
         let mut losses = losses::workload_losses(&check_context(last, installations, request));
-        let findings_per_trace: Vec<Vec<Finding>> = traces
-            .iter()
-            .map(|trace| {
-                let context = check_context(trace, installations, request);
-                let mut findings: Vec<Finding> =
-                    CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
-                escalate_joint_causes(trace, &mut findings);
-                outages::assign_harm_and_duration(&mut findings, &losses, request.max_downtime);
-                acceptance::mark_accepted(&request.accept, &mut findings);
-                findings
-            })
-            .collect();
+        let findings_per_trace = traces.iter().map(|trace| {
+            let context =
+                CheckContext { losses: &losses, ..check_context(trace, installations, request) };
+            let mut findings: Vec<Finding> =
+                CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
+            escalate_joint_causes(trace, &mut findings);
+            outages::assign_harm_and_duration(&mut findings, &losses);
+            findings
+        });
+        let mut alternatives = Alternatives::new(findings_per_trace.collect(), &request.accept);
+        let drain = drain_result(traces, &alternatives.proven);
+        alternatives.differ |= drain.outcome == DrainOutcome::Unknown;
         let mut gaps = collect_gaps(traces);
-        let mut findings = common_findings(&findings_per_trace);
-        // Two traces can be equally bad for different reasons and share no finding. The result is
-        // unknown in that case too.
-        let verdict = Verdict::from_findings(&findings);
-        let drain = |findings: &[Finding]| drain_result(traces, findings);
-        let differ =
-            findings_per_trace.iter().any(|findings| Verdict::from_findings(findings) != verdict)
-                || drain(&findings).outcome == DrainOutcome::Unknown;
-        gaps.extend(unreached_node_gap(&findings, &drain(&findings)));
+        gaps.extend(unreached_node_gap(&alternatives.proven, &drain));
         // A refused drain evicts nothing, so missing data cannot change the result.
-        if drain(&findings).per_node.iter().all(|node| {
+        if drain.per_node.iter().all(|node| {
             node.outcome == DrainOutcome::Refused && node.certainty == Certainty::Certain
         }) {
             gaps.clear();
         }
-        if verdict == Verdict::Unsafe && !differ {
-            // The drain is unsafe whatever the missing data contains.
-            gaps = gaps.into_iter().map(|gap| Gap { decisive: false, ..gap }).collect();
-        }
-        let gap_groups = GapGroup::group_by_cause(&gaps, differ);
+        let gaps = alternatives.settle_gaps(gaps);
+        // The first trace assumes that everything unknown is harmless.
+        let DrainResult { outcome, certainty, .. } =
+            drain_result(&traces[..1], &alternatives.best_case);
         let object = object_ref("Node", "", request.nodes.first().map_or("", String::as_str));
-        findings.extend(not_assessed_findings(&gap_groups, &object, &request.kubectl));
+        let Conclusion { findings, not_assessed, provided } = alternatives.conclude(
+            &gaps,
+            &object,
+            &describe_evicted_workloads(last),
+            &request.kubectl,
+        );
         if let [best, _, ..] = traces {
             widen_losses_to_best_case(
                 &mut losses,
@@ -254,27 +251,18 @@ impl DrainSummary {
         }
         outages::mark_lost_data(&mut losses, &findings);
         WorkloadLoss::sort_by_harm(&mut losses);
-        acceptance::mark_accepted(&request.accept, &mut findings);
-        sort_findings(&mut findings);
-        // The first trace assumes that everything unknown is harmless.
-        let provided = ConditionalResult::new(
-            GapGroup::conditions(&gap_groups, &describe_evicted_workloads(last)),
-            &findings_per_trace[0],
-        )
-        .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown)
-        .map(|provided| {
-            let DrainResult { outcome, certainty, .. } =
-                drain_result(&traces[..1], &findings_per_trace[0]);
-            ConditionalResult { outcome: Some(outcome), certainty, ..provided }
-        });
         let is_removed = |index: &CandidateId| {
             !last.model.candidates[*index].is_victim && worst_action(last, *index).removes_pod()
         };
         Self {
             drain: drain_result(traces, &findings),
             findings,
-            not_assessed: GapGroup::entries(&gap_groups),
-            provided,
+            not_assessed,
+            provided: provided.map(|it| ConditionalResult {
+                outcome: Some(outcome),
+                certainty,
+                ..it
+            }),
             removed_pods: last.model.candidates.ids().filter(is_removed).count(),
             losses,
             pending_pods: losses::pending_pod_count(last),
@@ -297,6 +285,8 @@ fn check_context<'a>(
         kubectl: &request.kubectl,
         flag_args: &request.flag_args,
         drained_by: request.drained_by,
+        losses: &[],
+        max_downtime: request.max_downtime,
         after_uncordon: Default::default(),
     }
 }
@@ -370,29 +360,6 @@ fn templates_with_victims(
         }
         victims.extend(next);
     }
-}
-
-/// Returns the findings that occur under every assumption, each in its mildest form. A certain
-/// finding is worded as in the best case, because the other forms may state an unknown as fact.
-pub(in crate::checks) fn common_findings(all: &[Vec<Finding>]) -> Vec<Finding> {
-    let Some((last, all)) = all.split_last() else { return Vec::new() };
-    last.iter()
-        .filter_map(|finding| {
-            let mut mildest = finding.clone();
-            for (index, others) in all.iter().enumerate() {
-                let same = others
-                    .iter()
-                    .find(|other| other.code == finding.code && other.object == finding.object)?;
-                let order =
-                    (same.severity, same.certainty).cmp(&(mildest.severity, mildest.certainty));
-                let best_case = index == 0 && same.certainty == Certainty::Certain;
-                if order.is_lt() || order.is_eq() && best_case {
-                    mildest = same.clone();
-                }
-            }
-            Some(mildest)
-        })
-        .collect()
 }
 
 /// Extends each loss's range of Ready pods after the uncordon to the best case, so that an

@@ -1,21 +1,17 @@
 //! Reports `quorum-lost` for StatefulSets that are left without a majority of their replicas.
-//!
-//! No API object says whether an application needs a quorum. etcd, RabbitMQ, ZooKeeper, Vault and
-//! most replicated databases do, and they run as StatefulSets of three or more replicas.
 
-use crate::catalog::operators;
+use crate::checks::impact::workload::grade_quorum;
 use crate::checks::{create_pdb_command, join_names, new_finding, object_ref};
 use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Certainty, Finding, Remedy};
 use crate::document::harm::{Harm, HarmClass};
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::ids::WorkloadId;
 use crate::simulation::eviction::model::Workload;
-use crate::simulation::eviction::trace::Trace;
 use crate::simulation::frequency::Frequency;
 
 use super::remaining::ready_after_drain;
@@ -23,36 +19,20 @@ use super::{CheckContext, DrainCheck};
 
 pub(super) const CHECKS: &[DrainCheck] = &[check_lost_quorums];
 
-/// The smallest number of members whose majority survives the loss of one.
-const MIN_MEMBERS: i64 = 3;
-
-/// Returns the number of members, if the workload may need a quorum.
-pub(in crate::checks) fn member_count(trace: &Trace<'_>, entry: &Workload<'_>) -> Option<i64> {
-    // Strimzi runs Kafka's brokers and controllers in its own kind of StatefulSet.
-    let stateful = matches!(entry.key.kind.as_str(), "StatefulSet" | "StrimziPodSet");
-    let members = entry.desired.unwrap_or(entry.pods_before);
-    if !stateful || !entry.fully_read || members < MIN_MEMBERS {
-        return None;
-    }
-    // The StatefulSets of a LeaderWorkerSet hold the shards of a model, which do not vote.
-    let pod = trace.model.candidates[*entry.members.first()?].pod;
-    let info = operators::identify_operator(trace.model.snapshot, pod);
-    (!info.is_some_and(|info| info.restarts_whole_group())).then_some(members)
-}
-
 /// Returns how certain it is that the drain takes the workload's majority, or `None` if it keeps
 /// the majority or had none.
-pub(super) fn quorum_loss_certainty(trace: &Trace<'_>, id: WorkloadId) -> Option<Certainty> {
-    let entry = &trace.model.workloads[id];
-    let half = member_count(trace, entry)? / 2;
-    if entry.ready_before <= half {
-        return None;
-    }
-    if trace.frequency(|end| end.workload_lows[id].certain <= half) == Frequency::Always {
-        return Some(Certainty::Certain);
-    }
-    let mut ends = trace.final_states.iter();
-    ends.any(|end| end.workload_lows[id].possible <= half).then_some(Certainty::Possible)
+pub(super) fn quorum_loss_certainty(
+    context: &CheckContext<'_>,
+    id: WorkloadId,
+) -> Option<Certainty> {
+    let (trace, role) = (context.trace, context.role(id));
+    let entry = Some(&trace.model.workloads[id]).filter(|entry| entry.fully_read)?;
+    let is_lost = |lowest| role.loses_quorum(entry.ready_before, lowest);
+    let frequency = Frequency::from_bounds(
+        trace.frequency(|end| is_lost(end.workload_lows[id].certain)),
+        trace.frequency(|end| is_lost(end.workload_lows[id].possible)),
+    );
+    frequency.certainty()
 }
 
 fn check_lost_quorums(context: &CheckContext<'_>) -> Vec<Finding> {
@@ -61,8 +41,8 @@ fn check_lost_quorums(context: &CheckContext<'_>) -> Vec<Finding> {
 
 fn lost_quorum_finding(context: &CheckContext<'_>, id: WorkloadId) -> Option<Finding> {
     let (trace, model) = (context.trace, &context.trace.model);
-    let (certainty, entry) = (quorum_loss_certainty(trace, id)?, &model.workloads[id]);
-    let (key, members) = (&entry.key, member_count(trace, entry)?);
+    let (certainty, entry) = (quorum_loss_certainty(context, id)?, &model.workloads[id]);
+    let (key, members) = (&entry.key, context.role(id).voters?);
     let majority = members / 2 + 1;
     let lowest = trace.final_states.iter().map(|end| end.workload_lows[id].possible).min()?;
     let until = match ready_after_drain(trace, id).least >= majority {
@@ -72,10 +52,8 @@ fn lost_quorum_finding(context: &CheckContext<'_>, id: WorkloadId) -> Option<Fin
         }
         false => "until you fix it".to_owned(),
     };
-    let (severity, has) = match certainty {
-        Certainty::Certain => (Severity::AtRisk, "has"),
-        Certainty::Possible => (Severity::Info, "may have"),
-    };
+    let severity = grade_quorum(certainty);
+    let has = if certainty == Certainty::Certain { "has" } else { "may have" };
     let message = format!(
         "{} may lose its quorum: it {has} {lowest} of {members} pods Ready {until}",
         key.name

@@ -1,25 +1,23 @@
-//! Volume checks for evicted pods: `volume-detach-wait`, `local-data` for hostPath volumes, and the
+//! Volume checks for evicted pods: `volume-detach-wait`, `local-data`, and the
 //! evidence and remedy for `volume-pinned`.
 
 use std::collections::BTreeMap;
 
+use crate::checks::impact::data::{self, LostPod};
 use crate::checks::{join_names, new_finding, object_ref};
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::kubernetes::host_paths;
 use crate::kubernetes::scheduling::{self, Occupant};
-use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
+use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, Workload};
 use crate::simulation::eviction::state::ReplacementStage;
 use crate::simulation::frequency::Frequency;
 
 use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[DrainCheck] =
-    &[check_volume_detach, check_host_path_claims, check_host_path_volumes];
+pub(super) const CHECKS: &[DrainCheck] = &[check_volume_detach, check_local_data];
 
 /// Labels that give a volume's zone.
 const ZONE_LABELS: [&str; 2] =
@@ -106,13 +104,13 @@ fn read_write_once_pod_conflict<'a>(
 ) -> Option<(&'a str, &'a str)> {
     let (snapshot, model) = (context.snapshot, &context.trace.model);
     let members: Vec<&Pod> = entry.members.iter().map(|id| model.candidates[*id].pod).collect();
-    members.iter().flat_map(|pod| claim_names(pod)).find_map(|name| {
+    members.iter().flat_map(|pod| pod.spec.claim_names()).find_map(|name| {
         let claim = snapshot.claims.find(&entry.key.namespace, name)?;
         let is_exclusive = claim.spec.access_modes.iter().any(|mode| mode == "ReadWriteOncePod");
         let mut others = snapshot.pods.loaded_in_namespace(&entry.key.namespace).filter(|other| {
             !members.iter().any(|pod| pod.key() == other.key())
                 && !other.is_finished()
-                && claim_names(other).any(|other| other == name)
+                && other.spec.claim_names().any(|other| other == name)
         });
         let other = others.next().filter(|_| is_exclusive)?;
         Some((claim.metadata.name.as_str(), other.metadata.name.as_str()))
@@ -132,20 +130,13 @@ fn check_volume_detach(context: &CheckContext<'_>) -> Vec<Finding> {
         {
             continue;
         }
-        for name in claim_names(pod) {
+        for name in pod.spec.claim_names() {
             if let Some(finding) = detach_finding(context, candidate, name, elsewhere) {
                 findings.entry((pod.metadata.namespace.as_str(), name)).or_insert(finding);
             }
         }
     }
     findings.into_values().collect()
-}
-
-/// Returns the names of the pod's PVCs.
-fn claim_names(pod: &Pod) -> impl Iterator<Item = &str> {
-    let sources =
-        pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
-    sources.map(|source| source.claim_name.as_str())
 }
 
 /// Builds the finding for a PVC whose single-node volume is, or may be, attached to the pod's node.
@@ -168,6 +159,7 @@ fn detach_finding(
         describe_topology(single.volume)
     );
     let (known, attached) = match snapshot.volume_attachments.all() {
+        _ if single.is_in_tree() => (true, format!("the controller attaches it to {node}")),
         Ok(attachments) => {
             let attachment = attachments.iter().find(|attachment| {
                 attachment.spec.node_name == node
@@ -219,104 +211,23 @@ fn pods_sharing_claim(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -
             && other.metadata.namespace == pod.metadata.namespace
             && other.node() == Some(node)
             && !other.is_finished()
-            && claim_names(other).any(|other| other == claim)
+            && other.spec.claim_names().any(|other| other == claim)
     });
     others.map(|other| other.metadata.name.clone()).collect()
 }
 
-/// Reports PVCs backed by a hostPath volume, whose data stays behind when the pod moves.
-///
-/// The directory might be on a shared file system, but no API object says so.
-fn check_host_path_claims(context: &CheckContext<'_>) -> Vec<Finding> {
-    let (snapshot, trace) = (context.snapshot, context.trace);
-    let mut findings: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
-    for (index, candidate) in trace.model.candidates.with_ids() {
-        let pod = candidate.pod;
-        let mut claims = claim_names(pod).peekable();
-        if claims.peek().is_none()
-            || pod.is_finished()
-            || move_frequency(context, index) == Frequency::Never
-        {
-            continue;
-        }
-        let namespace = pod.metadata.namespace.as_str();
-        let node = trace.model.node_of(candidate);
-        for name in claims {
-            let claim = snapshot.claims.find(namespace, name);
-            let volume = claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
-            let Some(volume) = volume.filter(|volume| volume.spec.host_path.is_some()) else {
-                continue;
-            };
-            let finding = new_finding(
-                Code::LocalData,
-                Severity::AtRisk,
-                Certainty::Possible,
-                object_ref("PersistentVolumeClaim", namespace, name),
-                format!(
-                    "the replacement of {} may start without the data of claim {}, which stays on \
-                        {node}",
-                    pod.metadata.name, name
-                ),
-            )
-            .on_node(node)
-            .with_evidence(vec![format!(
-                "volume {} is a hostPath, and nothing keeps its pods on {node}",
-                volume.metadata.name
-            )])
-            .with_consequence("it uses the directory of its new node, which is usually empty")
-            .with_remedy(
-                Remedy::new(
-                    "drain if all nodes share that directory. Otherwise move the data to a \
-                        network volume first",
-                )
-                .with_command(context.kubectl.read_only_script([
-                    "get",
-                    "persistentvolume",
-                    &volume.metadata.name,
-                    "-o",
-                    "yaml",
-                ])),
-            );
-            findings.entry((namespace, name)).or_insert(finding);
-        }
-    }
-    findings.into_values().collect()
-}
-
-/// Reports workloads that keep data directly in a hostPath volume, with one finding per workload.
-fn check_host_path_volumes(context: &CheckContext<'_>) -> Vec<Finding> {
-    let model = &context.trace.model;
-    let mut findings: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
-    for (index, candidate) in model.candidates.with_ids() {
-        let pod = candidate.pod;
-        let Some((path, workload)) = host_paths::data_directory(&pod.spec).zip(candidate.workload)
-        else {
-            continue;
-        };
-        if move_frequency(context, index) == Frequency::Never {
-            continue;
-        }
-        let (key, node) = (&model.workloads[workload].key, model.node_of(candidate));
-        // Other kinds mostly use a hostPath as a cache, or to read files that every node has.
-        let severity =
-            if key.kind == WorkloadKind::StatefulSet { Severity::AtRisk } else { Severity::Info };
-        let finding = new_finding(
-            Code::LocalData,
-            severity,
-            Certainty::Possible,
-            object_ref(&key.kind, &key.namespace, &key.name),
-            format!("the replacement of {} may start without its data in {path} of {node}", pod.metadata.name),
-        )
-        .on_node(node)
-        .with_fact(format!("{path} is a hostPath, and the pod has no claim"))
-        .with_consequence("it uses the directory of its new node, which is usually empty")
-        .with_remedy(Remedy::new(
-            "drain if all nodes share that directory, or if its data is replicated. Otherwise move the data \
-                to a volume first",
-        ));
-        findings.entry(workload).or_insert(finding);
-    }
-    findings.into_values().collect()
+fn check_local_data(context: &CheckContext<'_>) -> Vec<Finding> {
+    let (model, ends) = (&context.trace.model, &context.trace.final_states);
+    let removed = model.candidates.with_ids().filter(|(id, _)| context.may_be_removed(*id));
+    let lost = removed.map(|(id, candidate)| LostPod {
+        pod: candidate.pod,
+        workload: candidate.workload.map(|it| &model.workloads[it].key),
+        has_peer: candidate
+            .workload
+            .is_some_and(|it| ends.iter().all(|end| end.workload_lows[it].possible > 0)),
+        moves: move_frequency(context, id) != Frequency::Never,
+    });
+    data::findings(context.snapshot, context.kubectl, &Vec::from_iter(lost))
 }
 
 /// Returns how often the pod's replacement is scheduled on another node.

@@ -5,12 +5,14 @@
 //! Only a workload's first finding carries the severity of the loss. The others keep their own
 //! severity, which is often informational.
 
-use crate::checks::{grade_by_frequency, new_finding, object_ref};
+use crate::checks::impact::Outage;
+use crate::checks::impact::workload::{Unavoidable, WorkloadImpact};
+use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::preflight::name_with_role;
-use crate::gpustack::components::{ComponentId, LossImpact};
+use crate::gpustack::components::LossImpact;
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::eviction::ids::{BackendId, CandidateId, WorkloadId};
@@ -42,42 +44,18 @@ fn may_return_to_drained_node<'a>(
     })
 }
 
-/// Whether every final state leaves some workload with no Ready replica (`no_replica_left`), or
-/// with at most one of several (`one_replica_left`).
-///
-/// If so, each workload that may be the affected one is graded as if its loss were certain.
-struct GuaranteedLoss {
-    no_replica_left: bool,
-    one_replica_left: bool,
-}
-
-impl GuaranteedLoss {
-    fn new(context: &CheckContext<'_>) -> Self {
-        let trace = context.trace;
-        // With a single final state or workload, the ordinary grading is already exact.
-        if trace.final_states.len() < 2 || trace.model.workloads.len() < 2 {
-            return Self { no_replica_left: false, one_replica_left: false };
-        }
-        let workloads =
-            trace.model.workloads.ids_where(|entry| loss_interrupts_service(context, entry));
-        Self {
-            no_replica_left: some_workload_always_drops_to(trace, &workloads, 1, 0),
-            one_replica_left: some_workload_always_drops_to(trace, &workloads, 2, 1),
-        }
+/// Returns the losses that every final state has, whichever workload they hit.
+fn unavoidable_losses(context: &CheckContext<'_>) -> Unavoidable {
+    let trace = context.trace;
+    // With a single final state or workload, the ordinary grading is already exact.
+    if trace.final_states.len() < 2 || trace.model.workloads.len() < 2 {
+        return Unavoidable::default();
     }
-
-    /// Like [`grade_by_frequency`], but gives a possible outcome the `certain` severity if `always`
-    /// is set.
-    fn grade(
-        frequency: Frequency,
-        always: bool,
-        certain: Severity,
-        possible: Severity,
-    ) -> Option<(Severity, Certainty)> {
-        match frequency {
-            Frequency::Sometimes if always => Some((certain, Certainty::Possible)),
-            _ => grade_by_frequency(frequency, certain, possible),
-        }
+    let workloads =
+        trace.model.workloads.ids_where(|entry| loss_interrupts_service(context, entry));
+    Unavoidable {
+        stays_down: some_workload_always_drops_to(trace, &workloads, 1, 0),
+        one_left: some_workload_always_drops_to(trace, &workloads, 2, 1),
     }
 }
 
@@ -108,91 +86,56 @@ fn some_workload_always_drops_to(
     always == Frequency::Always
 }
 
-/// Grades a workload's loss of pods, taking the worst of the rules that apply.
-fn loss_severity(
+/// Returns what the drain does to a workload, or `None` if it has nothing to lose.
+fn workload_impact(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    component: Option<ComponentId>,
-    guaranteed: &GuaranteedLoss,
-) -> Option<(Severity, Certainty)> {
-    let trace = context.trace;
-    let loss = component.map(|id| id.info().loss).filter(|loss| *loss != LossImpact::ApiRequests);
-    let before = if loss.is_some() { entry.pods_before } else { entry.ready_before };
+    unavoidable: Unavoidable,
+) -> Option<WorkloadImpact> {
+    let (trace, role) = (context.trace, context.role(index));
+    // Nothing calls the other components, so they work even if they are not Ready.
+    let serves = role.loss == LossImpact::ApiRequests;
+    let before = if serves { entry.ready_before } else { entry.pods_before };
     if before == 0 || entry.desired == Some(0) {
         return None;
     }
+    let ends_with = |count| trace.frequency(|end| count_running(trace, end, index, true) == count);
     let surely_gone = trace.frequency(|end| {
         count_running(trace, end, index, true) == 0
             && !may_return_to_drained_node(trace, end, index)
     });
-    let gone =
-        match (surely_gone, trace.frequency(|end| count_running(trace, end, index, true) == 0)) {
-            (Frequency::Always, _) => Frequency::Always,
-            (_, Frequency::Never) => Frequency::Never,
-            _ => Frequency::Sometimes,
-        };
-    let zero = trace.frequency(|end| end.workload_lows[index].certain == 0);
-    let maybe_zero = trace.frequency(|end| end.workload_lows[index].possible == 0);
-    let paused = match (zero, maybe_zero) {
-        (Frequency::Always, _) => Frequency::Always,
-        (Frequency::Never, Frequency::Never) => Frequency::Never,
-        _ => Frequency::Sometimes,
+    let loss = (context.losses.iter())
+        .find(|loss| loss.matches_workload(&entry.key) && loss.role.as_deref() == entry.role);
+    let outage = Outage {
+        goes_down: Frequency::from_bounds(
+            trace.frequency(|end| end.workload_lows[index].certain == 0),
+            trace.frequency(|end| end.workload_lows[index].possible == 0),
+        ),
+        stays_down: Frequency::from_bounds(surely_gone, ends_with(0)),
+        duration: loss.and_then(|loss| loss.downtime_seconds),
     };
-    let worst = |rows: &[Option<(Severity, Certainty)>]| {
-        rows.iter().flatten().copied().max_by_key(|(severity, certainty)| (*severity, *certainty))
-    };
-    match loss {
-        Some(LossImpact::FeatureLabels) => worst(&[
-            grade_by_frequency(gone, Severity::AtRisk, Severity::Info),
-            grade_by_frequency(paused, Severity::AtRisk, Severity::Info),
-        ]),
-        Some(LossImpact::Storage) => worst(&[
-            grade_by_frequency(gone, Severity::AtRisk, Severity::Info),
-            grade_by_frequency(paused, Severity::Info, Severity::Info),
-        ]),
-        Some(_) => worst(&[
-            grade_by_frequency(paused, Severity::Info, Severity::Info),
-            grade_by_frequency(gone, Severity::Info, Severity::Info),
-        ]),
-        None => {
-            let one_left = if entry.ready_before >= 2 {
-                trace.frequency(|end| count_running(trace, end, index, true) == 1)
-            } else {
-                Frequency::Never
-            };
-            worst(&[
-                GuaranteedLoss::grade(
-                    gone,
-                    guaranteed.no_replica_left && surely_gone != Frequency::Never,
-                    Severity::Unsafe,
-                    Severity::AtRisk,
-                ),
-                grade_by_frequency(paused, Severity::AtRisk, Severity::Info),
-                GuaranteedLoss::grade(
-                    one_left,
-                    guaranteed.one_replica_left,
-                    Severity::AtRisk,
-                    Severity::Info,
-                ),
-                Some((Severity::Info, Certainty::Certain)).filter(|_| {
-                    gone != Frequency::Never
-                        || paused != Frequency::Never
-                        || one_left != Frequency::Never
-                }),
-            ])
-        }
-    }
+    Some(WorkloadImpact {
+        role,
+        before: entry.ready_before,
+        after: loss.map_or(0, |loss| loss.after.least),
+        outage,
+        one_left: if serves && before >= 2 { ends_with(1) } else { Frequency::Never },
+        unavoidable: Unavoidable {
+            stays_down: serves && unavoidable.stays_down && surely_gone != Frequency::Never,
+            ..unavoidable
+        },
+    })
 }
 
 /// Reports the losses of all workloads.
 fn check_workload_losses(context: &CheckContext<'_>) -> Vec<Finding> {
     let leaders = leaders::drained_leaders(context);
-    let guaranteed = GuaranteedLoss::new(context);
+    let unavoidable = unavoidable_losses(context);
     let workloads = context.trace.model.workloads.with_ids();
     let mut findings: Vec<Finding> = Vec::new();
     for finding in workloads
-        .flat_map(|(id, entry)| workload_findings(context, id, entry, &leaders, &guaranteed))
+        .flat_map(|(id, entry)| workload_findings(context, id, entry, &leaders, unavoidable))
     {
         // The roles of one owner share an object, which gets one finding per code.
         match findings.iter_mut().find(|it| it.code == finding.code && it.object == finding.object)
@@ -213,7 +156,7 @@ fn workload_findings(
     index: WorkloadId,
     entry: &Workload<'_>,
     leaders: &[DrainedLeader],
-    guaranteed: &GuaranteedLoss,
+    unavoidable: Unavoidable,
 ) -> Vec<Finding> {
     if !entry.fully_read || !is_affected(context.trace, entry) || is_model(context.trace, entry) {
         return Vec::new();
@@ -224,8 +167,13 @@ fn workload_findings(
     }
     // Jobs are reported in `jobs.rs`, except when their replacements do not run.
     let is_job = controllers.all(|controller| matches!(controller.owner, Owner::Job(_)));
-    let component = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name);
-    let loss = loss_severity(context, index, entry, component, guaranteed).filter(|_| !is_job);
+    let impact = workload_impact(context, index, entry, unavoidable).filter(|_| !is_job);
+    let loss = impact.and_then(|it| it.grade(context.max_downtime)).map(|grade| match grade {
+        // The issue says how certain an informational finding is.
+        (Severity::Info, _) => (Severity::Info, Certainty::Certain),
+        grade => grade,
+    });
+    let is_tolerated = impact.is_some_and(|it| it.is_tolerated(context.max_downtime));
     let mut carried = false;
     let mut findings = Vec::new();
     for issue in workload_issues(context, index, entry, leaders) {
@@ -243,14 +191,12 @@ fn workload_findings(
         };
         let (severity, grade_certainty) =
             carries.map_or((own, certainty), |loss| loss.max((own, certainty)));
-        findings.push(issue_to_finding(
-            context,
-            index,
-            entry,
-            issue,
-            severity,
-            certainty.min(grade_certainty),
-        ));
+        let certainty = certainty.min(grade_certainty);
+        let finding = issue_to_finding(context, index, entry, issue, severity, certainty);
+        findings.push(match is_tolerated && carries.is_some() && severity == Severity::Info {
+            true => finding.with_fact("the outage ends within --max-downtime"),
+            false => finding,
+        });
     }
     findings
 }

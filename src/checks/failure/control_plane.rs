@@ -64,7 +64,7 @@ pub(super) fn redundancy_advice(context: &FailureContext<'_>) -> &'static str {
 fn reword_for_failure(mut finding: Finding, advice: &str) -> Finding {
     let node = &finding.object.name;
     if finding.severity == Severity::Unsafe {
-        finding.harm.class = HarmClass::NeedsAction;
+        finding.harm.class = HarmClass::Cascade;
     }
     match finding.code {
         Code::LastControlPlaneNode => {

@@ -1,6 +1,8 @@
 //! Lists the steps that release the pods and volumes of failed nodes.
 
 use crate::document::action::{ActionObject, PlanAction, PlanCommand};
+use crate::document::codes::Code;
+use crate::document::finding::Finding;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::phrasing::{self, singular_or_plural};
 use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
@@ -47,6 +49,7 @@ impl EmergencyStage {
 pub(super) fn emergency_steps(
     context: &FailureContext<'_>,
     rows: &[WorkloadRecovery],
+    findings: &[Finding],
 ) -> (Vec<PlanCommand>, Vec<PlanCommand>) {
     let helps = rows.iter().any(|row| {
         row.recovery == Recovery::Manual
@@ -64,6 +67,10 @@ pub(super) fn emergency_steps(
     }
     let nodes = context.nodes.to_vec();
     let mut steps = pod_removal_steps(context.model, &nodes);
+    // The taint starts the replacements, so the warning comes right before it.
+    let left_behind = findings.iter().filter(|it| it.code == Code::LocalData);
+    let warnings = left_behind.map(|it| PlanAction::Manual(format!("note that {}", it.message)));
+    steps.splice(1..1, warnings.take(phrasing::MAX_LISTED_NAMES));
     let after_repair = match context.stage {
         EmergencyStage::Taint => PlanAction::ReturnToService(nodes),
         EmergencyStage::Deletion => {

@@ -22,9 +22,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::cluster::snapshot::Snapshot;
-use crate::document::conditional::ConditionalResult;
+use crate::document::accepted::AcceptRule;
+use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Verdict};
 use crate::document::gap::Gap;
+use crate::document::harm::Importance;
 use crate::document::header::Header;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::node_failure::{FailureTimers, NodeFailure, RecoveryCause, WorkloadRecovery};
@@ -35,9 +37,9 @@ use crate::simulation::eviction::model::{Effort, FailureModel, Model};
 use crate::simulation::eviction::trace::Trace;
 
 use self::emergency::EmergencyStage;
-use super::drain::preflight::common_findings;
-use super::results::{self, GapGroup, build_header, not_assessed_findings, sort_findings};
-use super::{acceptance, object_ref};
+use super::impact::conclusion::{Alternatives, Conclusion};
+use super::object_ref;
+use super::results::{self, build_header};
 
 /// The options of `node-failure`.
 #[derive(Clone, Copy, Debug)]
@@ -84,11 +86,12 @@ impl<'a> FailureContext<'a> {
     }
 
     /// Returns the rows of all workloads and all findings.
-    fn evaluate(&self, request: &FailureOptions<'_>) -> (Vec<WorkloadRecovery>, Vec<Finding>) {
+    fn evaluate(&self, accept: &[AcceptRule]) -> (Vec<WorkloadRecovery>, Vec<Finding>) {
         let mut rows = workloads::rows(self);
         rows.extend(unreplaced::rows(self));
         let mut findings = severity::findings(self, &rows);
-        findings.extend(services::findings(self));
+        findings.extend(workloads::lost_data_findings(self));
+        findings.extend(services::findings(self, accept));
         findings.extend(control_plane::findings(self));
         for id in self.failure.nodes.iter() {
             let node = self.model.placement.node(id);
@@ -97,7 +100,6 @@ impl<'a> FailureContext<'a> {
                 findings.extend(current::blocked_pods_finding(node.name(), &waiting));
             }
         }
-        acceptance::mark_accepted(&request.options.accept, &mut findings);
         (rows.into_iter().map(|row| row.recovery).collect(), findings)
     }
 }
@@ -111,13 +113,15 @@ pub(crate) fn assess(
     simulate(baseline, nodes, request.effort, |others, worst| {
         let (mut results, mut gaps) = (Vec::new(), BTreeSet::new());
         for simulated in others.iter().chain([worst]) {
-            results.push(FailureContext::new(simulated, nodes, request).evaluate(request));
+            results.push(
+                FailureContext::new(simulated, nodes, request).evaluate(&request.options.accept),
+            );
             gaps.extend(simulated.trace.gaps.iter().cloned());
         }
         let context = FailureContext::new(worst, nodes, request);
         gaps.extend(control_plane::unknown_members_gap(&context));
         let (rows, findings): (Vec<_>, Vec<_>) = results.into_iter().unzip();
-        build_document(&context, request, merge_rows(rows), &findings, gaps)
+        build_document(&context, request, merge_rows(rows), findings, gaps)
     })
 }
 
@@ -141,7 +145,7 @@ fn merge_rows(mut all: Vec<Vec<WorkloadRecovery>>) -> Vec<WorkloadRecovery> {
     }
     rows.sort_by_cached_key(|row| {
         let is_daemon_set = row.cause == RecoveryCause::DaemonSet;
-        let harm = Reverse((row.harm(), row.is_dependency));
+        let harm = Reverse((row.harm(), row.importance != Importance::Ordinary));
         (is_daemon_set, harm, row.lowest, row.namespace.clone(), row.name.clone())
     });
     rows
@@ -157,33 +161,27 @@ fn build_document(
     context: &FailureContext<'_>,
     request: &FailureOptions<'_>,
     workloads: Vec<WorkloadRecovery>,
-    alternatives: &[Vec<Finding>],
-    mut gaps: BTreeSet<Gap>,
+    alternatives: Vec<Vec<Finding>>,
+    gaps: BTreeSet<Gap>,
 ) -> NodeFailure {
-    let mut findings = common_findings(alternatives);
-    let proven = Verdict::from_findings(&findings);
-    let differ = alternatives.iter().any(|findings| Verdict::from_findings(findings) != proven);
-    if proven == Verdict::Unsafe && !differ {
-        gaps = gaps.into_iter().map(|gap| Gap { decisive: false, ..gap }).collect();
-    }
-    let gaps = GapGroup::group_by_cause(&gaps, differ);
+    let alternatives = Alternatives::new(alternatives, &request.options.accept);
+    let gaps = alternatives.settle_gaps(gaps);
     let about = object_ref("Node", "", context.nodes.first().map_or("", String::as_str));
-    findings.extend(not_assessed_findings(&gaps, &about, context.kubectl));
-    sort_findings(&mut findings);
-    // Within a severity, the findings about workloads come first, in the order of their harm.
+    let Conclusion { mut findings, not_assessed, provided } =
+        alternatives.conclude(&gaps, &about, "a workload", context.kubectl);
+    // Within a severity, the findings about workloads and their data come first, by their harm.
     findings.sort_by_cached_key(|finding| {
         let object = &finding.object;
         let row = workloads.iter().position(|row| {
             row.name == object.name && object.namespace.as_ref() == Some(&row.namespace)
         });
         let is_control_plane = object.kind == "Node" && context.failure.stops_control_plane;
-        (Reverse(finding.severity), !is_control_plane, row.unwrap_or(usize::MAX))
+        let harm = (row.is_some() || finding.code == Code::LocalData).then_some(finding.harm.class);
+        (Reverse(finding.severity), !is_control_plane, Reverse(harm), row)
     });
     let verdict = Verdict::from_findings(&findings);
-    let best = alternatives.first().map_or(&[][..], Vec::as_slice);
-    let provided = ConditionalResult::new(GapGroup::conditions(&gaps, "a workload"), best)
-        .filter(|_| verdict == Verdict::Unknown);
-    let (emergency_steps, after_repair) = emergency::emergency_steps(context, &workloads);
+    let (emergency_steps, after_repair) =
+        emergency::emergency_steps(context, &workloads, &findings);
     let FailureModel { timers, detection, .. } = context.failure;
     NodeFailure {
         header: Header {
@@ -202,6 +200,6 @@ fn build_document(
         emergency_steps,
         after_repair,
         findings,
-        not_assessed: GapGroup::entries(&gaps),
+        not_assessed,
     }
 }

@@ -1,14 +1,14 @@
 //! Reports the webhooks, APIs, Services and leaders that a node failure interrupts.
 
-use std::collections::BTreeMap;
-
-use crate::checks::{grade_by_frequency, new_finding, object_ref};
+use crate::checks::impact::Outage;
+use crate::checks::impact::backend::Criticality;
+use crate::checks::impact::conclusion::keep_worst_per_object;
+use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::{Lease, Pod};
+use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::seconds::DurationRange;
-use crate::gpustack::install;
-use crate::kubernetes::admission;
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::failure::replacement_key;
@@ -16,17 +16,6 @@ use crate::simulation::eviction::ids::BackendId;
 use crate::simulation::frequency::Frequency;
 
 use super::FailureContext;
-
-/// How much the API server needs a backend, in ascending order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Criticality {
-    /// Requests succeed without it.
-    Optional,
-    /// Some requests fail without it.
-    Required,
-    /// The extension guards all pods of a namespace, or belongs to GPUStack's worker or Kueue.
-    Critical,
-}
 
 /// An object that makes the API server call a backend.
 struct Caller {
@@ -38,28 +27,27 @@ struct Caller {
     criticality: Criticality,
 }
 
-pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {
-    // A configuration can have many webhooks, of which the worst is reported.
-    let mut worst: BTreeMap<(Code, ObjectRef), Finding> = BTreeMap::new();
-    for finding in callers(context).iter().filter_map(|caller| caller_finding(context, caller)) {
-        let known =
-            worst.entry((finding.code, finding.object.clone())).or_insert_with(|| finding.clone());
-        if finding.severity > known.severity {
-            *known = finding;
-        }
-    }
+pub(super) fn findings(context: &FailureContext<'_>, accept: &[AcceptRule]) -> Vec<Finding> {
+    let mut called =
+        Vec::from_iter(callers(context).iter().filter_map(|it| caller_finding(context, it)));
+    // A configuration can have many webhooks.
+    keep_worst_per_object(&mut called, accept);
     let services =
         context.model.plain_services.iter().filter_map(|id| service_finding(context, *id));
     let pods = context.model.candidates.iter().filter(|it| !it.is_victim).map(|it| it.pod);
     let leases =
         context.model.baseline.leases_possibly_held_by(pods).filter(|it| !leases::is_heartbeat(it));
     let leaders = leases.filter_map(|it| lease_finding(context, it));
-    worst.into_values().chain(services).chain(leaders).collect()
+    called.into_iter().chain(services).chain(leaders).collect()
 }
 
 fn callers(context: &FailureContext<'_>) -> Vec<Caller> {
     let (model, snapshot) = (context.model, context.snapshot);
     let affected = |backend: &BackendId| context.failure.lost_endpoints[*backend].count > 0;
+    let of_api = |id: BackendId| {
+        let backend = &model.backends[id];
+        Criticality::of_api(snapshot, context.install, (&backend.namespace, &backend.name))
+    };
     let mut callers = Vec::new();
     for hook in &model.webhooks {
         let Some(backend) = hook.backend.filter(affected) else { continue };
@@ -73,11 +61,7 @@ fn callers(context: &FailureContext<'_>) -> Vec<Caller> {
             ),
             title: format!("webhook {}", webhook.name),
             backend,
-            criticality: match admission::fails_closed(webhook) {
-                false => Criticality::Optional,
-                true if admission::blocks_all_pods(snapshot, webhook) => Criticality::Critical,
-                true => criticality_of(context, backend),
-            },
+            criticality: Criticality::of_webhook(snapshot, context.install, configured),
         });
     }
     for (api, backend) in model.apis.iter().filter(|(_, backend)| affected(backend)) {
@@ -86,7 +70,7 @@ fn callers(context: &FailureContext<'_>) -> Vec<Caller> {
             object: object_ref("APIService", "", &api.metadata.name),
             title: format!("API {}", api.metadata.name),
             backend: *backend,
-            criticality: criticality_of(context, *backend),
+            criticality: of_api(*backend),
         });
     }
     for (definition, backend) in model.conversions.iter().filter(|(_, backend)| affected(backend)) {
@@ -95,23 +79,10 @@ fn callers(context: &FailureContext<'_>) -> Vec<Caller> {
             object: object_ref("CustomResourceDefinition", "", &definition.metadata.name),
             title: format!("the conversion webhook of {}", definition.metadata.name),
             backend: *backend,
-            criticality: criticality_of(context, *backend),
+            criticality: of_api(*backend),
         });
     }
     callers
-}
-
-fn criticality_of(context: &FailureContext<'_>, backend: BackendId) -> Criticality {
-    let backend = &context.model.backends[backend];
-    let is_gpustack = context.install.is_some_and(|install| {
-        install::is_kueue_or_worker_service(
-            context.snapshot,
-            install,
-            &backend.namespace,
-            &backend.name,
-        )
-    });
-    if is_gpustack { Criticality::Critical } else { Criticality::Required }
 }
 
 /// Returns how often a backend has no endpoint in the end, and when it has one in the other runs.
@@ -137,13 +108,13 @@ fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Findi
     let backend = &context.model.backends[caller.backend];
     let service = format!("Service {}/{}", backend.namespace, backend.name);
     let lost = context.failure.lost_endpoints[caller.backend].count;
+    let object = object_ref("Service", &backend.namespace, &backend.name);
     if backend.broken.is_some() {
         return None;
     }
     if backend.initial_endpoints() > 0 {
         let seconds = context.failure.detection.most;
         let message = format!("some calls to {service} may fail for up to {seconds} s");
-        let object = object_ref("Service", &backend.namespace, &backend.name);
         return (caller.criticality != Criticality::Optional).then(|| {
             new_finding(
                 Code::FailureCallsTimeOut,
@@ -158,12 +129,9 @@ fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Findi
         });
     }
     let (lasting, downtime) = backend_outage(context, caller.backend);
-    let (severity, certainty) = match caller.criticality {
-        Criticality::Optional => (Severity::Info, Certainty::Certain),
-        Criticality::Required => grade_by_frequency(lasting, Severity::Unsafe, Severity::AtRisk)
-            .unwrap_or((Severity::AtRisk, Certainty::Certain)),
-        Criticality::Critical => (Severity::Unsafe, Certainty::Certain),
-    };
+    let duration = Some(downtime).filter(|_| lasting == Frequency::Never);
+    let outage = Outage { goes_down: Frequency::Always, stays_down: lasting, duration };
+    let (severity, certainty) = caller.criticality.grade(&outage)?;
     let message = describe_outage(&caller.title, lasting, downtime);
     let finding = new_finding(caller.code, severity, certainty, caller.object.clone(), message)
         .with_fact(format!("all endpoints of {service} fail"))
@@ -176,7 +144,7 @@ fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Findi
         .with_remedy(Remedy::new(format!(
             "run the pods behind {service} on more nodes, if they support that"
         )));
-    Some(finding)
+    Some(Finding { aliases: vec![object], harm: caller.criticality.harm(&outage), ..finding })
 }
 
 /// Reports a Service that stays without an endpoint although its workload keeps Ready pods, such as

@@ -1,17 +1,20 @@
-//! Grades each workload's loss in a node failure: `failure-stays-down`, `failure-outage`,
+//! Reports each workload's loss in a node failure: `failure-stays-down`, `failure-outage`,
 //! `failure-fewer-replicas`, `quorum-lost`, `unmanaged-pod` and `job-interrupted`.
 
-use crate::checks::drain::quorum;
+use crate::checks::impact::Outage;
+use crate::checks::impact::workload::{self, Unavoidable, WorkloadImpact};
 use crate::checks::{new_finding, object_ref};
+use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::phrasing;
+use crate::document::preflight::CountRange;
 use crate::gpustack::components::LossImpact;
-use crate::gpustack::serving;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::frequency::Frequency;
 
 use super::workloads::RecoveryRow;
 use super::{FailureContext, advice};
@@ -22,7 +25,7 @@ type Grade = (Code, Severity, Certainty, String);
 pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Vec<Finding> {
     // If some workload stays down in every run, the failure is unsafe whichever one it is.
     let serving: Vec<&RecoveryRow> =
-        rows.iter().filter(|row| is_user_visible_outage(context, row)).collect();
+        rows.iter().filter(|row| is_user_visible_outage(row)).collect();
     let mut runs = 0..context.trace.final_states.len();
     let one_stays_down = runs.all(|run| serving.iter().any(|row| row.final_ready_counts[run] == 0));
     let mut findings: Vec<Finding> = Vec::new();
@@ -30,57 +33,88 @@ pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Ve
         let recovery = &row.recovery;
         let grade = match recovery.kind {
             _ if recovery.cause == RecoveryCause::DaemonSet => grade_daemon_set(context, recovery),
-            WorkloadKind::Job => Some(grade_job(recovery)),
+            WorkloadKind::Job => Some(grade_job(context, recovery)),
             WorkloadKind::Pod => Some(grade_bare_pod(recovery)),
-            _ if recovery.stays_down() => Some(grade_lasting_loss(context, row, one_stays_down)),
-            _ if recovery.goes_down() => Some(grade_outage(context, row)),
-            _ => grade_fewer_replicas(context, recovery),
+            _ => grade_loss(context, row, one_stays_down),
         };
         findings.extend(grade.map(|grade| to_finding(context, row, grade)));
-        findings.extend(grade_quorum(context, row).map(|grade| to_finding(context, row, grade)));
+        findings.extend(grade_quorum(row).map(|grade| to_finding(context, row, grade)));
     }
     findings
 }
 
 /// Returns whether the workload goes down, and its users certainly notice that.
-fn is_user_visible_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
+fn is_user_visible_outage(row: &RecoveryRow) -> bool {
     row.recovery.goes_down()
         && !row.may_be_restored
         && !matches!(row.recovery.kind, WorkloadKind::Job | WorkloadKind::Pod)
-        && component_loss(context, &row.recovery) == LossImpact::ApiRequests
-}
-
-/// Returns what the loss of a GPUStack component means. Any other workload is assumed to serve.
-fn component_loss(context: &FailureContext<'_>, row: &WorkloadRecovery) -> LossImpact {
-    let install = context.install.filter(|_| row.kind == WorkloadKind::Deployment);
-    let component = install.and_then(|install| install.component_of(&row.namespace, &row.name));
-    component.map_or(LossImpact::ApiRequests, |id| id.info().loss)
+        && row.role.loss == LossImpact::ApiRequests
 }
 
 fn certain_if(is_certain: bool) -> Certainty {
     if is_certain { Certainty::Certain } else { Certainty::Possible }
 }
 
-fn grade_lasting_loss(
+fn impact(row: &RecoveryRow, is_timed: bool, one_stays_down: bool) -> WorkloadImpact {
+    let recovery = &row.recovery;
+    let frequency = |happens: bool, is_certain: bool| match (happens, is_certain) {
+        (false, _) => Frequency::Never,
+        (true, false) => Frequency::Sometimes,
+        (true, true) => Frequency::Always,
+    };
+    let is_automatic = recovery.recovery == Recovery::Automatic;
+    // An operator may delay the replacement, by a time that is not known.
+    let is_timed = is_timed && (!is_automatic || recovery.certainty == Certainty::Certain);
+    let CountRange { least, most } = recovery.after;
+    WorkloadImpact {
+        role: row.role,
+        before: recovery.before,
+        after: least,
+        outage: Outage {
+            goes_down: row.goes_down,
+            stays_down: frequency(recovery.stays_down(), most == 0 && !row.may_be_restored),
+            duration: recovery.downtime_seconds.filter(|_| is_timed),
+        },
+        one_left: frequency(!is_automatic && least == 1 && recovery.before > 1, most == 1),
+        unavoidable: Unavoidable {
+            stays_down: one_stays_down && is_user_visible_outage(row),
+            one_left: false,
+        },
+    }
+}
+
+fn grade_loss(
     context: &FailureContext<'_>,
     row: &RecoveryRow,
     one_stays_down: bool,
-) -> Grade {
+) -> Option<Grade> {
     let recovery = &row.recovery;
-    let is_certain = recovery.after.most == 0 && !row.may_be_restored;
-    let severity = match component_loss(context, recovery) {
-        LossImpact::ApiRequests if is_certain || one_stays_down && !row.may_be_restored => {
-            Severity::Unsafe
+    let is_timed = recovery.includes_startup || is_ready_once_running(context, row);
+    let impact = impact(row, is_timed, one_stays_down);
+    let severity = impact.grade(context.max_downtime).map_or(Severity::Info, |(it, _)| it);
+    let (title, until) = (recovery.title(), describe_outage_end(context, recovery));
+    let replicas = format!("{} of {} replicas{until}", recovery.after.least, recovery.before);
+    if let Some(certainty) = impact.outage.stays_down.certainty() {
+        let stays = if certainty == Certainty::Certain { "stays" } else { "may stay" };
+        let message = format!("{title} {stays} down{until}");
+        return Some((Code::FailureStaysDown, severity, certainty, message));
+    }
+    if let Some(certainty) = impact.outage.goes_down.certainty() {
+        let is = if certainty == Certainty::Certain { "is" } else { "may be" };
+        let downtime = recovery.downtime_seconds.unwrap_or_default().format_long();
+        let mut message = format!("{title} {is} down for {downtime}");
+        if !is_timed {
+            message.push_str(" plus its start-up");
         }
-        LossImpact::ApiRequests | LossImpact::FeatureLabels | LossImpact::Storage => {
-            Severity::AtRisk
+        if recovery.recovery != Recovery::Automatic {
+            message.push_str(&format!(", then may run {replicas}"));
         }
-        LossImpact::Housekeeping => Severity::Info,
-    };
-    let stays = if is_certain { "stays" } else { "may stay" };
-    let message =
-        format!("{} {stays} down{}", recovery.title(), describe_outage_end(context, recovery));
-    (Code::FailureStaysDown, severity, certain_if(is_certain), message)
+        return Some((Code::FailureOutage, severity, certainty, message));
+    }
+    let is_certain = recovery.after.most < recovery.before;
+    let message = format!("{title} {} {replicas}", if is_certain { "runs" } else { "may run" });
+    let grade = (Code::FailureFewerReplicas, severity, certain_if(is_certain), message);
+    (recovery.recovery != Recovery::Automatic).then_some(grade)
 }
 
 /// Returns what ends a loss that does not end by itself, to follow a verb.
@@ -100,34 +134,6 @@ fn describe_outage_end(context: &FailureContext<'_>, row: &WorkloadRecovery) -> 
     }
 }
 
-fn grade_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> Grade {
-    let recovery = &row.recovery;
-    let downtime = recovery.downtime_seconds.unwrap_or_default();
-    let is_timed = recovery.includes_startup || is_ready_once_running(context, row);
-    // GPUStack's components serve models again only some time after they are Ready.
-    let is_tolerated = is_timed
-        && downtime.is_within(context.max_downtime)
-        && recovery.after.least >= recovery.before.min(2)
-        && (recovery.recovery != Recovery::Automatic || recovery.certainty == Certainty::Certain)
-        && serving::identify_component(context.snapshot, &key_of(recovery)).is_none();
-    let is_certain =
-        recovery.cause != RecoveryCause::Preempted || row.final_ready_counts.len() == 1;
-    let severity = match component_loss(context, recovery) {
-        LossImpact::ApiRequests | LossImpact::FeatureLabels if !is_tolerated => Severity::AtRisk,
-        _ => Severity::Info,
-    };
-    let is = if is_certain { "is" } else { "may be" };
-    let mut message = format!("{} {is} down for {}", recovery.title(), downtime.format_long());
-    if !is_timed {
-        message.push_str(" plus its start-up");
-    }
-    if recovery.recovery != Recovery::Automatic {
-        let (left, until) = (recovery.after.least, describe_outage_end(context, recovery));
-        message.push_str(&format!(", then may run {left} of {} replicas{until}", recovery.before));
-    }
-    (Code::FailureOutage, severity, certain_if(is_certain), message)
-}
-
 /// Returns whether a new pod is Ready as soon as its containers run, so that little is missing from
 /// a time without its start-up.
 fn is_ready_once_running(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
@@ -140,34 +146,15 @@ fn is_ready_once_running(context: &FailureContext<'_>, row: &RecoveryRow) -> boo
     })
 }
 
-fn grade_fewer_replicas(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Option<Grade> {
-    if row.recovery == Recovery::Automatic {
-        return None;
-    }
-    let is_certain = row.after.most < row.before;
-    let one_left = row.after.most == 1 && component_loss(context, row) == LossImpact::ApiRequests;
-    let message = format!(
-        "{} {} {} of {} replicas{}",
-        row.title(),
-        if is_certain { "runs" } else { "may run" },
-        row.after.least,
-        row.before,
-        describe_outage_end(context, row)
-    );
-    let severity = if one_left { Severity::AtRisk } else { Severity::Info };
-    Some((Code::FailureFewerReplicas, severity, certain_if(is_certain), message))
-}
-
-/// Reports a StatefulSet that is left without a majority of its replicas.
-fn grade_quorum(context: &FailureContext<'_>, row: &RecoveryRow) -> Option<Grade> {
-    let members = quorum::member_count(context.trace, &context.model.workloads[row.id?])?;
+/// Reports a StatefulSet that is left without a majority of its replicas, unless it stays down.
+fn grade_quorum(row: &RecoveryRow) -> Option<Grade> {
     let WorkloadRecovery { name, before, lowest, .. } = &row.recovery;
-    let is_lost = *before > members / 2 && *lowest <= members / 2;
-    let is_reported = row.recovery.stays_down();
+    let members = row.role.voters?;
     let message = format!("{name} may lose its quorum: it has {lowest} of {members} pods Ready");
-    (is_lost && !is_reported).then_some((
+    let severity = workload::grade_quorum(Certainty::Certain);
+    (row.role.loses_quorum(*before, *lowest) && !row.recovery.stays_down()).then_some((
         Code::QuorumLost,
-        Severity::AtRisk,
+        severity,
         Certainty::Certain,
         message,
     ))
@@ -192,9 +179,15 @@ fn grade_daemon_set(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Opt
     Some((Code::FailureStaysDown, Severity::AtRisk, Certainty::Certain, message))
 }
 
-fn grade_job(row: &WorkloadRecovery) -> Grade {
+fn grade_job(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Grade {
     let is_certain = row.certainty == Certainty::Certain;
     let (severity, message) = match (row.recovery_seconds, row.cause, is_certain) {
+        (Some(seconds), ..)
+            if context.snapshot.is_inferred(Kind::Job, &row.namespace, &row.name) =>
+        {
+            let after = seconds.format_long();
+            (Severity::Info, format!("starts over after {after}, or fails if it has no retry left"))
+        }
         (Some(seconds), ..) => {
             (Severity::Info, format!("starts over after {}", seconds.format_long()))
         }
@@ -231,7 +224,7 @@ fn to_finding(
     let key = key_of(&row.recovery);
     let counts =
         format!("Ready pods: {before} before, {lowest} at the worst moment, {after} in the end");
-    let part = serving::identify_component(context.snapshot, &key).filter(|_| *lowest == 0);
+    let part = row.role.serving.filter(|_| *lowest == 0);
     let mut finding =
         new_finding(code, severity, certainty, object_ref(kind, namespace, name), message)
             .with_fact(why)

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::checks::impact::workload::Role;
 use crate::checks::saturating_i64;
 use crate::cluster::objects::Pod;
 use crate::cluster::objects::WorkloadKind;
@@ -11,6 +12,7 @@ use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::preflight::CountRange;
 use crate::gpustack::models;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
+use crate::simulation::frequency::Frequency;
 
 use super::FailureContext;
 use super::workloads::RecoveryRow;
@@ -90,6 +92,7 @@ fn row(
         RecoveryCause::DaemonSet => "a DaemonSet's pod belongs to its node",
         _ => "no controller recreates it",
     };
+    let role = Role::new(context.snapshot, None, &key, before, None);
     let recovery = WorkloadRecovery {
         kind: key.kind,
         namespace: key.namespace,
@@ -105,10 +108,12 @@ fn row(
         includes_startup: false,
         cause,
         why: why.to_owned(),
-        is_dependency: false,
+        importance: role.importance(None),
     };
     RecoveryRow {
+        goes_down: if recovery.goes_down() { Frequency::Always } else { Frequency::Never },
         recovery,
+        role,
         id: None,
         final_ready_counts: vec![left; context.trace.final_states.len()],
         may_be_restored,

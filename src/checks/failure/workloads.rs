@@ -1,9 +1,12 @@
 //! Counts each workload's Ready pods over the course of a failure, and classifies its recovery.
 
 use crate::catalog::operators;
+use crate::checks::impact::backend::Criticality;
+use crate::checks::impact::data::{self, LostPod};
+use crate::checks::impact::workload::Role;
 use crate::checks::saturating_i64;
 use crate::cluster::objects::Pod;
-use crate::document::finding::Certainty;
+use crate::document::finding::{Certainty, Finding};
 use crate::document::node_failure::{Recovery, WorkloadRecovery};
 use crate::document::preflight::CountRange;
 use crate::document::seconds::DurationRange;
@@ -12,7 +15,8 @@ use crate::kubernetes::workloads::{Owner, replica_set};
 use crate::simulation::eviction::failure::{Arrival, replacement_key};
 use crate::simulation::eviction::ids::{BackendId, WorkloadId};
 use crate::simulation::eviction::model::{Model, Workload};
-use crate::simulation::eviction::state::RunState;
+use crate::simulation::eviction::state::{ReplacementStage, RunState};
+use crate::simulation::frequency::Frequency;
 
 use super::{FailureContext, causes};
 
@@ -21,6 +25,9 @@ pub(super) struct RecoveryRow {
     pub recovery: WorkloadRecovery,
     /// The workload in the model, unless no controller replaces its pods on another node.
     pub id: Option<WorkloadId>,
+    pub role: Role,
+    /// How often it has no Ready pod at some moment.
+    pub goes_down: Frequency,
     /// The number of Ready pods at the end of each run.
     pub final_ready_counts: Vec<i64>,
     /// Whether something that is not simulated may restore the workload.
@@ -153,6 +160,9 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let after = CountRange::from_values(ends.iter().copied());
     let all_ready =
         last.iter().map(|arrival| arrival.at).reduce(DurationRange::union).unwrap_or_default();
+    let role = Role::in_model(model, context.install, workload);
+    let backends = model.backends.ids().filter(|backend| serves_backend(model, *backend, id));
+    let criticality = backends.filter_map(|it| Criticality::in_model(model, context.install, it));
     let recovery = WorkloadRecovery {
         kind: workload.key.kind.clone(),
         namespace: workload.key.namespace.clone(),
@@ -171,17 +181,42 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         includes_startup: context.failure.startup[id].is_some(),
         cause,
         why,
-        is_dependency: serves_webhook_or_api(model, id),
+        importance: role.importance(criticality.max()),
     };
     let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
-    Some(RecoveryRow { recovery, id: Some(id), final_ready_counts: ends, may_be_restored })
+    let goes_down =
+        Frequency::of(runs, |end| before > 0 && count_survivors(model, end, workload) == stopped);
+    Some(RecoveryRow {
+        recovery,
+        role,
+        goes_down,
+        id: Some(id),
+        final_ready_counts: ends,
+        may_be_restored,
+    })
 }
 
-/// Returns whether the workload serves a webhook or an aggregated API.
-fn serves_webhook_or_api(model: &Model<'_>, id: WorkloadId) -> bool {
-    let hooks = model.webhooks.iter().filter_map(|hook| hook.backend);
-    let mut backends = hooks.chain(model.apis.iter().map(|(_, backend)| *backend));
-    backends.any(|backend| serves_backend(model, backend, id))
+/// Reports the data that the replacements of the lost pods do not have.
+pub(super) fn lost_data_findings(context: &FailureContext<'_>) -> Vec<Finding> {
+    let (model, runs) = (context.model, &context.trace.final_states);
+    let mut lost = Vec::new();
+    for (id, candidate) in model.candidates.with_ids() {
+        let Some(workload) = candidate.workload.map(|it| &model.workloads[it]) else { continue };
+        // The emergency steps delete and replace the pods that would otherwise wait for the node.
+        let states = || runs.iter().map(|end| context.stage.state(end));
+        if matches!(candidate.owner, Owner::DaemonSet(_) | Owner::Bare)
+            || states().all(|state| state.fates[id].is_in_place())
+        {
+            continue;
+        }
+        let moves = states().flat_map(|state| state.replacements.iter()).any(|new| {
+            new.replaces == Some(id)
+                && matches!(new.progress, ReplacementStage::Placed { node, .. } if node != candidate.node)
+        });
+        let has_peer = runs.iter().all(|end| count_survivors(model, end, workload) > 0);
+        lost.push(LostPod { pod: candidate.pod, workload: Some(&workload.key), has_peer, moves });
+    }
+    data::application_data_findings(context.snapshot, context.kubectl, &lost)
 }
 
 /// Returns whether the workload's replacements become endpoints of the backend.

@@ -1,27 +1,22 @@
 //! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
-//! `rollout-breaks-spread`, and the outages that it shares with drains.
+//! `rollout-breaks-spread` and `rollout-shares-volume`.
 
-use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
-use crate::cluster::objects::Webhook;
+use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::phrasing::pluralize;
+use crate::document::harm::HarmClass;
 use crate::document::script::Script;
-use crate::document::seconds::DurationRange;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::install::is_kueue_or_worker_service;
 use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values;
-use crate::kubernetes::admission;
-use crate::kubernetes::api_extensions::ExtensionKind;
 use crate::kubernetes::scheduling::SpreadCounts;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Rollout, ServiceOutage, Stall, Strategy};
+use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy};
 
+use super::Assessment;
 use super::fixes::{self, Fix, Patch};
-use super::{Assessment, workload_ref};
 
 pub(super) fn rejected_change_finding(key: &WorkloadKey, why: &str) -> Finding {
     let message = format!("the API server rejects the change: {why}");
@@ -72,7 +67,7 @@ pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Op
     )
 }
 
-fn verb_for_certainty(
+pub(super) fn verb_for_certainty(
     certainty: Certainty,
     certain: &'static str,
     possible: &'static str,
@@ -101,16 +96,8 @@ pub(crate) fn describe_spread_violation(
     )
 }
 
-fn describe_duration(downtime: Option<DurationRange>, lasts: bool) -> String {
-    match downtime {
-        _ if lasts => "until you fix the rollout".to_owned(),
-        Some(seconds) => format!("for {}", seconds.format_long()),
-        None => "until a new pod has started".to_owned(),
-    }
-}
-
 /// Returns the advice for a stall that no patch of the workload ends.
-fn manual_remedy(stall: &Stall) -> String {
+pub(crate) fn manual_remedy(stall: &Stall) -> String {
     match stall {
         Stall::NoNode { .. } => {
             "add a node or free room on one, or let the new pods ask for less".to_owned()
@@ -127,8 +114,18 @@ fn manual_remedy(stall: &Stall) -> String {
             format!("give webhook {name} a ready endpoint, or exempt these pods from it")
         }
         Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),
+        Stall::NeedsLease(_) => {
+            "let the other pods pass their readiness probe, or delete the old leader during the rollout"
+                .to_owned()
+        }
         Stall::DeadNode { node, .. } => {
             format!("bring {node} back first, or delete the Node if it will not return")
+        }
+        Stall::Finalizer { finalizer, why: Some(_), .. } => {
+            format!("first repair the controller that removes finalizer {finalizer}")
+        }
+        Stall::Finalizer { finalizer, .. } => {
+            format!("check that the controller of finalizer {finalizer} runs")
         }
         Stall::UnreadyPod(pod) => {
             format!("repair {pod} first, or delete it once the template has changed")
@@ -139,7 +136,7 @@ fn manual_remedy(stall: &Stall) -> String {
 
 impl Assessment<'_> {
     /// Returns the place of a GPUStack component in its chart's values.
-    fn component(&self, key: &WorkloadKey) -> Option<(ValuesLocation, ComponentId)> {
+    pub(super) fn component(&self, key: &WorkloadKey) -> Option<(ValuesLocation, ComponentId)> {
         self.installs.iter().find_map(|install| {
             let mut components = install.components.iter();
             let (id, _) = components.find(|(_, it)| WorkloadKey::from_deployment(it) == *key)?;
@@ -156,7 +153,7 @@ impl Assessment<'_> {
         let (severity, certainty) =
             grade_by_frequency(predicted.stalls, Severity::Unsafe, Severity::AtRisk)?;
         let (key, stall) = (rollout.key(), predicted.worst.stall.as_ref()?);
-        let operation = if rollout.replaces_pods { "rollout" } else { "scale-up" };
+        let operation = if rollout.replaces_pods() { "rollout" } else { "scale-up" };
         let message = format!(
             "the {operation} of {} {}: {stall}",
             key.name,
@@ -198,7 +195,7 @@ impl Assessment<'_> {
             Frequency::Never => {
                 format!("keeps {} of {} pods Ready", result.lowest, result.replicas)
             }
-            _ => format!("is down {}", describe_duration(self.downtime(rollout), false)),
+            _ => format!("is down {}", self.describe_downtime(rollout, result, Frequency::Never)),
         };
         let key = rollout.key();
         let values_key = self.component(&key).and_then(|(location, id)| match patch {
@@ -218,58 +215,32 @@ impl Assessment<'_> {
             .with_values_key(values_key)
     }
 
-    pub(super) fn outage_finding(
+    /// Reports a claim that a new and an old pod write to at the same time.
+    pub(super) fn shared_claim_finding(
         &self,
-        rollout: &Rollout,
+        rollouts: &[Rollout],
+        index: usize,
         predicted: &Predicted,
     ) -> Option<Finding> {
-        let lasting = grade_by_frequency(predicted.stays_down, Severity::Unsafe, Severity::AtRisk);
-        let (mut severity, certainty) = lasting.or_else(|| {
-            grade_by_frequency(predicted.goes_down, Severity::AtRisk, Severity::Info)
-        })?;
-        let (key, downtime) = (rollout.key(), self.downtime(rollout));
-        if lasting.is_none() && downtime.is_some_and(|it| it.is_within(self.options.max_downtime)) {
-            severity = Severity::Info;
-        }
-        let verb = verb_for_certainty(certainty, "has", "may have");
+        let (frequency, claim) = predicted.shares_claim.as_ref()?;
+        let (severity, certainty) =
+            grade_by_frequency(*frequency, Severity::AtRisk, Severity::AtRisk)?;
+        let key = rollouts[index].key();
+        let write = verb_for_certainty(certainty, "write", "may write");
         let message = format!(
-            "{} {verb} no Ready pod {}",
-            key.name,
-            describe_duration(downtime, lasting.is_some())
+            "a new and an old pod of {} {write} to claim {claim} at the same time",
+            key.name
         );
-        let cause = match predicted.strategy {
-            Strategy::Recreate => {
-                "strategy Recreate: all old pods stop before a new one starts".to_owned()
-            }
-            Strategy::Ordered { .. } => {
-                "a StatefulSet stops a pod before it starts its successor".to_owned()
-            }
-            _ => format!(
-                "its strategy lets all of its {} be unavailable",
-                pluralize(predicted.before, "Ready pod")
-            ),
+        let remedy = match fixes::recreate(self.simulator, rollouts, index) {
+            Some(fix) => self.remedy(&rollouts[index], &fix),
+            None => Remedy::new("stop the old pod before the new one starts, with maxSurge: 0"),
         };
-        let remedy = match lasting {
-            Some(_) => {
-                Remedy::new("do not start the rollout before the cause of its stall is removed")
-            }
-            None => self.outage_remedy(&key, Code::SingleReplica),
-        };
-        Some(
-            new_finding(Code::SingleReplica, severity, certainty, workload_ref(&key), message)
-                .with_fact(cause)
-                .with_consequence(
-                    "it serves nothing during that time. PDBs do not hold back a rollout",
-                )
-                .with_remedy(remedy),
-        )
-    }
-
-    fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
-        Remedy::new(match self.component(key) {
-            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict".to_owned(),
-            _ => format!("roll it out when an outage is acceptable, and use --accept {}", code.as_str()),
-        })
+        let mut finding = new_finding(Code::RolloutSharesVolume, severity, certainty, workload_ref(&key), message)
+            .with_fact("ReadWriteOnce limits a volume to one node, not to one pod")
+            .with_consequence("a program that locks its files never becomes Ready, and one that does not may corrupt them")
+            .with_remedy(remedy);
+        finding.harm.class = HarmClass::DataLoss;
+        Some(finding)
     }
 
     pub(super) fn broken_spread_finding(
@@ -312,90 +283,5 @@ impl Assessment<'_> {
             )
             .with_remedy(remedy),
         )
-    }
-
-    /// Reports the webhooks and APIs behind a Service that loses its last endpoint.
-    pub(super) fn unserved_backend_findings(
-        &self,
-        rollouts: &[Rollout],
-        outage: &ServiceOutage<'_>,
-    ) -> Vec<Finding> {
-        let serving = Vec::from_iter(outage.rollouts.iter().map(|index| &rollouts[*index]));
-        let (Some(rollout), Some(caller)) = (serving.first(), outage.callers.first()) else {
-            return Vec::new();
-        };
-        let (namespace, service) = caller.service;
-        let configured = admission::all_webhooks(self.snapshot).0.into_iter().filter(|it| {
-            let target = it.webhook.client_config.service.as_ref();
-            target.is_some_and(|it| it.namespace == namespace && it.name == service)
-        });
-        let configured = Vec::from_iter(configured);
-        let webhooks: Vec<&Webhook> = configured.iter().map(|it| it.webhook).collect();
-        let is_gpustack = self
-            .installs
-            .iter()
-            .any(|it| is_kueue_or_worker_service(self.original, it, namespace, service));
-        let blocks_pods = webhooks.iter().any(|it| admission::blocks_all_pods(self.snapshot, it));
-        let when = describe_duration(self.downtime(rollout), outage.lasts != Frequency::Never);
-        let key = rollout.key();
-        let mut findings = Vec::new();
-        for (kind, code, object_kind, noun) in [
-            (
-                ExtensionKind::Webhook,
-                Code::WebhookUnserved,
-                configured.first().map_or("", |it| it.configuration_kind()),
-                "webhooks",
-            ),
-            (ExtensionKind::ApiService, Code::ApiServiceUnserved, "APIService", "APIs"),
-            (
-                ExtensionKind::Conversion,
-                Code::ConversionWebhookUnserved,
-                "CustomResourceDefinition",
-                "conversion webhooks",
-            ),
-        ] {
-            let callers = Vec::from_iter(outage.callers.iter().filter(|it| it.kind == kind));
-            let Some(first) = callers.first() else { continue };
-            let is_webhook = kind == ExtensionKind::Webhook;
-            let closed = callers.iter().any(|it| it.fails_closed);
-            let grade = match closed {
-                false => grade_by_frequency(outage.happens, Severity::Info, Severity::Info),
-                true if is_gpustack || is_webhook && blocks_pods => {
-                    grade_by_frequency(outage.happens, Severity::Unsafe, Severity::AtRisk)
-                }
-                true => grade_by_frequency(outage.lasts, Severity::Unsafe, Severity::AtRisk)
-                    .or_else(|| {
-                        grade_by_frequency(outage.happens, Severity::AtRisk, Severity::Info)
-                    }),
-            };
-            let Some((severity, certainty)) = grade else { continue };
-            let name = configured
-                .first()
-                .filter(|_| is_webhook)
-                .map_or(first.name, |it| &it.configuration.metadata.name);
-            let has_api = outage.callers.iter().any(|it| it.kind == ExtensionKind::ApiService);
-            let noun = if is_webhook && has_api { "webhooks and APIs" } else { noun };
-            let message = format!(
-                "the {noun} of {} {} down {when}",
-                key.name,
-                verb_for_certainty(certainty, "are", "may be")
-            );
-            let names = Vec::from_iter(callers.iter().map(|it| it.name.to_owned()));
-            let mut finding = new_finding(code, severity, certainty, object_ref(object_kind, "", name), message)
-                .with_fact(format!("Service {namespace}/{service} serves {}", join_names(&names)))
-                .with_consequence(match closed {
-                    true => "the API server rejects the requests that need them, including those of the upgrade itself",
-                    false => "the API server skips them during that time",
-                })
-                .with_remedy(self.outage_remedy(&key, code));
-            if is_webhook {
-                let affected = admission::affected_requests(self.snapshot, &webhooks);
-                finding
-                    .evidence
-                    .extend(affected.iter().map(|request| format!("rejected: {request}")));
-            }
-            findings.push(finding);
-        }
-        findings
     }
 }

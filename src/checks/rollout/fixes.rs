@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::cluster::objects::{TopologySpreadConstraint, from_json};
+use crate::cluster::objects::TopologySpreadConstraint;
 use crate::document::action::{ActionObject, PlanAction};
+use crate::simulation::apply::edit::merge_patched;
 use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{
     Predicted, Rollout, Simulator, Stall, Strategy, TEMPLATE_HASH, Workload,
@@ -72,21 +73,12 @@ impl Patch {
     pub(crate) fn apply(self, rollout: &Rollout) -> Option<Rollout> {
         let patch = self.to_json(&rollout.workload);
         let workload = match &rollout.workload {
-            Workload::Deployment(it) => Workload::Deployment(merged(it, &patch)?),
-            Workload::StatefulSet(it) => Workload::StatefulSet(merged(it, &patch)?),
-            Workload::DaemonSet(it) => Workload::DaemonSet(merged(it, &patch)?),
+            Workload::Deployment(it) => Workload::Deployment(merge_patched(it, &patch)?),
+            Workload::StatefulSet(it) => Workload::StatefulSet(merge_patched(it, &patch)?),
+            Workload::DaemonSet(it) => Workload::DaemonSet(merge_patched(it, &patch)?),
         };
         Some(Rollout { workload, ..rollout.clone() })
     }
-}
-
-fn merged<T: serde::Serialize + serde::de::DeserializeOwned>(
-    object: &T,
-    patch: &Value,
-) -> Option<T> {
-    let mut json: Value = from_json(object).ok()?;
-    json_patch::merge(&mut json, patch);
-    from_json(&json).ok()
 }
 
 /// Returns whether a constraint is binding, and counts the pods of all revisions together.
@@ -181,6 +173,24 @@ pub(crate) fn find_fixes_for_stalls(
 fn harms_others(before: &[Predicted], after: &[Predicted]) -> bool {
     before.iter().zip(after).any(|(before, after)| {
         before.stalls == Frequency::Never && after.stalls != Frequency::Never
+    })
+}
+
+/// Returns the patch to `Recreate`, if one Deployment of a group finishes with it.
+pub(crate) fn recreate(
+    simulator: &Simulator<'_>,
+    rollouts: &[Rollout],
+    index: usize,
+) -> Option<Fix> {
+    let rollout =
+        Some(&rollouts[index]).filter(|it| matches!(it.workload, Workload::Deployment(_)))?;
+    let (patch, mut patched) = (Patch::Recreate, rollouts.to_vec());
+    patched[index] = patch.apply(rollout)?;
+    let result = simulator.predict(&patched).rollouts.into_iter().nth(index)?;
+    (result.stalls == Frequency::Never).then(|| Fix {
+        patch,
+        action: patch.action(&rollout.workload),
+        result,
     })
 }
 

@@ -1,11 +1,12 @@
 //! Builds the result of `rollout-preflight` from simulated rollouts.
 //!
 //! The rollouts of one change form a group that is simulated together. With `-A`, each workload is
-//! a group of its own. `fixes` searches for patches that let stalled rollouts finish, and
-//! `findings` grades the results.
+//! a group of its own. `fixes` searches for patches that let stalled rollouts finish. `findings`
+//! reports how the rollouts end, and `outages` what they take down.
 
 mod findings;
 pub(crate) mod fixes;
+mod outages;
 #[cfg(test)]
 mod tests;
 
@@ -18,7 +19,9 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::AssumptionBasis;
-use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
+use crate::cluster::snapshot::{
+    Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
+};
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
 use crate::document::gap::Gap;
@@ -33,12 +36,13 @@ use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
+use crate::simulation::rollout::{Predicted, Replaces, Rollout, Simulator, Step, Strategy};
 
+use super::impact::conclusion::{Conclusion, keep_worst_per_object};
 use super::results::{self, ViewOptions};
-use super::{acceptance, object_ref};
+use super::{object_ref, workload_ref};
 
-pub(crate) use findings::describe_spread_violation;
+pub(crate) use findings::{describe_spread_violation, manual_remedy};
 use fixes::Fix;
 
 /// A change that the API server has stored, and that the controllers have yet to roll out.
@@ -65,7 +69,7 @@ impl Change {
     pub fn restart(&mut self, key: &WorkloadKey) {
         self.unchanged.retain(|it| it != key);
         match self.rollouts.iter_mut().find(|it| it.key() == *key) {
-            Some(rollout) => rollout.replaces_pods = true,
+            Some(rollout) => rollout.replaces = Replaces::All,
             None => self.rollouts.extend(Rollout::restart(&self.snapshot, key)),
         }
     }
@@ -134,10 +138,6 @@ pub(crate) fn assess(
     assessment.into_document(unchanged.iter().map(workload_ref).collect())
 }
 
-fn workload_ref(key: &WorkloadKey) -> ObjectRef {
-    object_ref(&key.kind, &key.namespace, &key.name)
-}
-
 impl Assessment<'_> {
     fn workloads_in(&mut self, scope: &Scope) -> Vec<WorkloadKey> {
         let mut keys = Vec::new();
@@ -156,56 +156,59 @@ impl Assessment<'_> {
                 }
             }));
         }
+        self.gaps.extend(missing_workloads_gap(self.snapshot, scope, &keys));
         keys
     }
 
-    fn startup_duration(&self, key: &WorkloadKey) -> Option<DurationRange> {
-        startup::estimate(self.simulator.pods_of(key)).map(DurationRange::from)
-    }
-
-    /// Estimates an outage that ends when a new pod is Ready. That pod may wait for an old one.
-    fn downtime(&self, rollout: &Rollout) -> Option<DurationRange> {
-        let template = rollout.previous.as_ref()?.template();
-        Some(
-            self.startup_duration(&rollout.key())?
-                + DurationRange::new(0, startup::shutdown_seconds(&template.spec)),
-        )
+    fn startup_duration(&self, rollout: &Rollout) -> Option<DurationRange> {
+        let delay = startup::initial_delay(&rollout.workload.template().spec);
+        let pods = self.simulator.pods_of(&rollout.key());
+        startup::estimate_with_delay(pods, delay).map(DurationRange::from)
     }
 
     fn add_group(&mut self, mut rollouts: Vec<Rollout>) {
         if rollouts.is_empty() {
             return;
         }
+        // Without a single node, every pod would stay Pending.
+        if self.snapshot.nodes.all().is_err() && self.snapshot.nodes.loaded().is_empty() {
+            rollouts.iter().for_each(|rollout| self.add_gaps(rollout, Frequency::Never));
+            return;
+        }
         for rollout in &mut rollouts {
-            let startup = self.startup_duration(&rollout.key());
+            let startup = self.startup_duration(rollout);
             rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
         }
         let prediction = self.simulator.predict(&rollouts);
         let fixes = fixes::find_fixes_for_stalls(self.simulator, &rollouts, &prediction.rollouts);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
-            self.add_gaps(rollout, predicted);
-            if !rollout.replaces_pods && predicted.stalls == Frequency::Never {
+            self.add_gaps(rollout, predicted.goes_down);
+            if !rollout.replaces_pods() && predicted.stalls == Frequency::Never {
                 continue;
             }
             let fix = fixes.get(&index);
             self.rows.push(self.row(rollout, predicted, fix));
             let new_findings = [
                 self.stall_finding(rollout, predicted, fix),
-                self.outage_finding(rollout, predicted),
+                self.shared_claim_finding(&rollouts, index, predicted),
                 self.broken_spread_finding(&rollouts, index, predicted),
                 findings::preemption_finding(rollout, predicted),
             ];
             self.findings.extend(new_findings.into_iter().flatten());
+            let called = prediction.outages.iter().filter(|it| it.rollouts.contains(&index));
+            let criticality = called.flat_map(|it| self.criticality(it, None)).max();
+            self.findings.extend(self.loss_findings(rollout, predicted, criticality));
         }
         for outage in &prediction.outages {
-            let new_findings = self.unserved_backend_findings(&rollouts, outage);
+            let new_findings =
+                self.unserved_backend_findings(&rollouts, &prediction.rollouts, outage);
             self.findings.extend(new_findings);
         }
         self.gaps.extend(prediction.gaps);
     }
 
     /// Records the unread objects that decide a rollout, or what its outage takes down.
-    fn add_gaps(&mut self, rollout: &Rollout, predicted: &Predicted) {
+    fn add_gaps(&mut self, rollout: &Rollout, goes_down: Frequency) {
         let WorkloadKey { kind: own_kind, namespace, name } = &rollout.key();
         let scope = Scope::Namespace(namespace.clone());
         let mut add = |what: String, missing: &NotRead| {
@@ -223,7 +226,7 @@ impl Assessment<'_> {
         if let Err(missing) = self.snapshot.nodes.all() {
             add(format!("where the new pods of {name} fit"), &missing);
         }
-        if predicted.goes_down == Frequency::Never {
+        if goes_down == Frequency::Never {
             return;
         }
         let callers = api_extensions::all_extensions(self.snapshot)
@@ -279,14 +282,15 @@ impl Assessment<'_> {
             after: count_range(&predicted.after),
             node_count: count_range(&predicted.nodes),
             nodes: predicted.worst.nodes.clone(),
-            downtime_seconds: self.downtime(rollout).filter(|_| ends),
-            startup_seconds: self.startup_duration(&key),
+            downtime_seconds: self.downtime(rollout, predicted).filter(|_| ends),
+            keeps_old_pods: predicted.strategy == Strategy::OnDelete && rollout.previous.is_some(),
+            startup_seconds: self.startup_duration(rollout),
             timeline: predicted.worst.timeline.iter().map(point).collect(),
             fix: fix.map(|fix| RolloutFix {
                 command: PlanCommand::new(&self.options.request.kubectl, fix.action.clone()),
                 lowest: fix.result.lowest,
                 downtime_seconds: self
-                    .downtime(rollout)
+                    .downtime(rollout, &fix.result)
                     .filter(|_| fix.result.goes_down != Frequency::Never),
             }),
             kind: key.kind.to_string(),
@@ -320,6 +324,7 @@ impl Assessment<'_> {
             node_count: count_range(&(distinct..=distinct)),
             nodes,
             downtime_seconds: None,
+            keeps_old_pods: false,
             startup_seconds: None,
             timeline: vec![TimelinePoint { seconds: 0, ready, updated: 0 }],
             fix: None,
@@ -328,25 +333,21 @@ impl Assessment<'_> {
 
     fn into_document(mut self, unchanged: Vec<ObjectRef>) -> RolloutPreflight {
         let request = self.options.request;
-        let mut seen = BTreeSet::new();
-        self.findings.sort_by_key(|finding| Reverse(finding.severity));
-        self.findings.retain(|finding| seen.insert((finding.code, finding.object.clone())));
+        keep_worst_per_object(&mut self.findings, &request.accept);
         let about = match self.rows.as_slice() {
             [row] => object_ref(&row.kind, &row.namespace, &row.name),
             _ => object_ref("Cluster", "", "cluster"),
         };
-        let (mut findings, not_assessed, _) =
+        let Conclusion { findings, not_assessed, .. } =
             results::finalize_findings(self.findings, &self.gaps, &about, request);
-        acceptance::mark_accepted(&request.accept, &mut findings);
-        let mut severities = BTreeMap::new();
+        let mut grades = BTreeMap::new();
         for finding in findings.iter().rev().filter(|finding| finding.affects_verdict()) {
-            severities.insert(&finding.object, finding.severity);
+            grades.insert(&finding.object, (finding.severity, finding.harm));
         }
         self.rows.sort_by_cached_key(|row| {
-            let severity =
-                severities.get(&object_ref(&row.kind, &row.namespace, &row.name)).copied();
+            let grade = grades.get(&object_ref(&row.kind, &row.namespace, &row.name)).copied();
             let is_down = row.lowest == 0 && row.before > 0;
-            Reverse((row.outcome, row.certainty, is_down, severity, row.downtime_seconds))
+            Reverse((row.outcome, row.certainty, is_down, grade, row.downtime_seconds))
         });
         let install = self.installs.first().filter(|_| self.installs.len() == 1);
         let mut header: Header = results::build_header("RolloutPreflight", self.snapshot, install);
@@ -358,6 +359,28 @@ impl Assessment<'_> {
         let verdict = Verdict::from_findings(&findings);
         RolloutPreflight { header, verdict, rollouts: self.rows, unchanged, findings, not_assessed }
     }
+}
+
+/// Returns a gap if files have no workload, although they are asked about a whole cluster or have
+/// the pods of one. `--complete` cannot override that.
+fn missing_workloads_gap(snapshot: &Snapshot, scope: &Scope, keys: &[WorkloadKey]) -> Option<Gap> {
+    if snapshot.source == SnapshotSource::Live || !keys.is_empty() {
+        return None;
+    }
+    let mut pods = snapshot
+        .pods
+        .loaded()
+        .iter()
+        .filter(|pod| !matches!(scope, Scope::Namespace(it) if *it != *pod.metadata.namespace));
+    let has_controlled_pod =
+        pods.any(|pod| pod.metadata.controller().is_some_and(|it| it.group() == "apps"));
+    let missing = NotRead {
+        kind: Kind::Deployment,
+        scope: scope.clone(),
+        reason: NotReadReason::IncompleteCapture,
+    };
+    (has_controlled_pod || *scope == Scope::Cluster)
+        .then(|| Gap::unread("which workloads there are", &missing).decisive())
 }
 
 /// Returns whether each kind of workload was read. A workload that was inferred from its pods has

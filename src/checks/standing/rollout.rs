@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::rollout::describe_spread_violation;
 use crate::checks::rollout::fixes::{self, Fix, Patch};
+use crate::checks::rollout::{describe_spread_violation, manual_remedy};
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Pod};
@@ -12,9 +12,9 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values;
-use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::kubernetes::{host_ports, surge};
+use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{self, Predicted, Rollout, Simulator, Stall};
 
 use super::facts::{ClusterFacts, WorkloadFacts};
@@ -25,7 +25,7 @@ use super::{new_remedy, spread, workload_finding};
 pub(crate) struct NextRollout {
     rollout: Rollout,
     predicted: Predicted,
-    /// The stall, if the old pods cause it. A pod that cannot run at all is no rollout problem.
+    /// The stall, unless it may follow from something that was not read.
     stall: Option<Stall>,
     fix: Option<Fix>,
     /// Whether `matchLabelKeys` repairs a spread that the rollout breaks.
@@ -34,48 +34,31 @@ pub(crate) struct NextRollout {
     pub ports_unknown: Option<String>,
 }
 
-/// Simulates a restart of each Deployment and DaemonSet that starts new pods beside the old ones,
-/// or has a spread to lose.
+/// Simulates a restart of each workload that may stall or break its spread.
 pub(super) fn predict_next_rollouts(
     facts: &ClusterFacts<'_>,
 ) -> BTreeMap<WorkloadKey, NextRollout> {
-    let deployments = facts.workloads.iter().filter_map(|workload| workload.deployment);
     let sets = running_daemon_sets(facts).filter(|set| !surge_collides_on_host_port(set));
-    let workloads = (deployments.cloned().map(rollout::Workload::Deployment))
+    let workloads = (facts.workloads.iter())
+        .filter_map(|it| rollout::Workload::find(facts.snapshot, &it.key))
         .chain(sets.cloned().map(rollout::Workload::DaemonSet));
-    let mut simulators = BTreeMap::new();
+    let simulator = Simulator::new(facts.placement().clone());
     let mut predictions = BTreeMap::new();
-    for workload in workloads.filter(|it| it.surges() || fixes::spread_counts_all_revisions(it)) {
-        let key = workload.key();
-        let has_ports = !host_ports::bound_ports(&workload.template().spec).is_empty();
-        // Without -A, the pods of other namespaces are read only to find ports.
-        let only = (!facts.whole_cluster && !has_ports).then(|| key.namespace.clone());
-        let simulator =
-            simulators.entry(only).or_insert_with_key(|only| simulator(facts, only.as_deref()));
-        let rollout = Rollout::update(Some(workload.clone()), workload);
-        // A rollout that is stuck now has a Pending pod, whatever the simulation says.
-        let is_waiting = simulator.pods_of(&key).iter().any(|pod| pod.node().is_none());
-        if is_waiting || !simulator.is_roomy(&rollout) {
-            predictions
-                .extend(predict_one(facts, simulator, rollout, has_ports).map(|it| (key, it)));
+    for workload in workloads {
+        let (key, rollout) = (workload.key(), Rollout::update(Some(workload.clone()), workload));
+        if !simulator.is_trouble_free(&rollout) {
+            predictions.extend(predict_one(facts, &simulator, rollout).map(|it| (key, it)));
         }
     }
     predictions
-}
-
-fn simulator<'a>(facts: &ClusterFacts<'a>, namespace: Option<&str>) -> Simulator<'a> {
-    let Some(namespace) = namespace else { return Simulator::room_only(facts.placement().clone()) };
-    let mut placement = Placement::without_pods(facts.snapshot);
-    placement.bind_namespace(namespace);
-    Simulator::room_only(placement)
 }
 
 fn predict_one(
     facts: &ClusterFacts<'_>,
     simulator: &Simulator<'_>,
     rollout: Rollout,
-    has_ports: bool,
 ) -> Option<NextRollout> {
+    let has_ports = !host_ports::bound_ports(&rollout.workload.template().spec).is_empty();
     let rollouts = std::slice::from_ref(&rollout);
     let prediction = simulator.predict(rollouts);
     let predicted = prediction.rollouts.first()?;
@@ -88,10 +71,11 @@ fn predict_one(
     let ports_unknown =
         unknown.filter(|_| has_ports && surges && is_deployment && predicted.replicas > 0);
     let stall = predicted.worst.stall.clone().filter(|stall| match stall {
-        Stall::HostPort { .. } => surges && ports_unknown.is_none(),
-        Stall::NoNode { old_pods_block, .. } => surges && *old_pods_block,
-        Stall::Quota(_) | Stall::Volume { .. } => surges && facts.whole_cluster,
-        _ => false,
+        Stall::HostPort { .. } => ports_unknown.is_none(),
+        Stall::NoNode { old_pods_block, .. } => {
+            *old_pods_block || facts.snapshot.nodes.all().is_ok()
+        }
+        _ => true,
     });
     let fix = stall.as_ref().and_then(|_| {
         fixes::find_fixes_for_stalls(simulator, rollouts, &prediction.rollouts).remove(&0)
@@ -255,22 +239,38 @@ fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stal
 }
 
 fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
-    let Some(fix) = &next.fix else { return Remedy::new("add a node, or free room on one") };
+    let Some(fix) = &next.fix else {
+        return Remedy::new(next.stall.as_ref().map(manual_remedy).unwrap_or_default());
+    };
+    let alternative = match next.stall {
+        Some(Stall::Quota(_)) => "raise the quota",
+        Some(Stall::Volume { .. }) => "give each pod its own volume",
+        Some(Stall::DeadNode { .. }) => "bring the node back",
+        _ => "add a node",
+    };
     let text = match fix.patch {
-        Patch::SpreadByRevision => "let its spread count only the pods of one revision:",
+        Patch::Resume => "resume it:".to_owned(),
+        Patch::SurgeFirst => "if two of its pods may overlap, start the new one first:".to_owned(),
+        Patch::SpreadByRevision => "let its spread count only the pods of one revision:".to_owned(),
+        Patch::StopFirst(2..) => format!("{alternative}, or let more pods be unavailable:"),
         Patch::Recreate => {
-            "add a node, or accept an outage in each rollout and stop all old pods first:"
+            format!(
+                "{alternative}, or accept an outage in each rollout and stop all old pods first:"
+            )
         }
-        _ if next.predicted.replicas == 1 => {
-            "add a node, or accept an outage in each rollout and stop the only pod first:"
+        Patch::StopFirst(_) if next.predicted.replicas == 1 => {
+            format!(
+                "{alternative}, or accept an outage in each rollout and stop the only pod first:"
+            )
         }
-        _ => "let the rollout stop an old pod before it starts a new one, or add a node:",
+        Patch::StopFirst(_) => {
+            format!("let the rollout stop an old pod before it starts a new one, or {alternative}:")
+        }
     };
     Remedy::new(text).with_command(facts.kubectl.script(fix.action.clone()))
 }
 
-/// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old
-/// pod stops until the new one is Ready.
+/// Reports rollouts that would not finish.
 pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (key, next) in facts.rollouts() {
@@ -298,7 +298,10 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             finding =
                 finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        findings.push(finding.with_consequence("the new pod does not start. The old ones keep running, and the upgrade does not finish on its own"));
+        findings.push(finding.with_consequence(match next.predicted.stays_down {
+            Frequency::Never => "old pods keep running, and the upgrade does not finish on its own",
+            _ => "it has no Ready pod then, and the upgrade does not finish on its own",
+        }));
     }
     findings
 }

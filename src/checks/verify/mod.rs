@@ -197,7 +197,7 @@ fn cluster_findings(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Vec<Find
         findings.push(install_not_found());
     }
     finalize_findings(findings, &BTreeSet::new(), &object_ref("Namespace", "", "default"), request)
-        .0
+        .findings
 }
 
 fn is_in_checked_namespace(facts: &ClusterFacts<'_>, finding: &Finding) -> bool {

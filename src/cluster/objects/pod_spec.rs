@@ -126,6 +126,29 @@ slim! {
         readiness_probe: Shared<Option<Probe>>,
         startup_probe: Shared<Option<Probe>>,
         volume_mounts: VolumeMounts,
+        lifecycle: Option<Box<Lifecycle>>,
+    }
+
+    /// The hooks of a container.
+    struct Lifecycle {
+        /// The hook that runs before the container gets SIGTERM.
+        pre_stop: Option<Hook>,
+    }
+
+    /// A lifecycle hook. One that sends a request has neither field.
+    struct Hook {
+        exec: Option<ExecAction>,
+        sleep: Option<SleepAction>,
+    }
+
+    /// A command that runs in the container.
+    struct ExecAction {
+        command: Vec<String>,
+    }
+
+    /// A pause.
+    struct SleepAction {
+        seconds: i64,
     }
 
     /// A rule for what happens when a container exits.
@@ -248,6 +271,25 @@ const NEVER: &str = "Never";
 impl<'de> Deserialize<'de> for PullPolicy {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         Ok(Self { never: String::deserialize(deserializer)? == NEVER })
+    }
+}
+
+impl PodSpec {
+    /// Returns the names of the PVCs that the pod uses.
+    pub(crate) fn claim_names(&self) -> impl Iterator<Item = &str> {
+        let sources = self.volumes.iter().flat_map(|volume| &volume.persistent_volume_claim);
+        sources.map(|source| source.claim_name.as_str())
+    }
+
+    /// Returns whether a container may write to the PVC with this name.
+    pub(crate) fn writes_to_claim(&self, claim: &str) -> bool {
+        let mounts = || self.containers.iter().flat_map(|it| it.volume_mounts.iter());
+        self.volumes.iter().any(|volume| {
+            let source = volume.persistent_volume_claim.as_ref();
+            source.is_some_and(|it| it.claim_name == claim && !it.read_only)
+                // An older snapshot has no mounts.
+                && (mounts().next().is_none() || mounts().any(|it| it.name == volume.name && !it.read_only))
+        })
     }
 }
 

@@ -61,6 +61,9 @@ slim! {
         /// An OpenStack Cinder volume.
         cinder: Option<Present>,
         portworx_volume: Option<Present>,
+        iscsi: Option<Present>,
+        /// A Fibre Channel volume.
+        fc: Option<Present>,
     }
 
     /// A volume of a CSI driver.

@@ -96,6 +96,7 @@ slim! {
     /// A reference from a pod volume to a PVC.
     struct ClaimSource {
         claim_name: String,
+        read_only: bool,
     }
 
     /// The mount of a volume in a container.
@@ -103,6 +104,7 @@ slim! {
         /// Name of the volume.
         name: String,
         mount_path: String,
+        read_only: bool,
     }
 }
 

@@ -143,6 +143,8 @@ slim! {
         desired_number_scheduled: i64,
         /// Number of those nodes whose pod is Ready.
         number_ready: i64,
+        /// Number of those nodes whose pod has the current template.
+        updated_number_scheduled: i64,
     }
 
     /// The spec of a DaemonSet.

@@ -107,6 +107,7 @@ messages! {
         9 "volumeMounts": List(&Object(&VOLUME_MOUNT)),
         10 "livenessProbe": Object(&PROBE),
         11 "readinessProbe": Object(&PROBE),
+        12 "lifecycle": Object(&LIFECYCLE),
         14 "imagePullPolicy": Text,
         15 "securityContext": Object(&SECURITY),
         22 "startupProbe": Object(&PROBE),
@@ -115,7 +116,21 @@ messages! {
     }
     VOLUME_MOUNT = VolumeMount {
         1 "name": Text,
+        2 "readOnly": Flag,
         3 "mountPath": Text,
+    }
+    LIFECYCLE = Lifecycle {
+        2 "preStop": Object(&HOOK),
+    }
+    HOOK = LifecycleHandler {
+        1 "exec": Object(&EXEC),
+        4 "sleep": Object(&SLEEP),
+    }
+    EXEC = ExecAction {
+        1 "command": List(&Text),
+    }
+    SLEEP = SleepAction {
+        1 "seconds": Number,
     }
     RESTART_RULE = ContainerRestartRule {
         1 "action": Text,
@@ -307,6 +322,7 @@ messages! {
     }
     CLAIM = PersistentVolumeClaimVolumeSource {
         1 "claimName": Text,
+        2 "readOnly": Flag,
     }
     RBD = RBDVolumeSource {
         1 "monitors": List(&Text),

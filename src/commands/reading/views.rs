@@ -19,8 +19,7 @@ use crate::commands::reading::{
     connect_and_read, control_plane, fallback_namespace, print_request_stats, read_lists,
 };
 
-/// The kinds that can stall a rollout, besides nodes and pods. They are read only if all workloads
-/// are checked.
+/// The kinds that can stall a rollout, besides nodes and pods.
 const ROLLOUT_LIMITS: [Kind; 4] =
     [Kind::ResourceQuota, Kind::PersistentVolumeClaim, Kind::PersistentVolume, Kind::CsiDriver];
 
@@ -42,7 +41,7 @@ pub(crate) struct ReadSpec {
 }
 
 impl ReadSpec {
-    /// Returns the kinds to list cluster-wide if all workloads are checked.
+    /// Returns the kinds to list for the workloads that are checked.
     fn all_workload_kinds(&self) -> impl Iterator<Item = Kind> {
         let limits = ROLLOUT_LIMITS.into_iter().filter(|_| self.ports);
         self.namespaced.iter().copied().chain(limits)
@@ -59,10 +58,7 @@ impl ReadSpec {
         Permissions {
             kinds: kinds
                 .chain([Kind::Deployment])
-                .chain(
-                    self.all_workload_kinds()
-                        .filter(|_| self.all_namespaces || self.include_control_plane),
-                )
+                .chain(self.all_workload_kinds())
                 .chain(
                     self.include_control_plane
                         .then_some([Kind::EndpointSlice, Kind::EtcdMember])
@@ -144,7 +140,9 @@ pub(crate) async fn read(
     if namespaces.is_empty() {
         namespaces.insert(namespace);
     }
-    read_lists(&reader, &mut snapshot, &[], &[(spec.namespaced, &namespaces)]).await?;
+    let (namespaced, cluster): (Vec<Kind>, Vec<Kind>) =
+        spec.all_workload_kinds().partition(|kind| kind.info().namespaced);
+    read_lists(&reader, &mut snapshot, &cluster, &[(&namespaced, &namespaces)]).await?;
     if spec.ports {
         let kinds = port_conflict_lists(&snapshot, &namespaces);
         reader.read(&kinds, &mut snapshot).await?;

@@ -56,6 +56,7 @@ use crate::kubernetes::versions::NUMERIC_TOLERATIONS;
 
 use self::dynamic_resources::DynamicResources;
 use self::inter_pod_affinity::{InterPodAffinity, required_anti_affinity};
+pub(crate) use self::scores::nodes_to_score;
 use self::taint_toleration::Tolerance;
 use self::topology_spread::TopologySpread;
 use self::volumes::PodVolumes;

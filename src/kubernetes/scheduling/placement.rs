@@ -22,7 +22,7 @@ use crate::kubernetes::versions::{KubernetesVersion, NUMERIC_TOLERATIONS};
 use super::inter_pod_affinity::{AntiAffinityIndex, required_anti_affinity};
 use super::load::{Load, NodesByFreeCapacity};
 use super::node_constraints::NodeConstraints;
-use super::node_state::{NodeState, Occupant, PodUsage, UsageCache};
+use super::node_state::{NodeState, Occupant, UsageCache};
 use super::topology_spread::EligibilityCache;
 use super::{Decisions, MAX_CACHE_ENTRIES, NodeSet, Requests, scores};
 
@@ -584,19 +584,6 @@ impl<'a> Placement<'a> {
         load: &Load<'a>,
     ) {
         self.modify_node(node, |state| state.add_with_requests(occupant, load.requests.clone()));
-    }
-
-    /// Binds a namespace's pods to the nodes that they have in the snapshot.
-    pub(crate) fn bind_namespace(&mut self, namespace: &str) {
-        let snapshot = self.snapshot;
-        for pod in
-            snapshot.pods.loaded_in_namespace(namespace).iter().filter(|pod| !pod.is_finished())
-        {
-            if let Some(node) = pod.node().and_then(|node| self.node_id(node)) {
-                let usage = Rc::new(PodUsage::new(&pod.spec, Some(&pod.status)));
-                self.modify_node(node, |state| state.add_snapshot_pod(pod, usage));
-            }
-        }
     }
 
     /// Removes a deleted pod from a node. Returns `None` if it was not there.

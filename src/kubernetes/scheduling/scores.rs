@@ -452,3 +452,10 @@ fn normalize_min_max(raw: &[i64]) -> Vec<i64> {
         })
         .collect()
 }
+
+/// Returns how many feasible nodes the scheduler scores in a cluster of this size
+/// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
+pub(crate) fn nodes_to_score(cluster_size: usize) -> usize {
+    let percent = 50usize.saturating_sub(cluster_size / 125).max(5);
+    (cluster_size * percent / 100).max(100)
+}

@@ -282,6 +282,17 @@ pub struct SingleAttachVolume<'a> {
     pub certain: bool,
 }
 
+/// The plugins besides CSI whose volumes the controller attaches
+/// (`cmd/kube-controller-manager/app/plugins.go`, ProbeAttachableVolumePlugins).
+const IN_TREE_ATTACHERS: [&str; 2] = ["kubernetes.io/iscsi", "kubernetes.io/fc"];
+
+impl SingleAttachVolume<'_> {
+    /// Returns whether the volume is attached without a VolumeAttachment.
+    pub(crate) fn is_in_tree(&self) -> bool {
+        IN_TREE_ATTACHERS.contains(&self.driver)
+    }
+}
+
 /// Returns a claim's volume if it must be detached from one node before another can use it
 /// (`pkg/controller/volume/attachdetach/reconciler/reconciler.go`, Multi-Attach). Node-local
 /// volumes and drivers that need no attachment are excluded.
@@ -291,14 +302,16 @@ pub fn single_attach_volume<'a>(
 ) -> Option<SingleAttachVolume<'a>> {
     let shared = |mode: &String| mode == "ReadWriteMany" || mode == "ReadOnlyMany";
     let volume = snapshot.volumes.find("", &claim.spec.volume_name)?;
-    let driver = csi_driver(volume)?;
+    let in_tree = [&volume.spec.iscsi, &volume.spec.fc].into_iter().zip(IN_TREE_ATTACHERS);
+    let in_tree = in_tree.filter(|(source, _)| source.is_some()).map(|(_, plugin)| plugin).next();
+    let driver = csi_driver(volume).or(in_tree)?;
     if claim.spec.access_modes.iter().chain(&volume.spec.access_modes).any(shared) {
         return None;
     }
     let certain = match snapshot.csi_drivers.get("", driver) {
         Ok(Some(object)) if object.spec.attach_required == Some(false) => return None,
         Ok(_) => true,
-        Err(_) => false,
+        Err(_) => in_tree.is_some(),
     };
     Some(SingleAttachVolume { volume, driver, certain })
 }

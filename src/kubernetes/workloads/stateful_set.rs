@@ -9,7 +9,7 @@ use crate::cluster::objects::{
     ClaimSource, EphemeralSource, Pod, PodSpec, StatefulSet, StatefulSetStatus, Volume,
 };
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::versions::UNREADY_UPDATED_FIRST;
+use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 
 /// Label that holds a pod's revision.
 const REVISION_LABEL: &str = "controller-revision-hash";
@@ -70,7 +70,7 @@ pub(crate) fn replacement_revision(snapshot: &Snapshot, set: &StatefulSet, pod: 
         Some(partition) => partition,
         // A pod recreated from the old template starts unready, so it is updated immediately
         // (updateStatefulSetAfterInvariantEstablished).
-        None if !is_ordered(set) && UNREADY_UPDATED_FIRST.is_enabled(snapshot) => 0,
+        None if !is_ordered(set) && STATEFUL_SET_MAX_UNAVAILABLE.is_enabled(snapshot) => 0,
         None => set
             .status
             .current_replicas
@@ -119,6 +119,7 @@ pub(crate) fn add_claims(set: &StatefulSet, pod: &str, spec: &mut PodSpec) {
         name: claim.metadata.name.clone(),
         persistent_volume_claim: Some(ClaimSource {
             claim_name: format!("{}-{pod}", claim.metadata.name),
+            read_only: false,
         }),
         ephemeral: Some(Box::new(EphemeralSource { volume_claim_template: claim.clone() })),
         ..Volume::default()

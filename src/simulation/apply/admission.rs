@@ -3,6 +3,7 @@
 
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::tenants::{self, FinalizerRelease, KUEUE_FINALIZER};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::endpoints::{self, Route};
@@ -49,26 +50,59 @@ pub(crate) fn check_pod_creation(snapshot: &Snapshot, pod: &Pod) -> Result<(), S
     )
 }
 
-/// Checks that a pod can finish terminating, including the update that removes a Job's finalizer.
+/// What keeps a deleted pod Terminating.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum TerminationBlocker {
+    /// No kubelet confirms that it has stopped.
+    DeadNode,
+    /// A finalizer whose controller is unknown, and may well remove it.
+    UnknownFinalizer(String),
+    /// A finalizer that cannot be removed now, and the reason.
+    StuckFinalizer(String, String),
+}
+
+/// Returns what may keep a deleted pod from going away in the cluster as it is.
+pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<TerminationBlocker> {
+    if pod.node().is_some() && !snapshot.is_kubelet_responsive(pod) {
+        return Some(TerminationBlocker::DeadNode);
+    }
+    let meta = &pod.metadata;
+    // Kueue releases the pods of a ModelDeployment only when their Workload is deleted.
+    let needs_worker = |pod| {
+        tenants::classify_tenant(pod)
+            .is_some_and(|it| matches!(it.release, FinalizerRelease::WorkerAndKueue(_)))
+    };
+    meta.finalizers.iter().find_map(|name| {
+        let why = match name.as_str() {
+            KUEUE_FINALIZER if tenants::is_kueue_down(snapshot) => {
+                Some("Kueue has no Ready pod".to_owned())
+            }
+            TRACKING_FINALIZER | KUEUE_FINALIZER if !needs_worker(pod) => {
+                let update =
+                    AdmissionRequest::for_pod(Operation::Update, "", &meta.namespace, &meta.labels);
+                check_request(snapshot, &update).err()
+            }
+            _ => return Some(TerminationBlocker::UnknownFinalizer(name.clone())),
+        };
+        Some(TerminationBlocker::StuckFinalizer(name.clone(), why?))
+    })
+}
+
+/// Checks that a pod can finish terminating.
 ///
 /// # Errors
-/// Fails if the kubelet is unreachable, another finalizer may remain, or a webhook rejects the
-/// update.
+/// Describes its [`TerminationBlocker`].
 pub(crate) fn check_termination(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
-    let meta = &pod.metadata;
-    if !snapshot.is_kubelet_responsive(pod) {
-        return Err("the kubelet of its node cannot stop its pods".to_owned());
-    }
-    if meta.finalizers.is_empty() {
-        return Ok(());
-    }
-    if let Some(other) = meta.finalizers.iter().find(|name| *name != TRACKING_FINALIZER) {
-        return Err(format!("its pods may stay Terminating: they have the finalizer {other}"));
-    }
-    check_request(
-        snapshot,
-        &AdmissionRequest::for_pod(Operation::Update, "", &meta.namespace, &meta.labels),
-    )
+    Err(match termination_blocker(snapshot, pod) {
+        None => return Ok(()),
+        Some(TerminationBlocker::DeadNode) => {
+            "the kubelet of its node cannot stop its pods".to_owned()
+        }
+        Some(TerminationBlocker::UnknownFinalizer(name)) => {
+            format!("its pods may stay Terminating: they have the finalizer {name}")
+        }
+        Some(TerminationBlocker::StuckFinalizer(_, why)) => why,
+    })
 }
 
 /// Simulates the deletion of a pod by its controller.

@@ -60,6 +60,16 @@ impl ObjectEdit {
     }
 }
 
+/// Returns an object after a JSON merge patch.
+pub(crate) fn merge_patched<T: serde::Serialize + serde::de::DeserializeOwned>(
+    object: &T,
+    patch: &Value,
+) -> Option<T> {
+    let mut json: Value = from_json(object).ok()?;
+    json_patch::merge(&mut json, patch);
+    from_json(&json).ok()
+}
+
 /// Returns a pod template without the fields that snapshots drop, or `None` if it is malformed.
 pub(crate) fn read_template_fields(template: &Value) -> Option<Value> {
     from_json(&from_json::<PodTemplate>(template).ok()?).ok()

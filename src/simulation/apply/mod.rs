@@ -1,7 +1,7 @@
 //! Applies changes to a snapshot, and simulates how the controllers and the scheduler react.
 //!
-//! This is the only code that modifies a cluster between simulations. `--with`, the search for a
-//! plan, the check of a finding's advice, `rollout-preflight` and `--by` all use it.
+//! `--with`, the search for a plan, the check of a finding's advice, `rollout-preflight` and `--by`
+//! all use it.
 //!
 //! [`apply`] stores [`edit`]s, lets the node and ownership controllers act, reconciles every
 //! affected workload, schedules the new pods, and recomputes PDBs and leases. A caller that tries

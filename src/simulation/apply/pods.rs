@@ -5,9 +5,6 @@ use std::slice;
 
 use crate::cluster::listing::Listing;
 use crate::cluster::objects::WorkloadKind;
-use crate::gpustack::tenants::KUEUE_FINALIZER;
-use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
-
 use crate::cluster::objects::{OwnerReference, Pod, PodStatus, PodTemplate, ReplicaSet};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
@@ -99,7 +96,8 @@ pub(super) fn delete(snapshot: &mut Snapshot, pods: &[Pod]) {
 /// Deletes pods and adds others, and updates the usage of quotas. This copies the list of all pods,
 /// so callers batch their changes. A deleted pod that may not terminate stays, as Terminating.
 pub(crate) fn replace(snapshot: &mut Snapshot, deleted: &[Pod], mut added: Vec<Pod>) {
-    for pod in deleted.iter().filter(|pod| may_stay_terminating(snapshot, pod)) {
+    for pod in deleted.iter().filter(|pod| admission::termination_blocker(snapshot, pod).is_some())
+    {
         if added.iter().all(|new| new.key() != pod.key()) {
             let mut pod = pod.clone();
             if !pod.metadata.is_terminating() {
@@ -121,14 +119,6 @@ pub(crate) fn replace(snapshot: &mut Snapshot, deleted: &[Pod], mut added: Vec<P
     if let Some(before) = before {
         namespaces.iter().for_each(|it| quotas::update_namespace(&before, snapshot, it));
     }
-}
-
-/// Returns whether a deleted pod waits for an unresponsive kubelet, or for a finalizer whose
-/// controller is unknown.
-fn may_stay_terminating(snapshot: &Snapshot, pod: &Pod) -> bool {
-    let mut finalizers = pod.metadata.finalizers.iter();
-    pod.node().is_some() && !snapshot.is_kubelet_responsive(pod)
-        || finalizers.any(|name| name != TRACKING_FINALIZER && name != KUEUE_FINALIZER)
 }
 
 /// Sets `spec.replicas` of a workload, without creating or deleting pods.

@@ -10,9 +10,11 @@ use crate::cluster::objects::{Pod, PodTemplate, from_json};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::kubernetes::scheduling::Placement;
-use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::kubernetes::workloads::WorkloadKey;
 
-use crate::simulation::rollout::{Rollout, RunResult, Simulator, Stall, TEMPLATE_HASH, Workload};
+use crate::simulation::rollout::{
+    Replaces, Rollout, RunResult, Simulator, Stall, TEMPLATE_HASH, Workload, revision,
+};
 
 use super::normalize::normalize_spec;
 use super::pods;
@@ -28,12 +30,21 @@ pub(crate) fn requested(
 ) -> Option<Rollout> {
     let (previous, workload) = (Workload::find(old, key)?, Workload::find(new, key)?);
     let (before, after) = (previous.template(), workload.template());
-    let resumed = previous.is_paused() && !workload.is_paused();
-    let changed = restart
+    if restart
         || before.metadata.digest.differs_from(&after.metadata.digest)
         || !same_template(before, after)
-        || resumed && has_outdated_pods(old, key, after);
-    changed.then(|| Rollout::update(Some(previous), workload))
+    {
+        return Some(Rollout::update(Some(previous), workload));
+    }
+    // The controllers compare the pods with the template at every sync, so a rollout that is
+    // waiting goes on under a new strategy.
+    let resumes = (previous.is_paused() && !workload.is_paused()
+        || previous.update_strategy() != workload.update_strategy())
+        && has_outdated_pods(old, &previous);
+    resumes.then(|| Rollout {
+        replaces: Replaces::Outdated,
+        ..Rollout::update(Some(previous), workload)
+    })
 }
 
 /// Compares the fields of templates that snapshots hold, as the API server stores them.
@@ -49,12 +60,9 @@ fn stored(template: &PodTemplate) -> Option<serde_json::Value> {
     Some(json)
 }
 
-fn has_outdated_pods(snapshot: &Snapshot, key: &WorkloadKey, template: &PodTemplate) -> bool {
-    pods::active_pods(snapshot, snapshot, key).iter().any(|pod| {
-        workloads::resolve_owner(snapshot, pod)
-            .template()
-            .is_some_and(|it| !same_template(it, template))
-    })
+fn has_outdated_pods(snapshot: &Snapshot, workload: &Workload) -> bool {
+    let pods = pods::active_pods(snapshot, snapshot, &workload.key());
+    !revision::split_by_revision(snapshot, workload, &Vec::from_iter(&pods)).1.is_empty()
 }
 
 /// A rollout that does not certainly finish.

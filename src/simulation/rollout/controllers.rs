@@ -7,6 +7,7 @@ use fastrand::Rng;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Pod;
+use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 use crate::kubernetes::workloads::stateful_set;
 
 use super::daemon_set;
@@ -195,6 +196,16 @@ impl GroupRun<'_> {
         };
         let mut descending = current.into_iter().skip(partition).rev();
         let is_outdated = |pod: &usize| !self.model.pods[*pod].updated;
+        // With the gate, a Parallel set first replaces the outdated pods that are unready anyway.
+        if !ordered
+            && !unready.is_empty()
+            && STATEFUL_SET_MAX_UNAVAILABLE.is_enabled(self.model.snapshot())
+        {
+            let (broken, healthy): (Vec<_>, Vec<_>) =
+                descending.filter(is_outdated).partition(|pod| unready.contains(pod));
+            let healthy = healthy.into_iter().take(unavailable.saturating_sub(unready.len()));
+            return self.delete_all(broken.into_iter().chain(healthy));
+        }
         let next: Vec<usize> = match unavailable {
             1 => {
                 let pod = descending.find(|pod| is_outdated(pod) || unready.contains(pod));

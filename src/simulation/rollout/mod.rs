@@ -15,6 +15,7 @@ mod controllers;
 pub(crate) mod daemon_set;
 mod model;
 mod plan;
+pub(crate) mod revision;
 mod run;
 mod scheduler;
 mod stall;
@@ -30,11 +31,11 @@ use crate::kubernetes::scheduling::{SpreadCounts, depends_on_other_pods};
 use super::frequency::Frequency;
 
 pub(crate) use model::Simulator;
-pub(crate) use plan::{Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
+pub(crate) use plan::{Replaces, Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
 pub(crate) use run::likely_seed;
 pub(crate) use stall::Stall;
 
-use model::GroupModel;
+use model::{GroupModel, RolloutModel};
 use plan::Plan;
 use run::GroupRun;
 
@@ -62,6 +63,8 @@ pub(crate) struct Predicted {
     pub before: usize,
     pub stalls: Frequency,
     pub lowest: usize,
+    /// The lowest count of the best run.
+    pub lowest_at_best: usize,
     /// How often it has no Ready pod at some moment, although it had one and wants one.
     pub goes_down: Frequency,
     /// How often that outage does not end.
@@ -73,6 +76,12 @@ pub(crate) struct Predicted {
     pub breaks_spread: Option<(Frequency, SpreadCounts)>,
     /// How often its pods preempt others, and the namespace and name of all possible victims.
     pub preempts: Option<(Frequency, BTreeSet<(String, String)>)>,
+    /// How often a new and an old pod write to one `ReadWriteOnce` claim, and that claim.
+    pub shares_claim: Option<(Frequency, String)>,
+    /// The names of the old pods that it may delete.
+    pub deleted: BTreeSet<String>,
+    /// Whether a pod may end on a node that had none before.
+    pub moves: bool,
     pub worst: RunResult,
 }
 
@@ -87,6 +96,9 @@ pub(crate) struct RunResult {
     pub outdated: usize,
     pub broken_spread: Option<SpreadCounts>,
     pub preempted: BTreeSet<(String, String)>,
+    pub shared_claim: Option<String>,
+    /// The positions of the deleted pods among the old ones.
+    deleted: Vec<usize>,
     pub timeline: Vec<Step>,
 }
 
@@ -141,12 +153,12 @@ impl<'a> Simulator<'a> {
             endpoints.push(run.endpoints);
         }
         let outages = self.backends.iter().enumerate().filter_map(|(index, backend)| {
-            let happens = frequency(&endpoints, |run| run[index].lost);
+            let happens = Frequency::of(&endpoints, |run| run[index].lost);
             (happens != Frequency::Never).then(|| ServiceOutage {
                 callers: backend.callers.clone(),
                 rollouts: model.rollouts_behind(index),
                 happens,
-                lasts: frequency(&endpoints, |run| run[index].ready == 0),
+                lasts: Frequency::of(&endpoints, |run| run[index].ready == 0),
             })
         });
         Prediction {
@@ -156,11 +168,17 @@ impl<'a> Simulator<'a> {
         }
     }
 
-    /// Returns whether there is so much room that no choice of the scheduler can make a rollout
-    /// stall or break its spread. This is much cheaper than [`Self::predict`].
-    pub(crate) fn is_roomy(&self, rollout: &Rollout) -> bool {
+    /// Returns whether a rollout certainly finishes, and keeps its spread. This is much cheaper than
+    /// [`Self::predict`], but returns false if in doubt.
+    pub(crate) fn is_trouble_free(&self, rollout: &Rollout) -> bool {
         let plans = self.plans(std::slice::from_ref(rollout));
-        GroupModel::new(self, &plans).is_roomy()
+        let model = GroupModel::new(self, &plans);
+        let is_healthy = |it: &RolloutModel<'_>| {
+            it.refusal.is_none()
+                && it.never_ready.is_none()
+                && it.plan.old.iter().all(|pod| model::is_ready(model.snapshot(), pod))
+        };
+        !rollout.workload.is_paused() && model.rollouts.iter().all(is_healthy) && model.is_roomy()
     }
 
     /// Simulates rollouts once, and returns the result of each with the pods that it ends with,
@@ -186,14 +204,6 @@ impl<'a> Simulator<'a> {
     }
 }
 
-fn frequency<T>(runs: &[T], happens: impl Fn(&T) -> bool) -> Frequency {
-    match runs.iter().filter(|run| happens(run)).count() {
-        0 => Frequency::Never,
-        count if count == runs.len() => Frequency::Always,
-        _ => Frequency::Sometimes,
-    }
-}
-
 fn range(values: impl Iterator<Item = usize> + Clone) -> RangeInclusive<usize> {
     values.clone().min().unwrap_or(0)..=values.max().unwrap_or(0)
 }
@@ -203,6 +213,8 @@ fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
     let serves = before > 0 && plan.replicas > 0;
     let spread = runs.iter().find_map(|run| run.broken_spread.clone());
     let victims: BTreeSet<_> = runs.iter().flat_map(|run| run.preempted.clone()).collect();
+    let deleted = BTreeSet::from_iter(runs.iter().flat_map(|run| run.deleted.iter().copied()));
+    let nodes_before = BTreeSet::from_iter(plan.existing_pods().filter_map(Pod::node));
     let worst = runs.iter().min_by_key(|run| {
         (run.stall.is_none(), run.nodes.len(), run.lowest, run.broken_spread.is_none())
     });
@@ -210,15 +222,24 @@ fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
         strategy: plan.strategy,
         replicas: plan.replicas,
         before,
-        stalls: frequency(&runs, |run| run.stall.is_some()),
+        stalls: Frequency::of(&runs, |run| run.stall.is_some()),
         lowest: *range(runs.iter().map(|run| run.lowest)).start(),
-        goes_down: frequency(&runs, |run| serves && run.lowest == 0),
-        stays_down: frequency(&runs, |run| serves && run.nodes.is_empty()),
+        lowest_at_best: *range(runs.iter().map(|run| run.lowest)).end(),
+        goes_down: Frequency::of(&runs, |run| serves && run.lowest == 0),
+        stays_down: Frequency::of(&runs, |run| serves && run.nodes.is_empty()),
         after: range(runs.iter().map(|run| run.nodes.len())),
         nodes: range(runs.iter().map(|run| run.nodes.chunk_by(|a, b| a == b).count())),
-        breaks_spread: spread.map(|it| (frequency(&runs, |run| run.broken_spread.is_some()), it)),
+        breaks_spread: spread
+            .map(|it| (Frequency::of(&runs, |run| run.broken_spread.is_some()), it)),
         preempts: (!victims.is_empty())
-            .then(|| (frequency(&runs, |run| !run.preempted.is_empty()), victims)),
+            .then(|| (Frequency::of(&runs, |run| !run.preempted.is_empty()), victims)),
+        shares_claim: (runs.iter().find_map(|run| run.shared_claim.clone()))
+            .map(|claim| (Frequency::of(&runs, |run| run.shared_claim.is_some()), claim)),
+        deleted: deleted.into_iter().map(|old| plan.old[old].metadata.name.clone()).collect(),
+        moves: runs
+            .iter()
+            .flat_map(|run| &run.nodes)
+            .any(|node| !nodes_before.contains(node.as_str())),
         worst: worst?.clone(),
     })
 }

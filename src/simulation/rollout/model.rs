@@ -8,7 +8,7 @@ use std::rc::Rc;
 use foldhash::HashMap;
 
 use crate::cluster::ids::{NodeId, PodId};
-use crate::cluster::objects::{Pod, PodSpec, Webhook};
+use crate::cluster::objects::{Pod, Webhook};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::gpustack::tenants;
@@ -21,9 +21,10 @@ use crate::kubernetes::pod_admission::{self, AdmissionObstacle};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement, PreparedPod};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::kubernetes::{preemption, readiness, runnability};
+use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 
-use super::daemon_set;
 use super::plan::{MAX_REPLICAS, Plan, Strategy, Workload};
+use super::{daemon_set, revision};
 
 /// Largest number of other workloads' Pending pods that compete for room.
 const MAX_RIVALS: usize = 200;
@@ -194,9 +195,19 @@ pub(super) struct RolloutModel<'a> {
     pub refusal: Option<String>,
     /// The reason why no new pod becomes Ready.
     pub never_ready: Option<String>,
+    /// Evidence that new pods may not become Ready. Only the worst runs assume that.
+    pub doubt: Option<ReadinessDoubt>,
     pub obstacles: Vec<runnability::StartupObstacle>,
     pub ports: Vec<BoundPort>,
     pub webhooks: Vec<Interception<'a>>,
+}
+
+/// A sign in the existing pods that new ones may not become Ready.
+pub(super) enum ReadinessDoubt {
+    /// The pods of the current template fail for this reason.
+    Failing(String),
+    /// Only the holder of the Lease with this name is Ready.
+    NeedsLease(String),
 }
 
 /// A request about a pod that a webhook can reject.
@@ -224,6 +235,12 @@ pub(super) struct PodModel<'a> {
     pub rollout: Option<usize>,
     /// Whether the pod has the new template.
     pub updated: bool,
+    /// Whether the pod exists before the rollout.
+    pub exists: bool,
+    /// The finalizer that may keep the pod's name or node taken after its deletion.
+    pub finalizer: Option<TerminationBlocker>,
+    /// The `ReadWriteOnce` claims that the pod writes to, and that no two pods share yet.
+    pub exclusive_claims: Vec<&'a str>,
     /// The only node of a DaemonSet's pod.
     pub pinned: Option<NodeId>,
     /// Filter caches, which the pods of a template share. `None` for a pod that has a node.
@@ -250,7 +267,7 @@ impl<'a> GroupModel<'a> {
         let mut model = Self { simulator, rollouts, pods, quotas, gaps };
         let namespaces = plans.iter().map(|plan| plan.template.metadata.namespace.as_str());
         BTreeSet::from_iter(namespaces).into_iter().for_each(|it| model.add_quotas(it));
-        let own: BTreeSet<_> = plans.iter().flat_map(|it| &it.old).map(|pod| pod.key()).collect();
+        let own: BTreeSet<_> = plans.iter().flat_map(Plan::existing_pods).map(Pod::key).collect();
         for plan in plans {
             model.add_rollout(plan, &own);
         }
@@ -295,9 +312,19 @@ impl<'a> GroupModel<'a> {
         let (index, first) = (self.rollouts.len(), self.pods.len());
         let placement = &self.simulator.placement;
         let is_daemon_set = matches!(plan.rollout.workload, Workload::DaemonSet(_));
+        // Only these controllers wait until an old pod's object is gone.
+        let waits_for_deletion = !matches!(plan.rollout.workload, Workload::Deployment(_));
+        let exclusive = exclusive_claims(self.snapshot(), plan);
+        let written_by = |pod: &Pod| {
+            exclusive.iter().copied().filter(|it| pod.spec.writes_to_claim(it)).collect()
+        };
         for pod in &plan.old {
+            let finalizer = (waits_for_deletion && !self.simulator.room_only)
+                .then(|| termination_blocker(self.snapshot(), pod));
             let target = daemon_set::target_node(pod).filter(|_| is_daemon_set);
             self.pods.push(PodModel {
+                finalizer: finalizer.flatten().filter(|it| *it != TerminationBlocker::DeadNode),
+                exclusive_claims: written_by(pod),
                 pinned: target.and_then(|node| placement.node_id(node)),
                 prepared: pod
                     .node()
@@ -307,6 +334,7 @@ impl<'a> GroupModel<'a> {
             });
         }
         let shared = Rc::new(PreparedPod::new(&IncomingPod::from_pod(&plan.template)));
+        let existing = BTreeSet::from_iter(plan.updated.iter().map(|pod| pod.key()));
         for (pod, pinned) in &plan.new {
             let prepared = match pod.spec == plan.template.spec {
                 true => shared.clone(),
@@ -318,6 +346,8 @@ impl<'a> GroupModel<'a> {
             let model = self.pod_model(pod, Some(index), own);
             self.pods.push(PodModel {
                 updated: true,
+                exists: existing.contains(&pod.key()),
+                exclusive_claims: written_by(pod),
                 pinned: *pinned,
                 prepared: Some(prepared),
                 ..model
@@ -329,6 +359,7 @@ impl<'a> GroupModel<'a> {
             new: first + plan.old.len()..self.pods.len(),
             refusal: None,
             never_ready: None,
+            doubt: None,
             obstacles: Vec::new(),
             ports: host_ports::bound_ports(&plan.template.spec),
             webhooks: Vec::new(),
@@ -336,6 +367,7 @@ impl<'a> GroupModel<'a> {
         if !self.simulator.room_only {
             rollout.refusal = self.refusal(plan);
             rollout.never_ready = never_ready(self.snapshot(), plan);
+            rollout.doubt = readiness_doubt(self.snapshot(), plan);
             rollout.webhooks = self.interceptions(&plan.template);
             let ran_on = plan.old.iter().find_map(|pod| placement.node_id(pod.node()?));
             if let Some(node) = ran_on.filter(|_| !is_daemon_set) {
@@ -364,6 +396,9 @@ impl<'a> GroupModel<'a> {
             pod,
             rollout,
             updated: false,
+            exists: true,
+            finalizer: None,
+            exclusive_claims: Vec::new(),
             pinned: None,
             prepared: None,
             backends: backends.map(|(index, _)| index).collect(),
@@ -372,7 +407,8 @@ impl<'a> GroupModel<'a> {
                 .and_then(|_| QuotaUsage::for_pod(spec, false).ok())
                 .unwrap_or_default(),
             quotas,
-            disks: claims(spec)
+            disks: spec
+                .claim_names()
                 .filter_map(|it| disk(self.snapshot(), namespace, it, own))
                 .collect(),
         }
@@ -428,10 +464,26 @@ impl<'a> GroupModel<'a> {
     fn add_unmodeled(&self, plan: &Plan<'_>) {
         let name = &plan.rollout.workload.metadata().name;
         let must_surge = matches!(plan.strategy, Strategy::Rolling { unavailable: 0, .. });
-        let queued = plan.old.iter().any(|pod| tenants::is_managed_by_kueue(pod));
+        let was_queued = plan.existing_pods().any(tenants::is_managed_by_kueue);
+        // Kueue copies a workload's queue to its pods (kubernetes-sigs/kueue:
+        // `pkg/controller/jobs/deployment/deployment_webhook.go`).
+        let labels = [&plan.rollout.workload.metadata().labels, &plan.template.metadata.labels];
+        let joins_queue = !was_queued
+            && plan.replicas > 0
+            && labels.iter().any(|it| it.contains_key(tenants::QUEUE_NAME_LABEL))
+            && tenants::may_have_kueue(self.snapshot());
+        let queued = was_queued || joins_queue;
+        let before = plan.rollout.previous.as_ref().and_then(Workload::replicas);
+        let needs_more_quota = must_surge
+            || joins_queue
+            || !plan.rollout.keeps_spec()
+            || !plan.rollout.replaces_pods()
+            || plan.rollout.workload.replicas() > before;
         let why = if plan.replicas == MAX_REPLICAS {
             "it has too many replicas to simulate"
-        } else if queued && (must_surge || !plan.rollout.keeps_spec()) {
+        } else if queued && tenants::is_kueue_down(self.snapshot()) {
+            "Kueue has to admit each new pod, and has no Ready pod"
+        } else if queued && needs_more_quota {
             "Kueue holds a new pod until its queue has quota for it"
         } else if scheduling::is_gated(&plan.template.spec) && !queued {
             "its pods have a scheduling gate"
@@ -456,6 +508,8 @@ impl<'a> GroupModel<'a> {
         let unplaced = self.pods.iter().filter(|pod| pod.prepared.is_some()).count();
         self.rollouts.iter().all(|rollout| {
             rollout.ports.is_empty()
+                && rollout.doubt.is_none()
+                && self.pods[rollout.old.clone()].iter().all(|pod| pod.finalizer.is_none())
                 && rollout.obstacles.is_empty()
                 && !scheduling::depends_on_other_pods(&rollout.plan.template.spec)
                 && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))
@@ -470,7 +524,10 @@ impl<'a> GroupModel<'a> {
         let fits = scheduling::feasible_nodes(&self.simulator.placement, prepared)
             .get(&Decision::Fits)
             .map(|it| it.len());
-        pod.disks.is_empty() && pod.quotas.is_empty() && fits.is_some_and(|it| it >= unplaced)
+        pod.disks.is_empty()
+            && pod.exclusive_claims.is_empty()
+            && pod.quotas.is_empty()
+            && fits.is_some_and(|it| it >= unplaced)
     }
 
     fn is_unaffected(&self, backend: usize) -> bool {
@@ -489,9 +546,39 @@ fn never_ready(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<String> {
         .map(|it| it.reason)
 }
 
-fn claims(spec: &PodSpec) -> impl Iterator<Item = &str> {
-    let sources = spec.volumes.iter().flat_map(|volume| &volume.persistent_volume_claim);
-    sources.map(|source| source.claim_name.as_str())
+fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoubt> {
+    let previous = plan.rollout.previous.as_ref()?;
+    let pods = Vec::from_iter(plan.existing_pods());
+    if pods.iter().all(|pod| pod.is_ready()) {
+        return None;
+    }
+    let (current, _) = revision::split_by_revision(snapshot, previous, &pods);
+    // Another image may well be the repair.
+    let keeps_images = images(previous).eq(images(&plan.rollout.workload));
+    let failing = readiness::failing_template(&current).filter(|_| keeps_images);
+    failing.map(ReadinessDoubt::Failing).or_else(|| {
+        let lease = readiness::lease_needed_for_readiness(snapshot, &current)?;
+        Some(ReadinessDoubt::NeedsLease(lease.metadata.name.clone()))
+    })
+}
+
+fn images(workload: &Workload) -> impl Iterator<Item = &str> {
+    let spec = &workload.template().spec;
+    spec.init_containers.iter().chain(&spec.containers).map(|it| it.image.as_str())
+}
+
+/// Returns the `ReadWriteOnce` claims of a new pod that only one pod uses now. That mode does not
+/// keep two pods on one node from opening the same files.
+fn exclusive_claims<'a>(snapshot: &Snapshot, plan: &'a Plan<'_>) -> Vec<&'a str> {
+    let namespace = &plan.template.metadata.namespace;
+    let is_exclusive = |name: &&str| {
+        let claim = snapshot.claims.find(namespace, name);
+        let users = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| {
+            snapshot.is_pod_running(pod) && pod.spec.claim_names().any(|it| it == *name)
+        });
+        claim.is_some_and(|it| it.spec.access_modes == ["ReadWriteOnce"]) && users.count() == 1
+    };
+    plan.template.spec.claim_names().filter(is_exclusive).collect()
 }
 
 fn disk<'a>(
@@ -503,7 +590,7 @@ fn disk<'a>(
     let volume =
         scheduling::single_attach_volume(snapshot, snapshot.claims.find(namespace, claim)?)?;
     let other_user = snapshot.pods.loaded_in_namespace(namespace).find(|pod| {
-        claims(&pod.spec).any(|it| it == claim)
+        pod.spec.claim_names().any(|it| it == claim)
             && snapshot.is_pod_running(pod)
             && !own.contains(&pod.key())
     });

@@ -12,9 +12,10 @@ use crate::gpustack::tenants;
 use crate::kubernetes::pod_admission::{self, injected};
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::surge;
+use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
 
-use super::daemon_set;
+use super::{daemon_set, revision};
 
 /// The label that tells the ReplicaSets of a Deployment apart.
 pub(crate) const TEMPLATE_HASH: &str = "pod-template-hash";
@@ -36,6 +37,17 @@ pub enum Workload {
     DaemonSet(DaemonSet),
 }
 
+/// The pods that a rollout replaces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Replaces {
+    /// None: the workload only waits for its additional replicas.
+    Nothing,
+    /// The pods of earlier templates: a rollout that was waiting goes on.
+    Outdated,
+    /// All pods: the template has changed.
+    All,
+}
+
 /// A request to replace the pods of a workload.
 #[derive(Clone, Debug)]
 pub struct Rollout {
@@ -43,8 +55,8 @@ pub struct Rollout {
     pub workload: Workload,
     /// The workload before the change, or `None` if it is new.
     pub previous: Option<Workload>,
-    /// Whether the template has changed. Otherwise the workload only waits for its Pending pods.
-    pub replaces_pods: bool,
+    /// The pods that it replaces.
+    pub replaces: Replaces,
     /// How long a new pod takes to become Ready. It affects only the timeline.
     pub startup_seconds: Option<u64>,
 }
@@ -139,7 +151,7 @@ impl Workload {
         !self.is_paused() && self.update_strategy().kind != "OnDelete"
     }
 
-    fn update_strategy(&self) -> &DeploymentStrategy {
+    pub(crate) fn update_strategy(&self) -> &DeploymentStrategy {
         match self {
             Self::Deployment(it) => &it.spec.strategy,
             Self::StatefulSet(it) => &it.spec.update_strategy,
@@ -157,16 +169,20 @@ impl Rollout {
 
     /// Builds the rollout of a changed template, or of a new workload.
     pub fn update(previous: Option<Workload>, workload: Workload) -> Self {
-        Self { workload, previous, replaces_pods: true, startup_seconds: None }
+        Self { workload, previous, replaces: Replaces::All, startup_seconds: None }
     }
 
     /// Builds the wait for the additional replicas of a workload, whose pods must already exist.
     pub(crate) fn scale_up(workload: Workload) -> Self {
-        Self { replaces_pods: false, ..Self::update(Some(workload.clone()), workload) }
+        Self { replaces: Replaces::Nothing, ..Self::update(Some(workload.clone()), workload) }
     }
 
     pub fn key(&self) -> WorkloadKey {
         self.workload.key()
+    }
+
+    pub(crate) fn replaces_pods(&self) -> bool {
+        self.replaces != Replaces::Nothing
     }
 
     /// Returns whether the new pods ask for the same as the old ones.
@@ -175,12 +191,12 @@ impl Rollout {
         self.previous.as_ref().is_some_and(|previous| previous.template().spec == *spec)
     }
 
-    fn strategy(&self, replicas: usize) -> Strategy {
+    fn strategy(&self, snapshot: &Snapshot, replicas: usize) -> Strategy {
         let strategy = self.workload.update_strategy();
         let rolling = &strategy.rolling_update;
         let wanted = i64::try_from(replicas).unwrap_or(0);
         match (&self.workload, strategy.kind.as_str()) {
-            _ if !self.replaces_pods => Strategy::ScaleUp,
+            _ if !self.replaces_pods() => Strategy::ScaleUp,
             _ if self.workload.is_paused() => Strategy::Paused,
             (Workload::Deployment(it), _) => {
                 surge::fenceposts(it).map_or(Strategy::Recreate, |(surge, unavailable)| {
@@ -190,11 +206,12 @@ impl Rollout {
             (_, "OnDelete") => Strategy::OnDelete,
             (Workload::StatefulSet(_), "Recreate") => Strategy::Recreate,
             (Workload::StatefulSet(_), _) => {
-                // Without the gate MaxUnavailableStatefulSet, the API server drops the field. A
-                // stored value shows that the gate is on.
+                // Without its gate, the API server drops the field. A stored value shows that the
+                // gate is on.
                 let stored = self.previous.as_ref().map(|it| &it.update_strategy().rolling_update);
-                let share = stored.and_then(|it| it.max_unavailable.as_ref());
-                let share = share.and(rolling.max_unavailable.as_ref());
+                let is_honored = stored.is_some_and(|it| it.max_unavailable.is_some())
+                    || STATEFUL_SET_MAX_UNAVAILABLE.is_enabled(snapshot);
+                let share = rolling.max_unavailable.as_ref().filter(|_| is_honored);
                 let unavailable = share.and_then(|it| surge::round_down(it, wanted));
                 Strategy::Ordered {
                     partition: count(rolling.partition.unwrap_or(0)),
@@ -223,8 +240,10 @@ pub(super) struct Plan<'a> {
     pub rollout: &'a Rollout,
     pub strategy: Strategy,
     pub replicas: usize,
-    /// The workload's pods that have not finished.
+    /// The workload's pods that have not finished, except those in `updated`.
     pub old: Vec<&'a Pod>,
+    /// The existing pods that have the new template already. Each is also in `new`.
+    pub updated: Vec<&'a Pod>,
     /// A pod of the new template, without the claims of a StatefulSet.
     pub template: Pod,
     /// Every pod that the controller may create. A DaemonSet's has its node.
@@ -235,7 +254,7 @@ impl<'a> Plan<'a> {
     pub(super) fn new(placement: &Placement<'_>, rollout: &'a Rollout, old: Vec<&'a Pod>) -> Self {
         let template = template_pod(placement.snapshot(), rollout, &old);
         let owner = template.metadata.controller().map_or("", |owner| &owner.name);
-        let new: Vec<_> = match &rollout.workload {
+        let mut new: Vec<_> = match &rollout.workload {
             Workload::Deployment(it) => (0..count(it.spec.replicas.unwrap_or(1)).min(MAX_REPLICAS))
                 .map(|number| (renamed(&template, format!("{owner}-more-{number}")), None))
                 .collect(),
@@ -248,17 +267,46 @@ impl<'a> Plan<'a> {
                 let suffix = "+".repeat(suffix.unwrap_or(0) + 1);
                 let name =
                     |node: NodeId| format!("{owner}-{}{suffix}", placement.node(node).name());
-                let nodes = placement.ids();
-                nodes
-                    .filter(|node| {
-                        daemon_set::is_eligible(placement, set, placement.node(*node).node())
-                    })
-                    .map(|node| (renamed(&template, name(node)), Some(node)))
-                    .collect()
+                // Without the Nodes, only the existing pods show where the DaemonSet runs.
+                let runs_on = |node: &NodeId| match placement.check_nodes_read() {
+                    Ok(()) => daemon_set::is_eligible(placement, set, placement.node(*node).node()),
+                    Err(_) => {
+                        old.iter().any(|pod| pod.node() == Some(placement.node(*node).name()))
+                    }
+                };
+                let nodes = placement.ids().filter(runs_on);
+                nodes.map(|node| (renamed(&template, name(node)), Some(node))).collect()
             }
         };
-        let replicas = new.len();
-        Self { rollout, strategy: rollout.strategy(replicas), replicas, old, template, new }
+        let (mut updated, mut old) = match rollout.replaces {
+            Replaces::Outdated => {
+                revision::split_by_revision(placement.snapshot(), &rollout.workload, &old)
+            }
+            Replaces::Nothing | Replaces::All => (Vec::new(), old),
+        };
+        let mut is_taken = vec![false; new.len()];
+        updated.retain(|pod| {
+            let is_its_place = |(planned, node): &(Pod, Option<NodeId>)| match rollout.workload {
+                Workload::Deployment(_) => true,
+                Workload::StatefulSet(_) => planned.metadata.name == pod.metadata.name,
+                Workload::DaemonSet(_) => {
+                    daemon_set::target_node(pod) == node.map(|it| placement.node(it).name())
+                }
+            };
+            let place = (0..new.len()).find(|at| !is_taken[*at] && is_its_place(&new[*at]));
+            match place {
+                Some(at) => (new[at].0, is_taken[at]) = (Pod::clone(pod), true),
+                None => old.push(pod),
+            }
+            place.is_some()
+        });
+        let (replicas, snapshot) = (new.len(), placement.snapshot());
+        let strategy = rollout.strategy(snapshot, replicas);
+        Self { rollout, strategy, replicas, old, updated, template, new }
+    }
+
+    pub(super) fn existing_pods(&self) -> impl Iterator<Item = &'a Pod> {
+        self.old.iter().chain(&self.updated).copied()
     }
 
     pub(super) fn startup_seconds(&self) -> u64 {

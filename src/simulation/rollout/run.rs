@@ -10,7 +10,7 @@ use crate::kubernetes::pod_admission::quota::QuotaUsage;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
 use super::controllers::Controller;
-use super::model::{self, GroupModel, PodModel, PodRequest};
+use super::model::{self, GroupModel, PodModel, PodRequest, RolloutModel};
 use super::plan::REVISION_HASH;
 use super::{RunResult, Step, daemon_set};
 
@@ -101,6 +101,8 @@ pub(super) struct GroupRun<'a> {
     /// The change of each quota's usage.
     pub usage: Vec<QuotaUsage>,
     pub preempted: Vec<BTreeSet<(String, String)>>,
+    /// For each rollout, a claim that one of its new pods and an old one both wrote to.
+    shared_claims: Vec<Option<&'a str>>,
     /// For each rollout, the nodes on which an old pod has left room that no new one has taken.
     pub vacated: Vec<Vec<NodeId>>,
     timelines: Vec<Vec<Step>>,
@@ -128,9 +130,11 @@ impl<'a> GroupRun<'a> {
     fn new(model: &'a GroupModel<'a>, seed: usize) -> Self {
         let simulator = model.simulator;
         let pods = Vec::from_iter(model.pods.iter().map(|pod| initial_state(model, pod)));
-        let first_step = |old: &[PodState]| {
-            let ready = old.iter().filter(|pod| pod.phase == Phase::Ready).count();
-            vec![Step { seconds: 0, ready, updated: 0 }]
+        let first_step = |it: &RolloutModel<'_>| {
+            let ready =
+                |pods: &[PodState]| pods.iter().filter(|it| it.phase == Phase::Ready).count();
+            let updated = ready(&pods[it.new.clone()]);
+            vec![Step { seconds: 0, ready: ready(&pods[it.old.clone()]) + updated, updated }]
         };
         let mut rng = Rng::with_seed(seed as u64);
         let endpoints = simulator.backends.iter().map(|it| it.endpoints);
@@ -156,8 +160,9 @@ impl<'a> GroupRun<'a> {
                 .collect(),
             usage: model.quotas.iter().map(|(_, change)| change.clone()).collect(),
             preempted: vec![BTreeSet::new(); model.rollouts.len()],
+            shared_claims: vec![None; model.rollouts.len()],
             vacated: vec![Vec::new(); model.rollouts.len()],
-            timelines: model.rollouts.iter().map(|it| first_step(&pods[it.old.clone()])).collect(),
+            timelines: model.rollouts.iter().map(first_step).collect(),
             generation: 0,
             contended: false,
             clock: 0,
@@ -226,7 +231,8 @@ impl<'a> GroupRun<'a> {
         let mut stopping = self.in_phase(Phase::Terminating);
         stopping.retain(|index| {
             let pod = &self.model.pods[*index];
-            pod.updated || snapshot.is_kubelet_responsive(pod.pod)
+            (!pod.exists || snapshot.is_kubelet_responsive(pod.pod))
+                && self.finalizer_blocker(*index).is_none()
         });
         let mut starting = self.in_phase(Phase::Starting);
         let waiting = starting.len();
@@ -247,10 +253,26 @@ impl<'a> GroupRun<'a> {
                 self.remove(index);
             } else if self.start_blocker(index, self.pods[index].node).is_none() {
                 self.pods[index].started = true;
+                self.record_shared_claim(index);
                 self.set_phase(index, Phase::Ready);
             }
         }
         !events.is_empty()
+    }
+
+    /// Records a claim that a starting pod shares with an old pod which still runs on its node.
+    fn record_shared_claim(&mut self, index: usize) {
+        let pod = &self.model.pods[index];
+        let Some(rollout) = pod.rollout.filter(|_| pod.updated) else { return };
+        for claim in pod.exclusive_claims.iter().copied() {
+            if self.model.rollouts[rollout].old.clone().any(|old| {
+                self.pods[old].started
+                    && self.pods[old].node == self.pods[index].node
+                    && self.model.pods[old].exclusive_claims.contains(&claim)
+            }) {
+                self.shared_claims[rollout] = Some(claim);
+            }
+        }
     }
 
     /// Deletes a pod, as its controller does. Returns false if a webhook prevents that.
@@ -351,6 +373,10 @@ impl<'a> GroupRun<'a> {
             outdated: self.outdated(index).count(),
             broken_spread: broken.and_then(|all| all.into_iter().next()),
             preempted: self.preempted[index].clone(),
+            shared_claim: self.shared_claims[index].map(str::to_owned),
+            deleted: (0..rollout.old.len())
+                .filter(|at| !self.pods[rollout.old.start + at].phase.is_active())
+                .collect(),
             timeline: timeline.clone(),
         }
     }
@@ -365,11 +391,11 @@ impl<'a> GroupRun<'a> {
                 continue;
             }
             let name = |node: NodeId| self.placement.node(node).name();
-            let mut pod = match model.pinned.filter(|_| model.updated) {
+            let mut pod = match model.pinned.filter(|_| !model.exists) {
                 Some(node) => daemon_set::pinned(model.pod, name(node)),
                 None => model.pod.clone(),
             };
-            if model.updated {
+            if !model.exists {
                 // The StatefulSet's status does not know the simulated revision.
                 pod.metadata.labels.remove(REVISION_HASH);
             }
@@ -395,9 +421,9 @@ impl<'a> GroupRun<'a> {
     }
 }
 
-fn initial_state(model: &GroupModel<'_>, PodModel { pod, updated, .. }: &PodModel<'_>) -> PodState {
+fn initial_state(model: &GroupModel<'_>, PodModel { pod, exists, .. }: &PodModel<'_>) -> PodState {
     let phase = match pod.node() {
-        _ if *updated => Phase::Planned,
+        _ if !exists => Phase::Planned,
         _ if pod.metadata.is_terminating() => Phase::Terminating,
         _ if model::is_ready(model.snapshot(), pod) => Phase::Ready,
         None => Phase::Pending,

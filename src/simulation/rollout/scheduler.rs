@@ -13,10 +13,6 @@ use crate::kubernetes::scheduling::{
 use super::model::PodRequest;
 use super::run::{GroupRun, Luck, Phase};
 
-/// The number of feasible nodes above which the scheduler scores only a sample
-/// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
-const MAX_SCORED_NODES: usize = 100;
-
 /// Largest number of nodes on which preemption is tried.
 const MAX_PREEMPTION_NODES: usize = 16;
 
@@ -117,10 +113,11 @@ impl<'a> GroupRun<'a> {
                 return self.rng.choice(nodes);
             }
         };
-        if nodes.len() > MAX_SCORED_NODES {
+        let limit = scheduling::nodes_to_score(self.placement.node_count());
+        if nodes.len() > limit {
             let first = self.rng.usize(..nodes.len());
             nodes.rotate_left(first);
-            nodes.truncate(MAX_SCORED_NODES);
+            nodes.truncate(limit);
         }
         let incoming = IncomingPod::from_pod(self.model.pods[index].pod);
         let load = Load::for_pod(&incoming);
@@ -161,10 +158,13 @@ impl<'a> GroupRun<'a> {
         let mut nodes = preemption::preemption_candidates(&self.placement, &decisions, priority);
         nodes.retain(|node| pod.pinned.is_none_or(|pinned| pinned == *node));
         self.rng.shuffle(&mut nodes);
+        let snapshot = self.model.snapshot();
+        let budgets =
+            snapshot.budgets.loaded().iter().map(|it| (it, it.status.disruptions_allowed));
         let rules = preemption::PreemptionInputs {
             priority,
-            budgets: &[],
-            start_time: &|_| None,
+            budgets: &Vec::from_iter(budgets),
+            start_time: &|it| snapshot.pods.find(it.namespace, it.name)?.status.start_time.get(),
             counts_as_fit: &|decision| !matches!(decision, Decision::Refused(_)),
         };
         let options = nodes.into_iter().filter_map(|node| {

@@ -7,8 +7,9 @@ use crate::cluster::ids::NodeId;
 use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
+use crate::simulation::apply::admission::TerminationBlocker;
 
-use super::model::PodRequest;
+use super::model::{PodRequest, ReadinessDoubt, RolloutModel};
 use super::plan::Strategy;
 use super::run::{GroupRun, Luck, Phase};
 
@@ -41,10 +42,19 @@ pub(crate) enum Stall {
     Webhook(String),
     /// A new pod has a node, but does not become Ready for this reason.
     NotRunning(String),
+    /// A new pod is Ready only once it holds the Lease with this name, which an old pod keeps.
+    NeedsLease(String),
     /// No kubelet confirms that an old pod has stopped.
     DeadNode {
         pod: String,
         node: String,
+    },
+    /// A finalizer keeps an old pod Terminating.
+    Finalizer {
+        pod: String,
+        finalizer: String,
+        /// Why it is not removed. `None` if its controller is unknown.
+        why: Option<String>,
     },
     /// The controller waits for this old pod to become Ready.
     UnreadyPod(String),
@@ -83,8 +93,17 @@ impl fmt::Display for Stall {
                 write!(out, "webhook {name} has to admit its pods, and has no ready endpoint")
             }
             Self::NotRunning(why) => write!(out, "a new pod does not become Ready ({why})"),
+            Self::NeedsLease(lease) => {
+                write!(out, "only the leader, which holds Lease {lease}, becomes Ready")
+            }
             Self::DeadNode { pod, node } => {
                 write!(out, "{pod} stays Terminating, as {node} does not respond")
+            }
+            Self::Finalizer { pod, finalizer, why: Some(why) } => {
+                write!(out, "{pod} keeps its finalizer {finalizer}, as {why}")
+            }
+            Self::Finalizer { pod, finalizer, why: None } => {
+                write!(out, "{pod} stays Terminating unless its finalizer {finalizer} is removed")
             }
             Self::UnreadyPod(pod) => write!(out, "it waits for {pod} to be Ready"),
             Self::Paused => write!(out, "it is paused"),
@@ -128,7 +147,8 @@ impl GroupRun<'_> {
             return Some(Stall::Paused);
         }
         let name = |pod: usize| self.model.pods[pod].pod.metadata.name.clone();
-        let old_in = |phase| rollout.old.clone().find(|pod| self.pods[*pod].phase == phase);
+        let old_in =
+            |phase| (rollout.old.start..rollout.new.end).find(|pod| self.pods[*pod].phase == phase);
         let mut awaited = match rollout.plan.strategy {
             Strategy::ScaleUp => rollout.old.clone(),
             _ => rollout.new.clone(),
@@ -141,14 +161,37 @@ impl GroupRun<'_> {
         });
         let undeletable =
             self.outdated(index).find_map(|it| self.webhook_blocker(it, PodRequest::Delete));
-        let on_dead_node = old_in(Phase::Terminating).map(|pod| Stall::DeadNode {
-            pod: name(pod),
-            node: self.model.pods[pod].pod.node_name.to_string(),
+        let terminating = old_in(Phase::Terminating).map(|pod| {
+            let node = self.model.pods[pod].pod.node_name.to_string();
+            self.finalizer_blocker(pod).unwrap_or(Stall::DeadNode { pod: name(pod), node })
         });
         let unready =
             [Phase::Unready, Phase::Pending, Phase::Starting].into_iter().find_map(old_in);
         let unready = || Stall::UnreadyPod(unready.map_or_else(|| "an old pod".to_owned(), name));
-        Some(new_pod_blocker.or(undeletable).or(on_dead_node).unwrap_or_else(unready))
+        Some(new_pod_blocker.or(undeletable).or(terminating).unwrap_or_else(unready))
+    }
+
+    /// Returns the finalizer that keeps a deleted pod. Only the worst runs keep an unknown one.
+    pub(super) fn finalizer_blocker(&self, index: usize) -> Option<Stall> {
+        let pod = &self.model.pods[index];
+        let (finalizer, why) = match pod.finalizer.clone()? {
+            TerminationBlocker::StuckFinalizer(name, why) => (name, Some(why)),
+            TerminationBlocker::UnknownFinalizer(name) if self.luck == Luck::Worst => (name, None),
+            TerminationBlocker::UnknownFinalizer(_) | TerminationBlocker::DeadNode => return None,
+        };
+        Some(Stall::Finalizer { pod: pod.pod.metadata.name.clone(), finalizer, why })
+    }
+
+    /// Returns why a new pod stays unready in a run that assumes the worst.
+    fn doubted_readiness(&self, rollout: &RolloutModel<'_>) -> Option<Stall> {
+        match rollout.doubt.as_ref().filter(|_| self.luck == Luck::Worst)? {
+            ReadinessDoubt::Failing(why) => Some(Stall::NotRunning(why.clone())),
+            ReadinessDoubt::NeedsLease(lease) => {
+                let pods = &self.pods[rollout.old.start..rollout.new.end];
+                let has_leader = pods.iter().any(|pod| pod.phase == Phase::Ready);
+                has_leader.then(|| Stall::NeedsLease(lease.clone()))
+            }
+        }
     }
 
     fn webhook_blocker(&self, pod: usize, request: PodRequest) -> Option<Stall> {
@@ -258,7 +301,8 @@ impl GroupRun<'_> {
             return Some(Stall::NotRunning(why));
         }
         let holders = self.port_holders(index, node, false);
-        (self.volume_blocker(index, node))
+        (self.doubted_readiness(rollout).filter(|_| pod.updated))
+            .or_else(|| self.volume_blocker(index, node))
             .or_else(|| (!holders.is_empty()).then_some(Stall::HostPort { crashes: true, holders }))
             .or_else(|| self.webhook_blocker(index, PodRequest::ReportStatus))
     }

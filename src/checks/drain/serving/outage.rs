@@ -52,14 +52,10 @@ pub(crate) fn backend_outage(trace: &Trace<'_>, backend: BackendId) -> Option<Ba
         .map(|end| outage_end(trace, end, backend))
         .collect();
     // A replacement that returns to a drained node may not stay there.
-    let unrecovered = match (
+    let unrecovered = Frequency::from_bounds(
         trace.frequency(|end| gone(end) && end.count_endpoints(&trace.model, backend, false) == 0),
         trace.frequency(|end| gone(end) && count_certain_endpoints(trace, end, backend) == 0),
-    ) {
-        (Frequency::Always, _) => Frequency::Always,
-        (_, Frequency::Never) => Frequency::Never,
-        _ => Frequency::Sometimes,
-    };
+    );
     let deadlock = trace.final_states.iter().any(|end| is_deadlocked(trace, end, backend));
     Some(BackendOutage {
         until: outage_ends.last().copied().unwrap_or(OutageEnd::ReplacementReady),

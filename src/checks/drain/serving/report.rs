@@ -1,35 +1,26 @@
 //! The severity, wording, evidence and remedy that the findings about backend outages share.
 
 use crate::checks::drain::{CheckContext, is_scalable, more_replicas};
-use crate::checks::grade_by_frequency;
+use crate::checks::impact::Outage;
+use crate::checks::impact::backend::Criticality;
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Certainty, Remedy, Severity};
 use crate::document::preflight::OutageEnd;
-use crate::gpustack::install::is_kueue_or_worker_service;
 use crate::simulation::eviction::ids::BackendId;
 use crate::simulation::frequency::Frequency;
 
 use super::outage::BackendOutage;
 
-/// Grades an outage by how often it occurs and whether the backend recovers.
+/// Grades an outage. One that began before the drain is only informational.
 pub(super) fn outage_severity(
     outage: &BackendOutage,
-    short_outage_is_unsafe: bool,
+    criticality: Criticality,
 ) -> (Severity, Certainty) {
-    let certainty = outage.any_downtime.certainty().unwrap_or(Certainty::Possible);
-    if outage.until == OutageEnd::Already {
-        return (Severity::Info, Certainty::Certain);
-    }
-    if short_outage_is_unsafe {
-        return grade_by_frequency(outage.any_downtime, Severity::Unsafe, Severity::AtRisk)
-            .unwrap_or((Severity::Info, certainty));
-    }
-    match (outage.unrecovered, outage.any_downtime) {
-        (Frequency::Always, _) => (Severity::Unsafe, Certainty::Certain),
-        (Frequency::Sometimes, _) => (Severity::AtRisk, Certainty::Possible),
-        (Frequency::Never, Frequency::Always) => (Severity::AtRisk, Certainty::Certain),
-        _ => (Severity::Info, Certainty::Possible),
-    }
+    let (goes_down, stays_down) = (outage.any_downtime, outage.unrecovered);
+    let grade = criticality.grade(&Outage { goes_down, stays_down, duration: None });
+    grade
+        .filter(|_| outage.until != OutageEnd::Already)
+        .unwrap_or((Severity::Info, Certainty::Certain))
 }
 
 pub(super) fn describe_outage_period(context: &CheckContext<'_>, outage: &BackendOutage) -> String {
@@ -62,14 +53,6 @@ pub(super) fn service_name(context: &CheckContext<'_>, backend: BackendId) -> St
         return entry.name.clone();
     }
     format!("{}/{}", entry.namespace, entry.name)
-}
-
-/// Returns whether the Service belongs to the installation's Kueue or worker.
-pub(super) fn is_gpustack_service(context: &CheckContext<'_>, backend: BackendId) -> bool {
-    let entry = &context.trace.model.backends[backend];
-    context.install.is_some_and(|install| {
-        is_kueue_or_worker_service(context.snapshot, install, &entry.namespace, &entry.name)
-    })
 }
 
 pub(super) fn describe_endpoints(context: &CheckContext<'_>, backend: BackendId) -> Vec<String> {

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::checks::drain::CheckContext;
+use crate::checks::impact::backend::Criticality;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -13,7 +14,7 @@ use crate::simulation::eviction::ids::BackendId;
 use super::outage::{BackendOutage, backend_outage};
 use super::report::{
     add_endpoint_remedy, describe_endpoints, describe_outage_period, first_removed_endpoint_node,
-    is_gpustack_service, outage_severity, outage_verb,
+    outage_severity, outage_verb,
 };
 
 /// Reports aggregated APIs that lose their endpoints.
@@ -71,7 +72,9 @@ fn outage_finding(
     consequence: &str,
 ) -> Finding {
     let entry = &context.trace.model.backends[backend];
-    let (severity, certainty) = outage_severity(outage, is_gpustack_service(context, backend));
+    let criticality =
+        Criticality::of_api(context.snapshot, context.install, (&entry.namespace, &entry.name));
+    let (severity, certainty) = outage_severity(outage, criticality);
     let several = names.len() > 1;
     let subject = subject[usize::from(several)];
     let mut finding = new_finding(
@@ -89,6 +92,9 @@ fn outage_finding(
     .with_evidence(describe_endpoints(context, backend))
     .with_consequence(consequence.to_owned())
     .with_remedy(add_endpoint_remedy(context, backend));
+    let kind =
+        if code == Code::ApiServiceUnserved { "APIService" } else { "CustomResourceDefinition" };
+    finding.aliases = names.iter().map(|name| object_ref(kind, "", name)).collect();
     finding.node = first_removed_endpoint_node(context, backend);
     finding
 }

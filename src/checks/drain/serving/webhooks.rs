@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use crate::checks::drain::{CheckContext, missed_mutations};
+use crate::checks::impact::backend::Criticality;
 use crate::checks::{describe_first_request, grade_by_frequency, new_finding, object_ref};
 use crate::cluster::objects::Webhook;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::phrasing::capitalize_clause;
 use crate::document::preflight::OutageEnd;
-use crate::gpustack::install::is_worker_configuration;
 use crate::kubernetes::admission;
 use crate::simulation::eviction::ids::{BackendId, WebhookId};
 use crate::simulation::frequency::Frequency;
@@ -18,7 +18,7 @@ use crate::simulation::frequency::Frequency;
 use super::outage::{BackendOutage, backend_outage, is_deadlocked};
 use super::report::{
     add_endpoint_remedy, describe_endpoints, describe_outage_period, first_removed_endpoint_node,
-    is_gpustack_service, outage_severity, outage_verb, service_name,
+    outage_severity, outage_verb, service_name,
 };
 
 /// Reports admission webhooks that lose their endpoints.
@@ -56,10 +56,11 @@ fn webhook_outage_findings(
     let (closed, open): (Vec<WebhookId>, Vec<WebhookId>) =
         hooks.iter().partition(|hook| admission::fails_closed(webhook(hook)));
     let missed_mutation = missed_mutations::describe_missed_mutation(context, backend, &open);
-    let rejection_grade = match closed.is_empty() {
-        false => outage_severity(outage, is_short_outage_unsafe(context, backend, hooks, &closed)),
-        true => (Severity::Info, outage_severity(outage, false).1),
-    };
+    let configured = hooks.iter().map(|hook| &trace.model.webhooks[*hook].configured);
+    let criticality =
+        configured.clone().map(|it| Criticality::of_webhook(context.snapshot, context.install, it));
+    let rejection_grade =
+        outage_severity(outage, criticality.max().unwrap_or(Criticality::Optional));
     // Report a missed mutation only if the rejected requests are merely informational.
     let missed_mutation = missed_mutation.filter(|_| rejection_grade.0 == Severity::Info);
     let (severity, certainty) = if missed_mutation.is_some() {
@@ -124,6 +125,9 @@ fn webhook_outage_findings(
     .with_evidence(describe_endpoints(context, backend))
     .with_consequence(consequence)
     .with_remedy(add_endpoint_remedy(context, backend));
+    finding.aliases = configured
+        .map(|it| object_ref(it.configuration_kind(), "", &it.configuration.metadata.name))
+        .collect();
     finding.node = first_removed_endpoint_node(context, backend);
     let deadlocked = trace.frequency(|end| is_deadlocked(trace, end, backend));
     let deadlock = grade_by_frequency(deadlocked, severity, severity.min(Severity::AtRisk));
@@ -138,24 +142,4 @@ fn webhook_outage_findings(
         ..finding.clone()
     });
     deadlock.into_iter().chain([finding]).collect()
-}
-
-/// Returns whether even a short outage is unsafe. That applies to GPUStack's webhooks, and to those
-/// that every pod in some namespace must pass.
-fn is_short_outage_unsafe(
-    context: &CheckContext<'_>,
-    backend: BackendId,
-    hooks: &[WebhookId],
-    closed: &[WebhookId],
-) -> bool {
-    let all = &context.trace.model.webhooks;
-    let name = |hook: &WebhookId| &all[*hook].configured.configuration.metadata.name;
-    let is_worker =
-        |hook: &WebhookId| all[*hook].url.is_some() && is_worker_configuration(name(hook));
-    let covers_pods = |hook: &WebhookId| {
-        admission::blocks_all_pods(context.snapshot, all[*hook].configured.webhook)
-    };
-    is_gpustack_service(context, backend)
-        || hooks.iter().any(is_worker)
-        || closed.iter().any(covers_pods)
 }

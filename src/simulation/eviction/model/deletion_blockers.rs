@@ -79,7 +79,7 @@ impl DeletionBlockerPass {
             .flatten()
             .any(|blocker| matches!(blocker, DeletionBlocker::Kueue { .. }))
         {
-            pass.kueue = component_pods(scope, owners, &is_kueue);
+            pass.kueue = component_pods(scope, owners, &tenants::is_kueue);
             pass.worker = component_pods(scope, owners, &is_worker);
             if let Err(missing) = scope.snapshot.pods.all() {
                 let what = "whether Kueue and the worker run off the drained nodes";
@@ -197,11 +197,6 @@ fn component_pods(
         }
     }
     component
-}
-
-fn is_kueue(labels: &StringMap) -> bool {
-    labels.get_str("app.kubernetes.io/name") == Some("kueue")
-        && labels.get_str("control-plane") == Some("controller-manager")
 }
 
 fn is_worker(labels: &StringMap) -> bool {

@@ -11,10 +11,6 @@ use crate::simulation::eviction::state::{ReplacementStage, RetryState, RunState}
 
 use super::Run;
 
-/// The number of feasible nodes above which the scheduler scores only a sample
-/// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
-const MIN_NODES_TO_SCORE: usize = 100;
-
 impl<'a> Run<'_, 'a, '_> {
     /// Tries to schedule each Pending pod. Returns whether any was placed or started a preemption.
     pub(super) fn schedule(&mut self, state: &mut RunState<'a>) -> bool {
@@ -268,8 +264,7 @@ impl<'a> Run<'_, 'a, '_> {
     /// Returns the feasible nodes that the scheduler scores. In a large cluster it takes a window
     /// that starts where its last search ended, which is unknown here.
     fn sample_nodes(&mut self, nodes: &NodeSet, size: usize) -> Vec<NodeId> {
-        let share = (50usize.saturating_sub(size / 125)).max(5);
-        let limit = (size * share / 100).max(MIN_NODES_TO_SCORE);
+        let limit = scheduling::nodes_to_score(size);
         if nodes.len() <= limit {
             return nodes.iter().collect();
         }

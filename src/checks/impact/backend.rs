@@ -1,0 +1,95 @@
+//! The rules for a webhook or an aggregated API that loses its endpoints.
+
+use crate::checks::grade_by_frequency;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::{Certainty, Severity};
+use crate::document::harm::{Harm, Importance};
+use crate::gpustack::install::{Install, is_kueue_or_worker_service, is_worker_configuration};
+use crate::kubernetes::admission::{self, ConfiguredWebhook};
+use crate::simulation::eviction::ids::BackendId;
+use crate::simulation::eviction::model::Model;
+use crate::simulation::frequency::Frequency;
+
+use super::Outage;
+
+/// How much the API server needs a backend, in ascending order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Criticality {
+    /// Requests succeed without it.
+    Optional,
+    /// Some requests fail without it.
+    Required,
+    /// It guards all pods of a namespace, or belongs to GPUStack's worker or Kueue.
+    Critical,
+}
+
+impl Criticality {
+    /// Classifies the Service of an aggregated API or a conversion webhook.
+    pub(crate) fn of_api<'i>(
+        snapshot: &Snapshot,
+        installs: impl IntoIterator<Item = &'i Install<'i>>,
+        (namespace, name): (&str, &str),
+    ) -> Self {
+        let mut installs = installs.into_iter();
+        match installs.any(|it| is_kueue_or_worker_service(snapshot, it, namespace, name)) {
+            true => Self::Critical,
+            false => Self::Required,
+        }
+    }
+
+    /// Classifies an admission webhook.
+    pub(crate) fn of_webhook<'i>(
+        snapshot: &Snapshot,
+        installs: impl IntoIterator<Item = &'i Install<'i>>,
+        configured: &ConfiguredWebhook<'_>,
+    ) -> Self {
+        let webhook = configured.webhook;
+        match &webhook.client_config.service {
+            _ if !admission::fails_closed(webhook) => Self::Optional,
+            _ if admission::blocks_all_pods(snapshot, webhook) => Self::Critical,
+            Some(service) => Self::of_api(snapshot, installs, (&service.namespace, &service.name)),
+            None if is_worker_configuration(&configured.configuration.metadata.name) => {
+                Self::Critical
+            }
+            None => Self::Required,
+        }
+    }
+
+    /// Classifies a backend of a drain or a node failure by its most critical caller. Returns
+    /// `None` if the API server does not call it.
+    pub(crate) fn in_model(
+        model: &Model<'_>,
+        install: Option<&Install<'_>>,
+        id: BackendId,
+    ) -> Option<Self> {
+        let (snapshot, backend) = (model.snapshot, &model.backends[id]);
+        let hooks = model.webhooks.iter().filter(|hook| hook.backend == Some(id));
+        let has_api = model.apis.iter().any(|(_, backend)| *backend == id)
+            || model.conversions.iter().any(|(_, backend)| *backend == id);
+        let api =
+            has_api.then(|| Self::of_api(snapshot, install, (&backend.namespace, &backend.name)));
+        hooks.map(|hook| Self::of_webhook(snapshot, install, &hook.configured)).chain(api).max()
+    }
+
+    pub(crate) fn importance(self) -> Importance {
+        match self {
+            Self::Optional | Self::Required => Importance::Extension,
+            Self::Critical => Importance::Dependency,
+        }
+    }
+
+    /// Grades an outage of the backend, or returns `None` if it never happens.
+    pub(crate) fn grade(self, outage: &Outage) -> Option<(Severity, Certainty)> {
+        use Severity::{AtRisk, Info, Unsafe};
+        match self {
+            Self::Optional => grade_by_frequency(outage.goes_down, Info, Info),
+            Self::Required => grade_by_frequency(outage.stays_down, Unsafe, AtRisk)
+                .or_else(|| grade_by_frequency(outage.goes_down, AtRisk, Info)),
+            Self::Critical => grade_by_frequency(outage.goes_down, Unsafe, AtRisk),
+        }
+    }
+
+    pub(crate) fn harm(self, outage: &Outage) -> Harm {
+        Harm::of_outage(self.importance(), outage.stays_down == Frequency::Never, outage.duration)
+    }
+}

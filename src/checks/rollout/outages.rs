@@ -1,0 +1,285 @@
+//! Reports what a rollout takes down: its workload, its quorum, its data, and the webhooks and APIs
+//! that it serves.
+
+use crate::checks::impact::Outage;
+use crate::checks::impact::backend::Criticality;
+use crate::checks::impact::data::{self, LostPod};
+use crate::checks::impact::workload::{self, Role, Unavoidable, WorkloadImpact};
+use crate::checks::{join_names, new_finding, object_ref, saturating_i64, workload_ref};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy};
+use crate::document::harm::Harm;
+use crate::document::phrasing::pluralize;
+use crate::document::seconds::DurationRange;
+use crate::gpustack::components::ComponentId;
+use crate::kubernetes::admission::{self, ConfiguredWebhook};
+use crate::kubernetes::api_extensions::ExtensionKind;
+use crate::kubernetes::startup;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::frequency::Frequency;
+use crate::simulation::rollout::{Predicted, Rollout, ServiceOutage, Strategy, Workload};
+
+use super::Assessment;
+use super::findings::verb_for_certainty;
+
+/// Returns the time for which a new pod waits for an old one to stop.
+fn shutdown_duration(rollout: &Rollout, predicted: &Predicted) -> DurationRange {
+    let Some(spec) = rollout.previous.as_ref().map(|it| &it.template().spec) else {
+        return DurationRange::default();
+    };
+    // A rolling Deployment waits only if the old pod holds something that the new one needs.
+    let waits = predicted.strategy == Strategy::Recreate
+        || !matches!(rollout.workload, Workload::Deployment(_));
+    let least = if waits { startup::pre_stop_seconds(spec) } else { 0 };
+    DurationRange::new(least, startup::shutdown_seconds(spec))
+}
+
+impl<'a> Assessment<'a> {
+    /// Estimates an outage that ends when a new pod is Ready.
+    pub(super) fn downtime(
+        &self,
+        rollout: &Rollout,
+        predicted: &Predicted,
+    ) -> Option<DurationRange> {
+        Some(self.startup_duration(rollout)? + shutdown_duration(rollout, predicted))
+    }
+
+    /// Says how long an outage lasts, as the end of a sentence.
+    pub(super) fn describe_downtime(
+        &self,
+        rollout: &Rollout,
+        predicted: &Predicted,
+        stays_down: Frequency,
+    ) -> String {
+        let delay = startup::initial_delay(&rollout.workload.template().spec);
+        let at_least = delay.saturating_add(shutdown_duration(rollout, predicted).least);
+        match self.downtime(rollout, predicted) {
+            _ if stays_down != Frequency::Never => "until you fix the rollout".to_owned(),
+            Some(seconds) => format!("for {}", seconds.format_long()),
+            None if at_least > 0 => {
+                format!("for at least {}", DurationRange::format_seconds(at_least))
+            }
+            None => "until a new pod has started".to_owned(),
+        }
+    }
+
+    /// Reports what happens to the workload itself. `backend` is the most critical one it serves.
+    pub(super) fn loss_findings(
+        &self,
+        rollout: &Rollout,
+        predicted: &Predicted,
+        backend: Option<Criticality>,
+    ) -> Vec<Finding> {
+        let key = rollout.key();
+        let pods = self.simulator.pods_of(&key);
+        // Members that the change adds do not vote yet.
+        let previous = rollout.previous.as_ref().and_then(Workload::replicas);
+        let replicas = saturating_i64(predicted.replicas).min(previous.unwrap_or(i64::MAX));
+        let role = Role::new(self.snapshot, &self.installs, &key, replicas, pods.first().copied());
+        let (goes_down, stays_down) = (predicted.goes_down, predicted.stays_down);
+        let duration = self.downtime(rollout, predicted).filter(|_| stays_down == Frequency::Never);
+        let impact = WorkloadImpact {
+            role,
+            // Replicas that the change removes are no loss.
+            before: saturating_i64(predicted.before).min(replicas),
+            after: saturating_i64(*predicted.after.start()),
+            outage: Outage { goes_down, stays_down, duration },
+            // Only a stall leaves fewer replicas, and it has its own finding.
+            one_left: Frequency::Never,
+            unavoidable: Unavoidable::default(),
+        };
+        let deleted = pods.into_iter().filter(|pod| predicted.deleted.contains(&pod.metadata.name));
+        let (has_peer, moves) = (predicted.lowest > 0, predicted.moves);
+        let lost = Vec::from_iter(deleted.map(|pod| LostPod {
+            pod,
+            workload: Some(&key),
+            has_peer,
+            moves,
+        }));
+        let mut findings =
+            data::application_data_findings(self.snapshot, &self.options.request.kubectl, &lost);
+        findings.extend(self.outage_finding(rollout, predicted, &impact, backend));
+        findings.extend(quorum_finding(&key, predicted, &impact));
+        findings
+    }
+
+    fn outage_finding(
+        &self,
+        rollout: &Rollout,
+        predicted: &Predicted,
+        impact: &WorkloadImpact,
+        backend: Option<Criticality>,
+    ) -> Option<Finding> {
+        let (severity, _) = impact.grade(self.options.max_downtime)?;
+        let Outage { goes_down, stays_down, duration } = impact.outage;
+        let (key, certainty) = (rollout.key(), stays_down.certainty().or(goes_down.certainty())?);
+        let message = format!(
+            "{} {} no Ready pod {}",
+            key.name,
+            verb_for_certainty(certainty, "has", "may have"),
+            self.describe_downtime(rollout, predicted, stays_down)
+        );
+        let cause = match predicted.strategy {
+            Strategy::Recreate => {
+                "strategy Recreate: all old pods stop before a new one starts".to_owned()
+            }
+            Strategy::Ordered { .. } => {
+                "a StatefulSet stops a pod before it starts its successor".to_owned()
+            }
+            _ => format!(
+                "its strategy lets all of its {} be unavailable",
+                pluralize(predicted.before, "Ready pod")
+            ),
+        };
+        let ends = stays_down == Frequency::Never;
+        let remedy = match ends {
+            true => self.outage_remedy(&key, Code::SingleReplica),
+            false => {
+                Remedy::new("do not start the rollout before the cause of its stall is removed")
+            }
+        };
+        let consequence =
+            impact.role.serving.map_or(
+                "it serves nothing during that time. PDBs do not hold back a rollout",
+                |it| it.describe_outage(),
+            );
+        let finding =
+            new_finding(Code::SingleReplica, severity, certainty, workload_ref(&key), message)
+                .with_fact(cause)
+                .with_consequence(consequence)
+                .with_remedy(remedy);
+        Some(Finding {
+            harm: Harm::of_outage(impact.role.importance(backend), ends, duration),
+            ..finding
+        })
+    }
+
+    fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
+        Remedy::new(match self.component(key) {
+            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict".to_owned(),
+            _ => format!("roll it out when an outage is acceptable, and use --accept {}", code.as_str()),
+        })
+    }
+
+    /// Returns the admission webhooks that call a Service.
+    fn webhooks_of(&self, (namespace, name): (&str, &str)) -> Vec<ConfiguredWebhook<'a>> {
+        let mut all = admission::all_webhooks(self.snapshot).0;
+        all.retain(|it| {
+            let target = it.webhook.client_config.service.as_ref();
+            target.is_some_and(|it| it.namespace == namespace && it.name == name)
+        });
+        all
+    }
+
+    /// Classifies a Service by its callers of one kind, or of all kinds.
+    pub(super) fn criticality(
+        &self,
+        outage: &ServiceOutage<'_>,
+        kind: Option<ExtensionKind>,
+    ) -> Option<Criticality> {
+        let callers = outage.callers.iter().filter(|it| kind.is_none_or(|kind| it.kind == kind));
+        let classified = callers.filter_map(|caller| match caller.kind {
+            ExtensionKind::Webhook => {
+                let webhooks = self.webhooks_of(caller.service).into_iter();
+                webhooks.map(|it| Criticality::of_webhook(self.original, &self.installs, &it)).max()
+            }
+            _ => Some(Criticality::of_api(self.original, &self.installs, caller.service)),
+        });
+        classified.max()
+    }
+
+    /// Reports the webhooks and APIs behind a Service that loses its last endpoint.
+    pub(super) fn unserved_backend_findings(
+        &self,
+        rollouts: &[Rollout],
+        predicted: &[Predicted],
+        service: &ServiceOutage<'_>,
+    ) -> Vec<Finding> {
+        let (Some(index), Some(caller)) = (service.rollouts.first(), service.callers.first())
+        else {
+            return Vec::new();
+        };
+        let (rollout, predicted) = (&rollouts[*index], &predicted[*index]);
+        let (key, (namespace, name)) = (rollout.key(), caller.service);
+        let configured = self.webhooks_of(caller.service);
+        let duration =
+            self.downtime(rollout, predicted).filter(|_| service.lasts == Frequency::Never);
+        let outage = Outage { goes_down: service.happens, stays_down: service.lasts, duration };
+        let when = self.describe_downtime(rollout, predicted, service.lasts);
+        let has_api = service.callers.iter().any(|it| it.kind == ExtensionKind::ApiService);
+        let mut findings = Vec::new();
+        for (kind, code, object_kind, noun) in [
+            (
+                ExtensionKind::Webhook,
+                Code::WebhookUnserved,
+                configured.first().map_or("", |it| it.configuration_kind()),
+                if has_api { "webhooks and APIs" } else { "webhooks" },
+            ),
+            (ExtensionKind::ApiService, Code::ApiServiceUnserved, "APIService", "APIs"),
+            (
+                ExtensionKind::Conversion,
+                Code::ConversionWebhookUnserved,
+                "CustomResourceDefinition",
+                "conversion webhooks",
+            ),
+        ] {
+            let Some(criticality) = self.criticality(service, Some(kind)) else { continue };
+            let Some((severity, certainty)) = criticality.grade(&outage) else { continue };
+            let callers = service.callers.iter().filter(|it| it.kind == kind);
+            let names = Vec::from_iter(callers.map(|it| it.name.to_owned()));
+            let webhook = configured.first().filter(|_| kind == ExtensionKind::Webhook);
+            let first = webhook.map_or(&names[0], |it| &it.configuration.metadata.name);
+            let are = verb_for_certainty(certainty, "are", "may be");
+            let message = format!("the {noun} of {} {are} down {when}", key.name);
+            let mut finding = new_finding(code, severity, certainty, object_ref(object_kind, "", first), message)
+                .with_fact(format!("Service {namespace}/{name} serves {}", join_names(&names)))
+                .with_consequence(match criticality {
+                    Criticality::Optional => "the API server skips them during that time",
+                    _ => "the API server rejects the requests that need them, including those of the upgrade itself",
+                })
+                .with_remedy(self.outage_remedy(&key, code));
+            finding.harm = criticality.harm(&outage);
+            finding.aliases = names.iter().map(|it| object_ref(object_kind, "", it)).collect();
+            finding.aliases.push(object_ref("Service", namespace, name));
+            if webhook.is_some() {
+                let webhooks = Vec::from_iter(configured.iter().map(|it| it.webhook));
+                let affected = admission::affected_requests(self.snapshot, &webhooks);
+                finding
+                    .evidence
+                    .extend(affected.iter().map(|request| format!("rejected: {request}")));
+            }
+            findings.push(finding);
+        }
+        findings
+    }
+}
+
+/// Reports a StatefulSet that is left without a majority of its replicas.
+fn quorum_finding(
+    key: &WorkloadKey,
+    predicted: &Predicted,
+    impact: &WorkloadImpact,
+) -> Option<Finding> {
+    let is_lost = |lowest: &usize| impact.role.loses_quorum(impact.before, saturating_i64(*lowest));
+    let certainty =
+        Frequency::of(&[predicted.lowest, predicted.lowest_at_best], is_lost).certainty()?;
+    let (name, lowest, members) = (&key.name, predicted.lowest, impact.role.voters?);
+    let has = if certainty == Certainty::Certain { "has" } else { "may have" };
+    let message = format!("{name} may lose its quorum: it {has} {lowest} of {members} pods Ready");
+    let remedy = match impact.before < members {
+        true => format!("get all pods of {name} Ready, then check again"),
+        false => format!("let {name} replace one pod at a time"),
+    };
+    Some(
+        new_finding(
+            Code::QuorumLost,
+            workload::grade_quorum(certainty),
+            certainty,
+            workload_ref(key),
+            message,
+        )
+        .with_fact(format!("{} of {members} pods are Ready before the rollout", impact.before))
+        .with_consequence("if it needs a majority, it accepts no writes")
+        .with_remedy(Remedy::new(remedy)),
+    )
+}

@@ -1,0 +1,13 @@
+# The file is kubectl get deploy -A. It has no nodes, so nothing is known about where pods fit.
+nodes: []
+cases:
+  a rollout is unknown without Nodes:
+    ask: [rollout-preflight, -A]
+    partial: true
+    verdict: unknown
+    exit: 3
+    findings: [{not-assessed: unknown}]
+    absent: [rollout-stalls]
+    hides: [add a node]
+---
+{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "Deployment-shop-web", "generation": 1}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "web", "image": "example.com/web:1", "resources": {"requests": {"cpu": "500m"}}}]}}}, "status": {"observedGeneration": 1, "replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "updatedReplicas": 2}}
