@@ -10,6 +10,7 @@
 //! - [`pods`] lets a simulation replace pods without copying the whole list.
 //! - [`progress`] and [`signals`] show a status line during slow reads, and clear it on Ctrl-C.
 
+pub mod change_lookups;
 pub mod connect;
 mod coverage;
 pub(crate) mod dry_run_results;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use serde::Serialize;
 
+use super::change_lookups::ChangeLookups;
 pub use super::coverage::{MISSING_NODE_STATUS, NotRead, NotReadReason, Scope};
 use super::dry_run_results::DryRunResults;
 use super::input_error::InputError;
@@ -99,6 +100,8 @@ pub struct Snapshot {
     pub admission_assumed: bool,
     /// Results of server-side dry runs.
     pub dry_runs: Arc<DryRunResults>,
+    /// What Helm and the API server said about the changes of `--with`.
+    pub change_lookups: Arc<ChangeLookups>,
 }
 
 impl Snapshot {

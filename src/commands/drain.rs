@@ -280,7 +280,8 @@ impl CurrentPreflight {
             drained_by: DrainedBy::KUBECTL,
             accept: acceptance::rules_from_flags_and_annotations(&args.accept, &snapshot),
             max_downtime: args.downtime.max_downtime,
-            kubectl: kubectl::CommandBuilder::new(connection.to_shell_args()),
+            kubectl: kubectl::CommandBuilder::new(connection.to_shell_args())
+                .with_helm_workloads(&snapshot),
             release: None,
             namespace: connection.namespace.clone(),
         };

@@ -26,6 +26,7 @@ use crate::render::page::{Page, Report};
 
 use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
 use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::DryRunMode;
 use crate::commands::common::flags::{
     DowntimeFlags, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags, drain_fail_on_parser,
     parse_accept,
@@ -160,6 +161,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
         CommonFlags {
             source: &self.source,
             with: &self.with.with,
+            dry_run: self.drain.is_server_dry_run().then_some(DryRunMode::Server),
             release: self.install.release.as_deref(),
             output: &self.output,
             accept: &self.accept,

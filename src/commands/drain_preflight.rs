@@ -31,6 +31,7 @@ use crate::render::prometheus::Gauge;
 
 use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
 use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::DryRunMode;
 use crate::commands::common::flags::{
     DowntimeFlags, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags,
     parse_accept,
@@ -226,6 +227,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         CommonFlags {
             source: &self.source,
             with: &self.with.with,
+            dry_run: self.drain.is_server_dry_run().then_some(DryRunMode::Server),
             release: self.install.release.as_deref(),
             output: &self.output,
             accept: &self.accept,

@@ -23,6 +23,7 @@ use crate::simulation::eviction::model::Effort;
 
 use crate::commands::common::drain_flags::parse_selector;
 use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::DryRunFlag;
 use crate::commands::common::flags::{
     DowntimeFlags, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags,
     fail_on_except, parse_accept,
@@ -77,6 +78,10 @@ pub struct NodeFailureArgs {
 
     #[command(flatten)]
     pub with: WithFlags,
+
+    /// Whether the API server is asked about the changes.
+    #[command(flatten)]
+    pub dry_run: DryRunFlag,
 
     #[command(flatten)]
     pub install: InstallFlags,
@@ -178,6 +183,7 @@ impl ReadOnlyCommand for NodeFailureArgs {
         CommonFlags {
             source: &self.source,
             with: &self.with.with,
+            dry_run: self.dry_run.dry_run,
             release: self.install.release.as_deref(),
             output: &self.output,
             accept: &self.accept,

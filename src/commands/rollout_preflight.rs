@@ -15,9 +15,10 @@ use crate::document::finding::Verdict;
 use crate::document::rollout::RolloutPreflight;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::what_if::Invocation;
+use crate::what_if::{self, Invocation};
 
 use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::DryRunFlag;
 use crate::commands::common::flags::{
     self, DowntimeFlags, FailOn, OutputFlags, SourceFlags, WithFlags,
 };
@@ -66,6 +67,10 @@ pub struct RolloutPreflightArgs {
     /// The change.
     #[command(flatten)]
     pub with: WithFlags,
+
+    /// Whether the API server is asked about the changes.
+    #[command(flatten)]
+    pub dry_run: DryRunFlag,
 
     /// How the answer is printed.
     #[command(flatten)]
@@ -121,6 +126,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
         CommonFlags {
             source: &self.source,
             with: &self.with.with,
+            dry_run: self.dry_run.dry_run,
             release: None,
             output: &self.output,
             accept: &self.accept,
@@ -136,7 +142,8 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
     }
 
     fn repeat_args(&self) -> Vec<String> {
-        let changes = self.with.with.iter().flat_map(|it| ["--with".to_owned(), it.clone()]);
+        let changes =
+            self.with.with.iter().flat_map(|it| ["--with".to_owned(), what_if::redact(it)]);
         self.workloads
             .iter()
             .cloned()

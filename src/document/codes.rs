@@ -139,6 +139,14 @@ codes! {
         node, or does not start.";
     RolloutRejected "rollout-rejected": "The API server rejects a change, so its rollout does not \
         start.";
+    ChangeDeletes "change-deletes": "A change deletes a workload, a claim or a Service that is in \
+        use.";
+    ChangeNotSimulated "change-not-simulated": "A changed custom resource runs pods, and its \
+        operator is not simulated.";
+    ReplicasLowered "replicas-lowered": "A manifest lowers the replicas by omitting them, or below \
+        those of an autoscaler.";
+    ServiceLosesEndpoints "service-loses-endpoints": "A change leaves a Service without endpoints, \
+        through its selector or its ports.";
     RolloutSharesVolume "rollout-shares-volume": "A new and an old pod write to one ReadWriteOnce \
         volume at the same time.";
     RolloutBreaksSpread "rollout-breaks-spread": "A rollout leaves replicas less evenly spread than \

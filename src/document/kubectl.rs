@@ -1,5 +1,11 @@
 //! Builds command lines that the user can paste and that target the same cluster as this run.
 
+use std::collections::BTreeSet;
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{PlanAction, WorkloadTargets};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::text::shell::shell_quote;
 
 /// The connection flags and the command of the current run, used to build suggested commands.
@@ -7,12 +13,52 @@ use crate::text::shell::shell_quote;
 pub struct CommandBuilder {
     flags: Vec<String>,
     invocation: Vec<String>,
+    /// Namespace and `KIND/NAME` of each workload that Helm applies on the server.
+    applied_by_helm: BTreeSet<(String, String)>,
 }
 
 impl CommandBuilder {
     /// Creates a builder from connection flags that are already shell-quoted.
     pub fn new(flags: Vec<String>) -> Self {
-        Self { flags, invocation: Vec::new() }
+        Self { flags, ..Self::default() }
+    }
+
+    /// Records the workloads that Helm applies on the server.
+    pub(crate) fn with_helm_workloads(mut self, snapshot: &Snapshot) -> Self {
+        for kind in [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet] {
+            let metas = snapshot.objects.metas(kind);
+            self.applied_by_helm.extend(
+                metas.filter(|it| it.managed_fields.is_applied_by_helm()).map(|it| {
+                    (
+                        it.namespace.to_string(),
+                        format!("{}/{}", kind.info().kind.to_lowercase(), it.name),
+                    )
+                }),
+            );
+        }
+        self
+    }
+
+    /// Warns if the actions take a field over from Helm 4. Undoing them does not give it back.
+    pub(crate) fn helm_conflict_warning<'a>(
+        &self,
+        actions: impl IntoIterator<Item = &'a PlanAction>,
+    ) -> Option<String> {
+        let edited = actions.into_iter().flat_map(|action| match action {
+            PlanAction::Scale { targets: WorkloadTargets { namespace, references }, .. } => {
+                references.iter().map(|it| (namespace.clone(), it.clone())).collect()
+            }
+            PlanAction::Patch { object, .. } => {
+                vec![(object.namespace.clone(), format!("{}/{}", object.resource, object.name))]
+            }
+            _ => Vec::new(),
+        });
+        let edited = BTreeSet::from_iter(edited.filter(|it| self.applied_by_helm.contains(it)));
+        let names = Vec::from_iter(edited.into_iter().map(|(_, it)| it));
+        (!names.is_empty()).then(|| {
+            let names = abbreviated_list(&names, MAX_LISTED_NAMES);
+            format!("Helm 4 then needs --force-conflicts to set another value in {names}")
+        })
     }
 
     /// Records the current subcommand and its arguments.

@@ -6,6 +6,7 @@ use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
 use crate::document::seconds::DurationRange;
+use std::collections::BTreeSet;
 
 /// The result of `rollout-preflight`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -16,6 +17,9 @@ pub struct RolloutPreflight {
     pub header: Header,
     /// The overall result.
     pub verdict: Verdict,
+    /// What `--with` contains; absent without it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub change: Option<ChangeSummary>,
     /// The rollouts, worst first.
     pub rollouts: Vec<RolloutRow>,
     /// The workloads in the change that do not restart.
@@ -24,6 +28,43 @@ pub struct RolloutPreflight {
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
+}
+
+/// The objects of a change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct ChangeSummary {
+    /// The Helm releases that the input names.
+    pub releases: Vec<ReleaseRef>,
+    /// The namespaces of the simulated objects.
+    pub namespaces: BTreeSet<String>,
+    /// The number of objects, which is the sum of the next four.
+    pub objects: usize,
+    /// Objects of a kind that is simulated.
+    pub simulated: usize,
+    /// Hooks that run a pod, or that an upgrade does not create.
+    pub hooks: usize,
+    /// Custom resources that run pods. A finding names each that changes.
+    pub custom_resources: usize,
+    /// Objects of other kinds.
+    pub without_pods: usize,
+    /// Objects of a simulated kind that a release no longer has.
+    pub deleted: usize,
+    /// Objects that the API server accepted or rejected in a dry run.
+    pub validated: usize,
+    /// Why it gave no answer for others.
+    pub not_validated: BTreeSet<String>,
+}
+
+/// A Helm release.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub struct ReleaseRef {
+    /// Name of the release.
+    pub name: String,
+    /// Namespace of the release.
+    pub namespace: String,
 }
 
 /// How a rollout ends, from best to worst.

@@ -392,6 +392,7 @@ fn build_plan(
         Vec::from_iter(downtime.iter().filter(|down| down.kind == OutageKind::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
     let mut side_effects = plan::describe_non_outage_costs(document);
+    side_effects.extend(kubectl.helm_conflict_warning(&actions.before));
     // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
         side_effects.push(format!("This holds provided that {}", provided.describe_conditions()));

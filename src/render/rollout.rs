@@ -6,7 +6,9 @@ use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
     with_period,
 };
-use crate::document::rollout::{CountRange, RolloutOutcome, RolloutPreflight, RolloutRow};
+use crate::document::rollout::{
+    ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
+};
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
 use crate::render::style::Tint;
@@ -123,6 +125,7 @@ impl RolloutPreflight {
             .map(|it| it.remedy.sentence_above_command())
             .or_else(|| accepted_reminder(&self.findings));
         notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
+        notes.extend(self.change.iter().flat_map(describe_change).map(Prose::text));
         notes.extend(page::describe_source(&self.header, wide).map(Prose::text));
         Headline {
             verdict: self.verdict,
@@ -170,11 +173,64 @@ impl RolloutPreflight {
     }
 }
 
-/// Returns whether a finding's message already says how the rollout ends.
+/// Counts the objects of a change, and says whether the API server validated them.
+fn describe_change(change: &ChangeSummary) -> [String; 2] {
+    let releases =
+        change.releases.iter().map(|it| format!("{} in namespace {}", it.name, it.namespace));
+    let subject =
+        match (Vec::from_iter(releases), Vec::from_iter(change.namespaces.iter().cloned())) {
+            (releases, _) if !releases.is_empty() => {
+                format!(
+                    "{} {}",
+                    singular_or_plural(releases.len(), "Release", "The upgrade of"),
+                    abbreviated_list(&releases, MAX_LISTED_NAMES)
+                )
+            }
+            (_, namespaces) if namespaces.is_empty() => "The change".to_owned(),
+            (_, namespaces) => format!(
+                "The change in {} {}",
+                singular_or_plural(namespaces.len(), "namespace", "namespaces"),
+                abbreviated_list(&namespaces, MAX_LISTED_NAMES)
+            ),
+        };
+    let parts = [
+        (change.simulated, format!("{} simulated", change.simulated)),
+        (change.hooks, pluralize(change.hooks, "hook")),
+        (
+            change.custom_resources,
+            format!("{} with pods", pluralize(change.custom_resources, "custom resource")),
+        ),
+        (change.without_pods, format!("{} without pods", change.without_pods)),
+    ];
+    let parts = Vec::from_iter(parts.into_iter().filter(|it| it.0 > 0).map(|it| it.1));
+    let mut counts = format!("{subject} has {}", pluralize(change.objects, "object"));
+    if change.simulated < change.objects {
+        counts = format!("{counts} ({})", parts.join(", "));
+    }
+    if change.deleted > 0 {
+        counts = format!("{counts}, and deletes {}", change.deleted);
+    }
+    let mut validation = match change.validated {
+        0 => "No API server validated the change".to_owned(),
+        all if all == change.objects => "The API server validated the change".to_owned(),
+        some => format!("The API server validated {}", pluralize(some, "object")),
+    };
+    if !change.not_validated.is_empty() {
+        let reasons = Vec::from_iter(change.not_validated.iter().take(MAX_LISTED_NAMES).cloned());
+        validation = format!("{validation} ({})", reasons.join("; "));
+    }
+    [with_period(&counts), with_period(&validation)]
+}
+
+/// Returns whether a finding's message can stand alone as the headline.
 fn is_about_outcome(finding: &Finding) -> bool {
     matches!(
         finding.code,
-        Code::RolloutStalls | Code::RolloutRejected | Code::ReplacementNotCreated
+        Code::RolloutStalls
+            | Code::RolloutRejected
+            | Code::ReplacementNotCreated
+            | Code::ChangeDeletes
+            | Code::ChangeNotSimulated
     )
 }
 

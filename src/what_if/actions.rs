@@ -8,8 +8,9 @@ use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::script::Script;
 
 use super::Invocation;
-use super::kubectl::{self, Effect, KubectlCommand};
+use super::kubectl::{self, KubectlCommand};
 use super::manifest::{OmittedFields, SkippedObjects};
+use super::{Effect, validation};
 
 /// Returns the cluster after the commands. `seed` decides whatever is random or unknown.
 ///
@@ -40,13 +41,12 @@ pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
 }
 
 fn action_has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, String> {
-    let edits = match kubectl::evaluate(
-        snapshot,
-        action_to_kubectl_command(action)?,
-        &Invocation::default(),
-    )? {
-        Effect::Edits(edits) => edits,
-        Effect::Apply(manifests) => manifests.to_edits(snapshot, OmittedFields::Kept)?,
+    let command = action_to_kubectl_command(action)?;
+    let edits = match kubectl::unvalidated_effect(snapshot, command, &Invocation::default())? {
+        Effect::Edits(edits) => validation::admit_all(snapshot, edits)?,
+        Effect::Apply(manifests) => {
+            manifests.apply_to(snapshot, OmittedFields::Kept)?.into_edits()?
+        }
     };
     Ok(!edits.is_empty())
 }

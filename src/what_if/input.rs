@@ -11,11 +11,10 @@ use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
 use serde_json::Value;
-use serde_saphyr::options::DuplicateKeyPolicy;
 
 use crate::values::source::SourceFile;
 
-use crate::simulation::apply::edit::str_or_empty;
+use super::helm::{Release, output};
 
 /// The path that means standard input.
 pub(super) const STDIN: &str = "-";
@@ -34,7 +33,21 @@ type InputKey = (String, bool);
 #[derive(Debug, Default)]
 pub(super) struct ManifestCache {
     may_read_stdin: bool,
-    parsed: RefCell<BTreeMap<InputKey, Rc<[Value]>>>,
+    parsed: RefCell<BTreeMap<InputKey, Rc<Input>>>,
+}
+
+/// The objects of some manifests, and the Helm releases that they belong to.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Input {
+    pub objects: Vec<Value>,
+    pub releases: Vec<Release>,
+}
+
+impl Input {
+    pub(super) fn extend(&mut self, other: Self) {
+        self.objects.extend(other.objects);
+        self.releases.extend(other.releases);
+    }
 }
 
 impl ManifestCache {
@@ -43,19 +56,19 @@ impl ManifestCache {
     }
 
     /// Returns the objects at a path, with lists flattened.
-    pub(super) fn read(&self, path: &str, recursive: bool) -> Result<Rc<[Value]>, String> {
+    pub(super) fn read(&self, path: &str, recursive: bool) -> Result<Rc<Input>, String> {
         let key = (path.to_owned(), recursive);
         if let Some(objects) = self.parsed.borrow().get(&key) {
             return Ok(objects.clone());
         }
-        let objects: Rc<[Value]> = if path == STDIN && !self.may_read_stdin {
+        let objects: Rc<Input> = if path == STDIN && !self.may_read_stdin {
             return Err("standard input is not available".to_owned());
         } else if path != STDIN && Path::new(path).is_dir() {
             read_manifest_directory(Path::new(path), recursive)?.into()
         } else {
             read_manifest_file(path)?.into()
         };
-        if objects.is_empty() {
+        if objects.objects.is_empty() && objects.releases.is_empty() {
             return Err(format!("{} holds no object", path_display_name(path)));
         }
         self.parsed.borrow_mut().insert(key, objects.clone());
@@ -74,7 +87,7 @@ pub(super) fn path_display_name(path: &str) -> &str {
 }
 
 /// Reads the files that `kubectl apply -f DIRECTORY` reads, in the same order.
-fn read_manifest_directory(directory: &Path, recursive: bool) -> Result<Vec<Value>, String> {
+fn read_manifest_directory(directory: &Path, recursive: bool) -> Result<Input, String> {
     let shown = directory.display();
     for (file, command) in
         [("Chart.yaml", "helm template"), ("kustomization.yaml", "kubectl kustomize")]
@@ -88,7 +101,9 @@ fn read_manifest_directory(directory: &Path, recursive: bool) -> Result<Vec<Valu
     let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
     let mut entries = entries.map_err(|error| format!("cannot read {shown}: {error}"))?;
     entries.sort_by_key(fs::DirEntry::file_name);
-    let mut objects = Vec::new();
+    // macOS stores the attributes of `web.yaml` in `._web.yaml`.
+    entries.retain(|it| !it.file_name().to_string_lossy().starts_with("._"));
+    let mut objects = Input::default();
     for entry in entries {
         let path = entry.path();
         // `file_type` does not follow symbolic links, so a link cannot cause a loop.
@@ -103,50 +118,17 @@ fn read_manifest_directory(directory: &Path, recursive: bool) -> Result<Vec<Valu
     Ok(objects)
 }
 
-fn read_manifest_file(path: &str) -> Result<Vec<Value>, String> {
+fn read_manifest_file(path: &str) -> Result<Input, String> {
     let name = path_display_name(path);
     let bytes = read_bytes(path).map_err(|error| format!("cannot read {name}: {error}"))?;
     let source =
         SourceFile::decode(name, &bytes).map_err(|error| format!("{name}: {}", error.message))?;
-    let mut objects = Vec::new();
-    for mut document in
-        parse_yaml_documents(&source.text).map_err(|why| format!("cannot read {name}: {why}"))?
-    {
-        match document.get_mut("items").map(Value::take) {
-            Some(Value::Array(items)) => objects.extend(items),
-            _ if document.is_null() => {}
-            // The release that `helm upgrade --dry-run -o json` prints.
-            _ if document["kind"].is_null() && document["manifest"].is_string() => {
-                objects.extend(
-                    helm_release_objects(&document)
-                        .map_err(|why| format!("cannot read {name}: {why}"))?,
-                );
-            }
-            _ => objects.push(document),
-        }
-    }
-    match objects.iter().position(|object| !object["kind"].is_string()) {
+    let input = output::parse(&source.text).map_err(|why| format!("cannot read {name}: {why}"))?;
+    match input.objects.iter().position(|object| !object["kind"].is_string()) {
         Some(index) => {
             Err(format!("object {} of {name} is no manifest: it has no kind", index + 1))
         }
-        None => Ok(objects),
-    }
-}
-
-/// Returns the objects in the manifest of a Helm release, in the release's namespace.
-fn helm_release_objects(release: &Value) -> Result<Vec<Value>, String> {
-    let mut objects = parse_yaml_documents(str_or_empty(&release["manifest"]))?;
-    objects.retain(|object| !object.is_null());
-    set_default_namespace(&mut objects, str_or_empty(&release["namespace"]));
-    Ok(objects)
-}
-
-fn set_default_namespace(objects: &mut [Value], namespace: &str) {
-    let metadata = objects.iter_mut().filter_map(|it| it.get_mut("metadata")?.as_object_mut());
-    for metadata in
-        metadata.filter(|it| it.get("namespace").is_none_or(|it| str_or_empty(it).is_empty()))
-    {
-        metadata.insert("namespace".to_owned(), namespace.into());
+        None => Ok(input),
     }
 }
 
@@ -173,43 +155,4 @@ fn read_with_size_limit(reader: impl Read) -> io::Result<Vec<u8>> {
         return Err(io::Error::other(format!("over the limit of {} MiB", MAX_BYTES >> 20)));
     }
     Ok(bytes)
-}
-
-/// Parses YAML documents, or the manifest in the output of `helm upgrade --dry-run`.
-fn parse_yaml_documents(text: &str) -> Result<Vec<Value>, String> {
-    let (header, yaml) = match text.split_once("\nMANIFEST:\n") {
-        Some((header, rest)) if header.lines().any(|line| line.starts_with("REVISION: ")) => {
-            (header.lines().count() + 1, rest.split("\nNOTES:\n").next().unwrap_or(rest))
-        }
-        _ => (0, text),
-    };
-    let options = serde_saphyr::options! {
-        // `MAX_BYTES` bounds these already, and the defaults are too low for a chart with CRDs.
-        budget: serde_saphyr::budget! {
-            max_events: usize::MAX,
-            max_nodes: usize::MAX,
-            max_documents: usize::MAX,
-        },
-        // Charts often repeat a label, and Helm accepts that.
-        duplicate_keys: DuplicateKeyPolicy::LastWins,
-        with_snippet: false,
-    };
-    let mut objects: Vec<Value> =
-        serde_saphyr::from_multiple_with_options(yaml, options).map_err(|error| {
-            error.location().map_or_else(
-                || "invalid YAML".to_owned(),
-                |at| {
-                    format!(
-                        "invalid YAML at line {}, column {}",
-                        at.line() + header as u64,
-                        at.column()
-                    )
-                },
-            )
-        })?;
-    if let Some(namespace) = text.lines().take(header).find_map(|it| it.strip_prefix("NAMESPACE: "))
-    {
-        set_default_namespace(&mut objects, namespace.trim());
-    }
-    Ok(objects)
 }

@@ -1,21 +1,20 @@
-//! Turns manifests into edits, as `kubectl apply` does.
+//! Sorts the objects of manifests, and turns them into edits.
 
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
+use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause, ServerAnswer};
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{
-    DigestedTemplate, LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, SETS_REPLICAS, from_json,
-};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
-use crate::kubernetes::workloads::find_autoscaler;
-use crate::simulation::apply::edit::has_fields_of;
-use crate::simulation::apply::normalize::normalize_spec;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::apply::edit::{ObjectEdit, str_or_empty, was_read};
 
-use super::{patch, validation};
-use crate::simulation::apply::edit::{ObjectEdit, array_items, read_template_fields, str_or_empty};
+use super::helm::Release;
+use super::hooks::{self, Phase};
+use super::input::Input;
+use super::{merge, other_kinds, validation};
 
 /// API versions that no supported server has.
 const REMOVED_VERSIONS: [&str; 6] = [
@@ -71,63 +70,217 @@ impl SkippedObjects {
     }
 }
 
+/// A `kubectl apply`, which writes as itself and not as an object's owner.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct KubectlApply {
+    pub server_side: bool,
+    pub force_conflicts: bool,
+}
+
 /// The objects of some manifests, each with its namespace filled in.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Manifests {
-    pub(super) objects: Vec<ObjectEdit>,
-    pub(super) skipped: SkippedObjects,
+    /// The objects of simulated kinds.
+    pub objects: Vec<ObjectEdit>,
+    /// The objects of other kinds.
+    pub others: Vec<Value>,
+    /// The Jobs and Pods that are hooks, and all hooks that are never created.
+    pub hooks: Vec<Value>,
+    pub releases: Vec<Release>,
+    pub skipped: SkippedObjects,
+    /// The workloads whose namespace neither the manifest nor `-n` names.
+    pub without_namespace: Vec<WorkloadKey>,
+    pub kubectl: Option<KubectlApply>,
+}
+
+/// What the API server does with some manifests.
+#[derive(Debug, Default)]
+pub(super) struct Applied {
+    pub edits: Vec<ObjectEdit>,
+    pub rejected: Vec<(WorkloadKey, Rejection)>,
+}
+
+impl Applied {
+    /// Returns the edits, or the first rejection.
+    pub(super) fn into_edits(self) -> Result<Vec<ObjectEdit>, Rejection> {
+        self.rejected.into_iter().next().map_or(Ok(self.edits), |(_, rejection)| Err(rejection))
+    }
+}
+
+/// Returns the name of an object of any kind.
+pub(super) fn key_of(object: &Value) -> WorkloadKey {
+    let ObjectId { kind, namespace, name, .. } = ObjectId::of(object);
+    WorkloadKey { kind: kind.as_str().into(), namespace, name }
 }
 
 impl Manifests {
-    /// Selects the objects that are simulated. Those without a namespace get `namespace`.
-    pub(super) fn new(documents: &[Value], namespace: &str) -> Result<Self, String> {
-        let (mut objects, mut skipped) = (Vec::new(), SkippedObjects::default());
-        for document in documents {
+    /// Sorts the objects of an input. Those without a namespace get `namespace`.
+    pub(super) fn new(input: &Input, namespace: &str) -> Result<Self, String> {
+        let mut all = Self { releases: input.releases.clone(), ..Self::default() };
+        let no_hooks = all.releases.iter().any(|it| it.options.no_hooks);
+        for document in input.objects.iter().filter(|it| !no_hooks || !hooks::is_hook(it)) {
             let (version, kind_name) =
                 (str_or_empty(&document["apiVersion"]), str_or_empty(&document["kind"]));
-            if is_temporary_helm_hook(document) {
-                skipped.hooks += 1;
+            let has_namespace = !str_or_empty(&document["metadata"]["namespace"]).is_empty();
+            let placed = || {
+                let mut object = document.clone();
+                if !has_namespace {
+                    let patch = serde_json::json!({"metadata": {"namespace": namespace}});
+                    json_patch::merge(&mut object, &patch);
+                }
+                object
+            };
+            let phases = [true, false].map(|is_install| hooks::phase(document, is_install));
+            if phases == [Some(Phase::Never); 2]
+                || hooks::is_hook(document) && hooks::pod_template(document).is_some()
+            {
+                all.skipped.hooks += 1;
+                all.hooks.push(placed());
             } else if version.is_empty() {
                 return Err(format!("a {kind_name} has no apiVersion"));
             } else if let Some(kind) = Kind::from_type_meta(version, kind_name) {
-                objects.push(resolve_name_and_namespace(kind, document, namespace)?);
+                let edit = resolve_name_and_namespace(kind, document, namespace)?;
+                if !has_namespace && merge::describes_whole_workload(&edit) {
+                    all.without_namespace.push(edit.workload_key());
+                }
+                all.objects.push(edit);
             } else {
-                *skipped.by_kind.entry(kind_name.to_owned()).or_default() += 1;
+                *all.skipped.by_kind.entry(kind_name.to_owned()).or_default() += 1;
+                all.others.push(placed());
             }
         }
-        match skipped.summary().filter(|_| objects.is_empty()) {
+        Ok(all)
+    }
+
+    /// Fails if the manifests have nothing that is simulated.
+    pub(super) fn check_not_empty(&self) -> Result<(), String> {
+        let is_empty = self.objects.is_empty() && self.releases.is_empty();
+        match self.skipped.summary().filter(|_| is_empty) {
             Some(summary) => Err(format!("it changes nothing that is simulated: {summary}")),
-            None => Ok(Self { objects, skipped }),
+            None => Ok(()),
         }
     }
 
-    /// Returns the validated objects as `kubectl apply` leaves them.
-    pub(super) fn to_edits(
-        &self,
-        snapshot: &Snapshot,
-        omitted: OmittedFields,
-    ) -> Result<Vec<ObjectEdit>, String> {
-        let edits = self.to_unvalidated_edits(snapshot, omitted)?.into_iter();
-        edits.map(|edit| validation::admit(snapshot, edit)).collect()
+    /// Returns all objects except [`Self::hooks`].
+    pub(super) fn documents(&self) -> impl Iterator<Item = &Value> {
+        self.objects.iter().filter_map(|it| it.object.as_ref()).chain(&self.others)
     }
 
-    /// Like [`Self::to_edits`], without validation.
-    pub(super) fn to_unvalidated_edits(
+    pub(super) fn release_of(&self, object: &Value) -> Option<&Release> {
+        self.releases.iter().find(|it| it.owns(object))
+    }
+
+    /// Says which workload exists only in another namespace than the one that it defaults to.
+    pub(super) fn forgotten_namespace(&self, snapshot: &Snapshot) -> Option<String> {
+        self.objects.iter().find_map(|edit| {
+            let ObjectEdit { kind, namespace, name, .. } = edit;
+            if !self.without_namespace.contains(&edit.workload_key())
+                || edit.current_object(snapshot).is_some()
+            {
+                return None;
+            }
+            let other = &snapshot.objects.metas(*kind).find(|it| it.name == *name)?.namespace;
+            Some(format!(
+                "the manifest of {name} names no namespace, and {name} exists in {other}, not in \
+                    {namespace}; add -n {other}, or -n {namespace} if it is new"
+            ))
+        })
+    }
+
+    /// Returns a namespace that the objects need, and that neither exists nor is created.
+    pub(super) fn missing_namespace(&self, snapshot: &Snapshot) -> Option<&str> {
+        // Every cluster has `default`. Files without it list only some namespaces.
+        snapshot
+            .namespaces
+            .find("", "default")
+            .filter(|_| was_read(snapshot, Kind::Namespace, ""))?;
+        let is_created = |name: &str| {
+            self.objects.iter().any(|it| it.kind == Kind::Namespace && it.name == name)
+                || self
+                    .releases
+                    .iter()
+                    .any(|it| it.options.create_namespace && it.namespace == name)
+        };
+        let mut names = self.objects.iter().map(|it| it.namespace.as_str());
+        names.find(|it| {
+            !it.is_empty() && snapshot.namespaces.find("", it).is_none() && !is_created(it)
+        })
+    }
+
+    /// Returns the objects as the API server stores them, and the deletions of the releases. The
+    /// result of a dry run is used where there is one.
+    pub(super) fn apply_to(
         &self,
         snapshot: &Snapshot,
         omitted: OmittedFields,
-    ) -> Result<Vec<ObjectEdit>, String> {
-        let mut edits: BTreeMap<(Kind, &str, &str), ObjectEdit> = BTreeMap::new();
+    ) -> Result<Applied, String> {
+        let answer = |object| snapshot.change_lookups.answers.get(&ObjectId::of(object));
+        let mut results: BTreeMap<
+            (Kind, &str, &str),
+            (WorkloadKey, Result<ObjectEdit, Rejection>),
+        > = BTreeMap::new();
         for manifest in &self.objects {
+            let Some(document) = &manifest.object else { continue };
             let key = (manifest.kind, manifest.namespace.as_str(), manifest.name.as_str());
             // A second manifest of an object is applied on top of the first.
-            let earlier = edits.remove(&key).and_then(|edit| edit.object);
+            let earlier = results.remove(&key).and_then(|(_, it)| it.ok()?.object);
             let current = earlier.or_else(|| manifest.current_object(snapshot));
-            let object = merge_with_current(snapshot, manifest, current, omitted)?;
-            let edit = ObjectEdit { object: Some(object), ..manifest.clone() };
-            edits.insert(key, edit);
+            let imitate = || self.imitate(snapshot, manifest, current.clone(), omitted);
+            let result = match answer(document) {
+                Some(ServerAnswer::Stored { live, object }) => {
+                    Ok(merge::from_server(manifest, current.as_ref(), live.as_ref(), object))
+                }
+                // The server does not say which field of a StatefulSet is immutable.
+                Some(ServerAnswer::Rejected(rejection)) => Err(imitate()
+                    .ok()
+                    .and_then(Result::err)
+                    .filter(|it| it.cause == RejectionCause::ClaimTemplates)
+                    .unwrap_or_else(|| rejection.clone())),
+                Some(ServerAnswer::NotValidated(_)) | None => imitate()?,
+            };
+            results.insert(key, (manifest.workload_key(), result));
         }
-        Ok(edits.into_values().collect())
+        let mut applied = Applied::default();
+        for (key, result) in results.into_values() {
+            match result {
+                Ok(edit) => applied.edits.push(edit),
+                Err(rejection) => applied.rejected.push((key, rejection)),
+            }
+        }
+        for object in &self.others {
+            let rejection = match answer(object) {
+                Some(ServerAnswer::Rejected(rejection)) => Some(rejection.clone()),
+                _ => other_kinds::is_unknown(&ObjectId::of(object))
+                    .then(|| validation::unknown_kind(object)),
+            };
+            applied.rejected.extend(rejection.map(|it| (key_of(object), it)));
+        }
+        let kept = Vec::from_iter(self.documents().map(ObjectId::of));
+        applied.edits.extend(self.releases.iter().flat_map(|it| it.deletions(snapshot, &kept)));
+        Ok(applied)
+    }
+
+    /// Merges and validates a manifest without an API server.
+    fn imitate(
+        &self,
+        snapshot: &Snapshot,
+        manifest: &ObjectEdit,
+        current: Option<Value>,
+        omitted: OmittedFields,
+    ) -> Result<Result<ObjectEdit, Rejection>, String> {
+        let document = manifest.object.as_ref().unwrap_or(&Value::Null);
+        let release = self.release_of(document);
+        let checked = validation::check_manifest(manifest).and_then(|()| match &current {
+            Some(live) if self.kubectl.is_none() => {
+                merge::check_helm_apply(manifest, live, release)
+            }
+            _ => Ok(()),
+        });
+        if let Err(rejection) = checked {
+            return Ok(Err(rejection));
+        }
+        let object = merge::with_current(snapshot, manifest, current, release, omitted)?;
+        Ok(validation::admit(snapshot, ObjectEdit { object: Some(object), ..manifest.clone() }))
     }
 }
 
@@ -139,15 +292,6 @@ pub(super) fn kind_intercepts_api_requests(kind: Kind) -> bool {
             | Kind::ValidatingWebhookConfiguration
             | Kind::ApiService
     )
-}
-
-/// Returns whether an object is a Helm hook that does not run after an upgrade: Helm waits for Pods
-/// and Jobs to finish, and does not create the hooks of tests, deletions and rollbacks.
-fn is_temporary_helm_hook(document: &Value) -> bool {
-    document["metadata"]["annotations"]["helm.sh/hook"].as_str().is_some_and(|events| {
-        matches!(str_or_empty(&document["kind"]), "Pod" | "Job")
-            || !(events.contains("install") || events.contains("upgrade"))
-    })
 }
 
 /// Resolves the name and namespace of a manifest.
@@ -178,99 +322,4 @@ fn resolve_name_and_namespace(
         name: name.to_owned(),
         object: Some(object),
     })
-}
-
-fn merge_with_current(
-    snapshot: &Snapshot,
-    edit: &ObjectEdit,
-    current: Option<Value>,
-    omitted: OmittedFields,
-) -> Result<Value, String> {
-    let manifest = edit.object.as_ref().unwrap_or(&Value::Null);
-    let Some(mut object) = current else { return Ok(manifest.clone()) };
-    let replicas = object["spec"]["replicas"].clone();
-    remove_omitted_fields(edit, &mut object, omitted);
-    patch::merge_manifest(edit.kind, &mut object, manifest)
-        .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
-    // The autoscaler restores the replicas that the manifest overwrites.
-    if find_autoscaler(snapshot, &edit.workload_key()).is_some() && object["spec"]["replicas"] != 0
-    {
-        json_patch::merge(&mut object, &json!({"spec": {"replicas": replicas}}));
-    }
-    if let Some(template) = object.pointer_mut("/spec/template") {
-        let read = match omitted {
-            OmittedFields::Kept => read_template_fields(template),
-            OmittedFields::Removed if describes_whole_workload(edit) => {
-                template_with_manifest_digest(template, &manifest["spec"]["template"])
-            }
-            OmittedFields::Removed => None,
-        };
-        if let Some(read) = read {
-            *template = read;
-        }
-    }
-    Ok(object)
-}
-
-/// Returns the fields of a merged template that snapshots hold, with the digest of a manifest's.
-fn template_with_manifest_digest(template: &Value, manifest: &Value) -> Option<Value> {
-    let mut template: PodTemplate = from_json(template).ok()?;
-    let manifest = PodTemplate::from(from_json::<DigestedTemplate>(manifest).ok()?);
-    template.metadata.digest = manifest.metadata.digest;
-    from_json(&template).ok()
-}
-
-/// Returns whether a manifest describes a whole workload, rather than a patch of one.
-pub(super) fn describes_whole_workload(manifest: &ObjectEdit) -> bool {
-    let spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
-    matches!(manifest.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet)
-        && !spec["selector"].is_null()
-        && !array_items(&spec["template"]["spec"]["containers"]).is_empty()
-}
-
-/// Returns whether the new template lacks a field that the old one has.
-pub(super) fn new_template_omits_fields(old: &PodTemplate, new: &PodTemplate) -> bool {
-    let json =
-        |template: &PodTemplate| normalize_spec(&from_json(&template.spec).unwrap_or_default());
-    !has_fields_of(&json(new), &json(old))
-}
-
-/// Removes the fields that the previous manifest must have set, or may have set.
-fn remove_omitted_fields(manifest: &ObjectEdit, object: &mut Value, omitted: OmittedFields) {
-    let kind = manifest.kind;
-    let manifest_spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
-    let managers: ManagedFields =
-        from_json(&object["metadata"]["managedFields"]).unwrap_or_default();
-    let is_edited = |field: &str| managers.edited_fields().is_some_and(|it| it.contains(field));
-    let set_replicas = object["metadata"]["annotations"][LAST_APPLIED_ANNOTATION] == SETS_REPLICAS;
-    let Some(spec) = object.get_mut("spec").and_then(Value::as_object_mut) else { return };
-    let sets = |field: &str| !manifest_spec[field].is_null();
-    match kind {
-        Kind::PodDisruptionBudget if omitted == OmittedFields::Removed && sets("selector") => {
-            spec.clear()
-        }
-        Kind::PodDisruptionBudget if sets("minAvailable") || sets("maxUnavailable") => {
-            spec.remove("minAvailable");
-            spec.remove("maxUnavailable");
-        }
-        Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet => {
-            if set_replicas && kind != Kind::DaemonSet {
-                spec.insert("replicas".to_owned(), 1.into());
-            }
-            if omitted == OmittedFields::Removed && describes_whole_workload(manifest) {
-                let template = spec.remove("template").unwrap_or_default();
-                let fields = template["spec"].as_object().into_iter().flatten();
-                let edited: Value = fields
-                    .filter(|(field, _)| is_edited(field))
-                    .map(|(field, value)| (field, value.clone()))
-                    .collect();
-                spec.insert("template".to_owned(), json!({"spec": edited}));
-                spec.retain(|field, _| {
-                    !matches!(field.as_str(), "strategy" | "updateStrategy")
-                        || is_edited("strategy")
-                });
-            }
-        }
-        _ => {}
-    }
 }

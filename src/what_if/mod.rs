@@ -2,29 +2,104 @@
 //!
 //! Each change passes through three stages, and the next change starts from the result:
 //!
-//! 1. `kubectl` and `manifest` turn a command or a file into object edits, as kubectl would.
-//! 2. `validation` rejects the edits that the API server would reject.
+//! 1. `kubectl`, `helm` and `manifest` turn a command or a file into object edits.
+//! 2. `server` asks the API server what it would store. Without its answer, `merge` and `validation`
+//!    imitate it, on the fields that snapshots hold.
 //! 3. [`apply`] stores them, and runs the controllers and the scheduler until nothing moves.
-//!
-//! A snapshot holds only the fields that affect a drain, so all stages work on those fields.
 
+mod account;
 mod actions;
+mod helm;
+mod hooks;
 mod input;
 mod kubectl;
 mod manifest;
+mod merge;
+mod other_kinds;
 mod patch;
+mod server;
 mod staging;
 mod validation;
 
 pub use actions::{apply_actions, is_simulatable_change};
 
+use crate::cluster::change_lookups::HelmUpgrade;
+use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::simulation::apply::apply;
+use crate::simulation::apply::edit::ObjectEdit;
+use std::collections::BTreeMap;
 
+use helm::command::{HelmCommand, is_helm};
 use input::ManifestCache;
 use kubectl::KubectlCommand;
 use manifest::{Manifests, OmittedFields, SkippedObjects};
+
+/// One file or command of a change.
+enum Step<'a> {
+    Path(&'a str),
+    Helm(String),
+    Kubectl(String),
+}
+
+impl<'a> Step<'a> {
+    fn split(change: &'a str) -> Vec<Self> {
+        if input::is_path_argument(change) {
+            return vec![Self::Path(change)];
+        }
+        let lines = kubectl::split_commands(change).into_iter();
+        lines.map(|it| if is_helm(&it) { Self::Helm(it) } else { Self::Kubectl(it) }).collect()
+    }
+
+    fn error(&self, why: &str) -> String {
+        match self {
+            Self::Path(path) => format!("cannot assume {}: {why}", input::path_display_name(path)),
+            Self::Helm(line) | Self::Kubectl(line) => {
+                format!("cannot assume `{}`: {why}", kubectl::redact_command(line))
+            }
+        }
+    }
+}
+
+/// The effect of a step on the cluster.
+enum Effect {
+    Edits(Vec<ObjectEdit>),
+    Apply(Manifests),
+}
+
+/// Returns a change without its credentials, for use in an answer.
+pub(crate) fn redact(change: &str) -> String {
+    let lines = kubectl::split_commands(change);
+    let redacted = Vec::from_iter(lines.iter().map(|it| kubectl::redact_command(it)));
+    match input::is_path_argument(change) || redacted == lines {
+        true => change.to_owned(),
+        false => redacted.join("\n"),
+    }
+}
+
+/// Returns whether any of the changes is a Helm command.
+pub(crate) fn runs_helm(changes: &[String]) -> bool {
+    changes.iter().flat_map(|it| Step::split(it)).any(|it| matches!(it, Step::Helm(_)))
+}
+
+/// Runs the Helm commands among the changes as dry runs, in the given kubeconfig context.
+///
+/// # Errors
+/// Fails if a command is refused, or if Helm is missing or fails.
+pub(crate) async fn dry_run_helm(
+    changes: &[String],
+    connection: &ConnectionFlags,
+    context: Option<&str>,
+) -> Result<BTreeMap<String, HelmUpgrade>, String> {
+    let mut upgrades = BTreeMap::new();
+    for step in changes.iter().flat_map(|it| Step::split(it)) {
+        let Step::Helm(line) = &step else { continue };
+        let upgrade = async { HelmCommand::parse(line)?.dry_run(connection, context).await };
+        upgrades.insert(line.clone(), upgrade.await.map_err(|why| step.error(&why))?);
+    }
+    Ok(upgrades)
+}
 
 /// What kubectl would take from the user's shell: the default namespace and the input files.
 #[derive(Debug, Default)]
@@ -55,21 +130,14 @@ impl Invocation {
     ) -> Result<Snapshot, String> {
         for given in changes {
             let mut skipped = SkippedObjects::default();
-            if input::is_path_argument(given) {
-                snapshot = self.apply_path(snapshot, given, seed, &mut skipped).map_err(|why| {
-                    format!("cannot assume {}: {why}", input::path_display_name(given))
-                })?;
-            } else {
-                for line in kubectl::split_commands(given) {
-                    snapshot = KubectlCommand::from_line(&line)
-                        .and_then(|it| self.run_command(snapshot, it, seed, &mut skipped))
-                        .map_err(|why| {
-                            format!("cannot assume `{}`: {why}", kubectl::redact_command(&line))
-                        })?;
-                }
+            for step in Step::split(given) {
+                snapshot = self
+                    .effect(&snapshot, &step)
+                    .and_then(|effect| run_effect(snapshot, effect, seed, &mut skipped))
+                    .map_err(|why| step.error(&why))?;
             }
-            let notes =
-                [(input::path_display_name(given).to_owned(), "given by --with")].into_iter();
+            let shown = input::path_display_name(&redact(given)).to_owned();
+            let notes = [(shown, "given by --with")].into_iter();
             let notes = notes.chain(skipped.summary().map(|what| (what, "follows from --with")));
             let notes = notes.map(|(what, why)| Assumption {
                 what,
@@ -94,19 +162,30 @@ impl Invocation {
         self.context_namespace.as_deref().unwrap_or("default")
     }
 
-    fn apply_path(
-        &self,
-        snapshot: Snapshot,
-        path: &str,
-        seed: usize,
-        skipped: &mut SkippedObjects,
-    ) -> Result<Snapshot, String> {
-        apply_manifests(snapshot, &self.manifests(path)?, seed, skipped)
-    }
-
-    fn manifests(&self, path: &str) -> Result<Manifests, String> {
+    /// Reads a step. Its edits are not validated yet.
+    fn effect(&self, snapshot: &Snapshot, step: &Step<'_>) -> Result<Effect, String> {
+        let input = match step {
+            Step::Kubectl(line) => {
+                return kubectl::unvalidated_effect(
+                    snapshot,
+                    KubectlCommand::from_line(line)?,
+                    self,
+                );
+            }
+            Step::Path(path) => self.inputs.read(path, true)?,
+            Step::Helm(line) => {
+                let upgrade = snapshot.change_lookups.upgrades.get(line).ok_or(
+                    "Helm needs a cluster; with -f, pipe its manifests into `--with -` instead",
+                )?;
+                helm::output::parse_upgrade(upgrade)?.into()
+            }
+        };
         let namespace = self.manifest_namespace.as_deref().unwrap_or(self.namespace());
-        Manifests::new(&self.inputs.read(path, true)?, namespace)
+        let mut manifests = Manifests::new(&input, namespace)?;
+        if self.manifest_namespace.is_some() {
+            manifests.without_namespace.clear();
+        }
+        Ok(Effect::Apply(manifests))
     }
 
     fn run_command(
@@ -116,12 +195,23 @@ impl Invocation {
         seed: usize,
         skipped: &mut SkippedObjects,
     ) -> Result<Snapshot, String> {
-        match kubectl::evaluate(&snapshot, command, self)? {
-            kubectl::Effect::Edits(edits) => apply(snapshot, edits, seed),
-            kubectl::Effect::Apply(manifests) => {
-                apply_manifests(snapshot, &manifests, seed, skipped)
-            }
+        let effect = kubectl::unvalidated_effect(&snapshot, command, self)?;
+        run_effect(snapshot, effect, seed, skipped)
+    }
+}
+
+fn run_effect(
+    snapshot: Snapshot,
+    effect: Effect,
+    seed: usize,
+    skipped: &mut SkippedObjects,
+) -> Result<Snapshot, String> {
+    match effect {
+        Effect::Edits(edits) => {
+            let admitted = validation::admit_all(&snapshot, edits)?;
+            apply(snapshot, admitted, seed)
         }
+        Effect::Apply(manifests) => apply_manifests(snapshot, &manifests, seed, skipped),
     }
 }
 
@@ -133,6 +223,10 @@ fn apply_manifests(
     seed: usize,
     skipped: &mut SkippedObjects,
 ) -> Result<Snapshot, String> {
+    manifests.check_not_empty()?;
+    if let Some(why) = manifests.forgotten_namespace(&snapshot) {
+        return Err(why);
+    }
     skipped.add(&manifests.skipped);
     // If this rollout stalls, the old pods stay, which is the outcome of `OmittedFields::Kept`.
     if seed % 2 == 1
@@ -151,7 +245,8 @@ fn apply_with_webhooks_last(
     omitted: OmittedFields,
     seed: usize,
 ) -> Result<Snapshot, String> {
-    let edits = manifests.to_edits(&snapshot, omitted)?;
+    let mut edits = manifests.apply_to(&snapshot, omitted)?.into_edits()?;
+    edits.iter_mut().for_each(|edit| merge::restore_autoscaled_replicas(&snapshot, edit));
     let (last, first) =
         edits.into_iter().partition(|edit| manifest::kind_intercepts_api_requests(edit.kind));
     apply(apply(snapshot, first, seed)?, last, seed)

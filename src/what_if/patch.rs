@@ -33,7 +33,7 @@ pub(super) fn apply(
             Err("a custom resource takes no strategic merge patch; add --type merge".to_owned())
         }
         PatchType::Strategic => {
-            StrategicMerger { kind, is_manifest: false }.merge("", object, patch)
+            StrategicMerger { kind: Some(kind), is_manifest: false }.merge("", object, patch)
         }
         PatchType::Merge => {
             json_patch::merge(object, patch);
@@ -42,13 +42,31 @@ pub(super) fn apply(
     }
 }
 
-/// Merges a manifest into an object, as `kubectl apply` does.
+/// Merges a manifest into an object, as `kubectl apply` does. `kind` is `None` for a built-in kind
+/// that is not simulated.
 pub(super) fn merge_manifest(
-    kind: Kind,
+    kind: Option<Kind>,
     object: &mut Value,
     manifest: &Value,
 ) -> Result<(), String> {
     StrategicMerger { kind, is_manifest: true }.merge("", object, manifest)
+}
+
+/// Removes from a live object what only the previous manifest has. Together with
+/// [`merge_manifest`], that is a three-way merge (`CreateThreeWayMergePatch`).
+pub(super) fn remove_dropped(kind: Option<Kind>, live: &mut Value, previous: &Value, new: &Value) {
+    StrategicMerger { kind, is_manifest: true }.remove_dropped("", live, previous, new);
+}
+
+/// Returns the JSON merge patch that turns one object into another.
+pub(super) fn merge_patch_between(old: &Value, new: &Value) -> Value {
+    let (Some(old), Some(new)) = (old.as_object(), new.as_object()) else { return new.clone() };
+    let removed = old.keys().filter(|it| !new.contains_key(*it)).map(|it| (it, Value::Null));
+    let changed = new.iter().filter(|(field, value)| old.get(*field) != Some(value));
+    let changed = changed.map(|(field, value)| {
+        (field, merge_patch_between(old.get(field).unwrap_or(&Value::Null), value))
+    });
+    removed.chain(changed).collect()
 }
 
 fn is_custom_resource(kind: Kind) -> bool {
@@ -84,7 +102,7 @@ fn apply_json_patch(object: &mut Value, patch: &Value) -> Result<(), String> {
 
 /// A strategic merge into an object of one kind.
 struct StrategicMerger {
-    kind: Kind,
+    kind: Option<Kind>,
     /// Whether the patch is a whole manifest, for which kubectl adds `$retainKeys` itself.
     is_manifest: bool,
 }
@@ -105,10 +123,32 @@ impl StrategicMerger {
         Ok(())
     }
 
+    fn remove_dropped(&self, field: &str, live: &mut Value, previous: &Value, new: &Value) {
+        match (live, self.merge_key(field)) {
+            (Value::Object(live), _) => {
+                for (field, previous) in previous.as_object().into_iter().flatten() {
+                    match (new.get(field), live.get_mut(field)) {
+                        (Some(new), Some(live)) => self.remove_dropped(field, live, previous, new),
+                        _ => drop(live.remove(field)),
+                    }
+                }
+            }
+            (Value::Array(live), Some(key)) => live.retain_mut(|item| {
+                let [previous, new] = [previous, new]
+                    .map(|it| array_items(it).iter().find(|it| it[key] == item[key]));
+                if let (Some(previous), Some(new)) = (previous, new) {
+                    self.remove_dropped(field, item, previous, new);
+                }
+                previous.is_none() || new.is_some()
+            }),
+            _ => {}
+        }
+    }
+
     /// Returns whether a map in the patch replaces the old map instead of being merged into it.
     fn patch_replaces_map(&self, field: &str, patch: &Map<String, Value>) -> bool {
         match field {
-            "selector" => self.kind == Kind::PodDisruptionBudget,
+            "selector" => self.kind == Some(Kind::PodDisruptionBudget),
             "strategy" => self.is_manifest && patch.get("type").is_some_and(|it| it == "Recreate"),
             "volumes" => self.is_manifest,
             _ => false,
@@ -149,9 +189,12 @@ impl StrategicMerger {
     /// Returns the key that identifies the elements of a list, or `None` if the list is atomic.
     fn merge_key(&self, field: &str) -> Option<&'static str> {
         match field {
-            "ports" if self.kind == Kind::Service => Some("port"),
-            "ports" if self.kind == Kind::EndpointSlice => None,
+            "ports" if self.kind == Some(Kind::Service) => Some("port"),
+            "ports" if self.kind == Some(Kind::EndpointSlice) => None,
+            "ports" if self.kind.is_none() => None,
             "ports" => Some("containerPort"),
+            "volumeMounts" => Some("mountPath"),
+            "hostAliases" => Some("ip"),
             "containers" | "initContainers" | "volumes" | "env" | "imagePullSecrets"
             | "schedulingGates" | "resourceClaims" | "webhooks" | "matchConditions"
             | "variables" => Some("name"),
@@ -171,7 +214,7 @@ impl StrategicMerger {
             let kept = old.iter().filter(|item| !patch.contains(item));
             return Ok(patch.iter().chain(kept).cloned().collect());
         }
-        let key = self.merge_key(field).filter(|_| !is_custom_resource(self.kind));
+        let key = self.merge_key(field).filter(|_| !self.kind.is_some_and(is_custom_resource));
         let Some(key) = key else { return Ok(patch.to_vec()) };
         let (directives, elements): (Vec<&Value>, Vec<&Value>) =
             patch.iter().partition(|item| item.get("$patch").is_some());

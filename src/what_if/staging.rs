@@ -2,18 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::rollout::Change;
+use crate::checks::rollout::{Change, LoweredReplicas};
+use crate::cluster::change_lookups::{ObjectId, Rejection, ServerAnswer};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, singular_or_plural};
+use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::simulation::rollout::{Rollout, Workload};
 
-use super::kubectl::{self, Effect, KubectlCommand};
-use super::manifest::{self, Manifests, OmittedFields, SkippedObjects};
-use super::{Invocation, input, validation};
+use super::account::Account;
+use super::manifest::{self, Applied, Manifests, OmittedFields};
+use super::{Effect, Invocation, Step, kubectl, merge, validation};
 use crate::simulation::apply::edit::ObjectEdit;
 use crate::simulation::apply::{self, rollout};
 
@@ -23,29 +24,14 @@ impl Invocation {
     /// # Errors
     /// Fails if a change cannot be read or simulated. Edits that the API server rejects are
     /// reported in the result instead.
-    pub fn stage(&self, snapshot: &Snapshot, changes: &[String]) -> Result<Change, String> {
+    pub(crate) fn stage(&self, snapshot: &Snapshot, changes: &[String]) -> Result<Change, String> {
         let mut staging = Staging::new(snapshot);
-        for given in changes {
-            if input::is_path_argument(given) {
-                let staged = self.manifests(given).and_then(|it| staging.apply(&it));
-                staged.map_err(|why| {
-                    format!("cannot assume {}: {why}", input::path_display_name(given))
-                })?;
-                continue;
-            }
-            for line in kubectl::split_commands(given) {
-                let staged = KubectlCommand::from_line(&line)
-                    .and_then(|command| {
-                        kubectl::unvalidated_effect(&staging.snapshot, command, self)
-                    })
-                    .and_then(|it| match it {
-                        Effect::Edits(edits) => staging.store(edits),
-                        Effect::Apply(manifests) => staging.apply(&manifests),
-                    });
-                staged.map_err(|why| {
-                    format!("cannot assume `{}`: {why}", kubectl::redact_command(&line))
-                })?;
-            }
+        for step in changes.iter().flat_map(|it| Step::split(it)) {
+            let staged = self.effect(&staging.snapshot, &step).and_then(|it| match it {
+                Effect::Edits(edits) => staging.edit(edits),
+                Effect::Apply(manifests) => staging.apply(&manifests),
+            });
+            staged.map_err(|why| step.error(&why))?;
         }
         Ok(staging.finish())
     }
@@ -58,30 +44,50 @@ struct Staging<'a> {
     edited: BTreeMap<WorkloadKey, bool>,
     /// The workloads whose manifest replaced their template.
     replaced: BTreeSet<WorkloadKey>,
-    rejected: Vec<(WorkloadKey, String)>,
-    skipped: SkippedObjects,
+    rejected: Vec<(WorkloadKey, Rejection)>,
+    lowered: Vec<LoweredReplicas>,
+    account: Account,
 }
 
 impl<'a> Staging<'a> {
     fn new(original: &'a Snapshot) -> Self {
-        let (edited, replaced, rejected, skipped) = Default::default();
-        Self { original, snapshot: original.clone(), edited, replaced, rejected, skipped }
+        let (edited, replaced, rejected, lowered, account) = Default::default();
+        Self { original, snapshot: original.clone(), edited, replaced, rejected, lowered, account }
     }
 
     fn apply(&mut self, manifests: &Manifests) -> Result<(), String> {
-        self.skipped.add(&manifests.skipped);
-        let whole = manifests.objects.iter().filter(|it| manifest::describes_whole_workload(it));
-        self.replaced.extend(whole.map(ObjectEdit::workload_key));
-        let mut edits = manifests.to_unvalidated_edits(&self.snapshot, OmittedFields::Removed)?;
+        let before = self.snapshot.clone();
+        let is_imitated = |edit: &&ObjectEdit| {
+            let answers = &before.change_lookups.answers;
+            let answer = edit.object.as_ref().and_then(|it| answers.get(&ObjectId::of(it)));
+            merge::describes_whole_workload(edit)
+                && !matches!(answer, Some(ServerAnswer::Stored { .. }))
+        };
+        self.replaced
+            .extend(manifests.objects.iter().filter(is_imitated).map(ObjectEdit::workload_key));
+        let Applied { mut edits, rejected } =
+            manifests.apply_to(&before, OmittedFields::Removed)?;
         // Helm creates new webhooks last, when the pods that serve them exist.
         edits.retain(|it| {
-            !manifest::kind_intercepts_api_requests(it.kind)
-                || it.current_object(&self.snapshot).is_some()
+            !manifest::kind_intercepts_api_requests(it.kind) || it.current_object(&before).is_some()
         });
-        self.store(edits)
+        for edit in &mut edits {
+            self.lowered.extend(lowered_replicas(&before, manifests, edit));
+            merge::restore_autoscaled_replicas(&before, edit);
+        }
+        self.store(&edits)?;
+        self.account.add(manifests, &before, &self.snapshot);
+        self.account.summary.deleted += edits.iter().filter(|it| it.object.is_none()).count();
+        self.rejected.extend(rejected);
+        let Account { summary, hooks, .. } = &self.account;
+        match self.rejected.is_empty() && hooks.is_empty() && summary.custom_resources == 0 {
+            true => manifests.check_not_empty(),
+            false => Ok(()),
+        }
     }
 
-    fn store(&mut self, edits: Vec<ObjectEdit>) -> Result<(), String> {
+    fn edit(&mut self, edits: Vec<ObjectEdit>) -> Result<(), String> {
+        self.account.add_edits(&edits);
         let mut admitted = Vec::new();
         for edit in edits {
             let key = edit.workload_key();
@@ -90,7 +96,11 @@ impl<'a> Staging<'a> {
                 Err(why) => self.rejected.push((key, why)),
             }
         }
-        let (snapshot, affected) = apply::store_all(&self.snapshot, &admitted)?;
+        self.store(&admitted)
+    }
+
+    fn store(&mut self, admitted: &[ObjectEdit]) -> Result<(), String> {
+        let (snapshot, affected) = apply::store_all(&self.snapshot, admitted)?;
         self.snapshot = snapshot;
         for key in affected {
             self.edited.entry(key).or_default();
@@ -110,7 +120,18 @@ impl<'a> Staging<'a> {
             // (`pkg/controller/deployment/deployment_controller.go`, syncDeployment).
             let is_new = previous.is_none() && Workload::find(&self.snapshot, &key).is_some();
             let scales = !is_new && (update.is_none() || key.kind == WorkloadKind::Deployment);
-            let scaled = apply::prepare(self.original, &mut self.snapshot, &key, scales);
+            let scaled = match self.lowered.iter().find(|it| it.key == key) {
+                // An autoscaler restores the replicas only after the pods are gone.
+                Some(lowered) => {
+                    apply::pods::set_replicas(&mut self.snapshot, &key, lowered.to);
+                    if scales {
+                        apply::scale(self.original, &mut self.snapshot, &key, 0)
+                    } else {
+                        Ok(())
+                    }
+                }
+                None => apply::prepare(self.original, &mut self.snapshot, &key, scales),
+            };
             let Some(workload) = Workload::find(&self.snapshot, &key) else { continue };
             match (previous, update) {
                 (None, _) => rollouts.push(Rollout::update(None, workload)),
@@ -126,7 +147,13 @@ impl<'a> Staging<'a> {
         }
         let assumed = self.assumptions(&rollouts);
         self.snapshot.assumptions.extend(assumed);
+        let Account { summary, hooks, custom, gaps, .. } = self.account;
         Change {
+            summary: Some(summary),
+            hooks,
+            custom,
+            gaps,
+            lowered: self.lowered,
             snapshot: self.snapshot,
             rollouts,
             unchanged,
@@ -145,12 +172,23 @@ impl<'a> Staging<'a> {
                 may_not_restart.push(rollout.key().name);
             }
             if previous.metadata().managed_fields.edited_fields().is_none()
-                && manifest::new_template_omits_fields(before, after)
+                && merge::new_template_omits_fields(before, after)
             {
                 may_keep_fields.push(rollout.key().name);
             }
         }
+        let restarts = |id: &ObjectId| {
+            let mut keys = rollouts.iter().filter(|it| it.replaces_pods()).map(Rollout::key);
+            keys.any(|it| it.name == id.name && it.namespace == id.namespace)
+        };
+        let config = self.account.missing_config.iter().filter(|(workload, _)| restarts(workload));
+        let config = Vec::from_iter(BTreeSet::from_iter(config.map(|(_, it)| it.clone())));
         let notes = [
+            (!config.is_empty()).then(|| {
+                let exist = singular_or_plural(config.len(), "exists", "exist");
+                let why = "new pods need it, and the change does not contain it";
+                (format!("{} {exist}", config.join(", ")), why.to_owned())
+            }),
             format_assumption_for_names(
                 &may_not_restart,
                 "a restart of {}",
@@ -161,7 +199,11 @@ impl<'a> Staging<'a> {
                 "the fields that the manifest of {} omits are removed",
                 "without managedFields, it is not known whether a later edit set them",
             ),
-            self.skipped.summary().map(|what| (what, "follows from --with".to_owned())),
+            format_assumption_for_names(
+                &Vec::from_iter(self.account.other_kinds.iter().cloned()),
+                "no pod is affected by the kinds that are not simulated ({})",
+                "they have no pod template, and own no pods",
+            ),
         ];
         notes
             .into_iter()
@@ -169,6 +211,27 @@ impl<'a> Staging<'a> {
             .map(|(what, why)| Assumption { what, why, basis: AssumptionBasis::Unknowable })
             .collect()
     }
+}
+
+/// Returns the replicas that an edit removes, unless its manifest asks for that and no autoscaler
+/// disagrees.
+fn lowered_replicas(
+    snapshot: &Snapshot,
+    manifests: &Manifests,
+    edit: &ObjectEdit,
+) -> Option<LoweredReplicas> {
+    let key = edit.workload_key();
+    let from = Workload::find(snapshot, &key)?.replicas()?;
+    let to = edit.object.as_ref()?["spec"]["replicas"].as_i64().unwrap_or(1);
+    let manifest = manifests.objects.iter().rfind(|it| it.workload_key() == key)?;
+    let is_omitted = manifest.object.as_ref()?["spec"]["replicas"].is_null();
+    let is_autoscaled = to > 0 && find_autoscaler(snapshot, &key).is_some();
+    (to < from && (is_omitted || is_autoscaled)).then_some(LoweredReplicas {
+        key,
+        from,
+        to,
+        is_omitted,
+    })
 }
 
 /// Returns `what`, with the names in place of its `{}`, and `why`. Returns `None` without names.

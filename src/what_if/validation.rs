@@ -11,7 +11,11 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::simulation::apply::normalize::{normalize_spec, parse_quantity};
 
+use super::hooks;
+use crate::cluster::change_lookups::{Rejection, RejectionCause};
+use crate::kubernetes::scheduling::class_of_new_claim;
 use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
+use std::cmp::Ordering;
 
 pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
@@ -19,16 +23,19 @@ pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "
 ///
 /// # Errors
 /// Fails if the API server would reject it.
-pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectEdit, String> {
+pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectEdit, Rejection> {
     let current = edit.current_object(snapshot);
     let Some(mut object) = edit.object.take() else { return Ok(edit) };
-    let invalid = |why: &str| format!("{} {} is invalid: {why}", edit.kind.info().kind, edit.name);
+    let invalid = |why: &str| invalid(&edit, why);
     if str_or_empty(&object["metadata"]["name"]) != edit.name
         || str_or_empty(&object["metadata"]["namespace"]) != edit.namespace
     {
         return Err(invalid("its name and namespace cannot change"));
     }
     keep_server_owned_fields(edit.kind, &mut object, current.as_ref());
+    if edit.kind == Kind::PersistentVolumeClaim && current.is_none() {
+        set_default_class(snapshot, &mut object);
+    }
     let mut scratch = Snapshot::default();
     scratch.objects.upsert(edit.kind, object.clone()).map_err(|error| {
         // The position refers to an internal serialization.
@@ -40,19 +47,113 @@ pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectE
     if let Some(problem) =
         validation_errors(edit.kind, &object).iter().find(|it| !known.contains(it))
     {
-        return Err(invalid(problem));
+        let is_recreate = object["spec"]["strategy"]["type"] == "Recreate";
+        let cause = match is_recreate && !object["spec"]["strategy"]["rollingUpdate"].is_null() {
+            true => RejectionCause::LeftoverRollingUpdate,
+            false => RejectionCause::Invalid,
+        };
+        return Err(Rejection { cause, ..invalid(problem) });
     }
     if let (Some(old), Some(new)) = (&current, edit.current_object(&scratch))
-        && let Some(field) = changed_immutable_field(edit.kind, old, &new)
+        && !hooks::is_hook(&object)
     {
-        return Err(invalid(&format!("spec.{field} is immutable")));
+        if let Some(field) = changed_immutable_field(edit.kind, old, &new) {
+            let cause = match field.as_str() {
+                "volumeClaimTemplates" => RejectionCause::ClaimTemplates,
+                _ => RejectionCause::Immutable,
+            };
+            return Err(Rejection { cause, ..invalid(&format!("spec.{field} is immutable")) });
+        }
+        if let Some(why) = forbidden_storage_change(snapshot, edit.kind, old, &new) {
+            return Err(invalid(why));
+        }
     }
     edit.object = Some(object);
     Ok(edit)
 }
 
+/// Like [`admit`], for several edits.
+pub(super) fn admit_all(
+    snapshot: &Snapshot,
+    edits: Vec<ObjectEdit>,
+) -> Result<Vec<ObjectEdit>, Rejection> {
+    edits.into_iter().map(|edit| admit(snapshot, edit)).collect()
+}
+
+fn invalid(edit: &ObjectEdit, why: &str) -> Rejection {
+    let why = format!("{} {} is invalid: {why}", edit.kind.info().kind, edit.name);
+    Rejection { why, cause: RejectionCause::Invalid }
+}
+
+pub(super) fn unknown_kind(object: &Value) -> Rejection {
+    let [kind, version] = ["kind", "apiVersion"].map(|it| str_or_empty(&object[it]));
+    let name = str_or_empty(&object["metadata"]["name"]);
+    let why = format!("{name} is a {kind} of {version}, which the cluster does not serve");
+    Rejection { why, cause: RejectionCause::Invalid }
+}
+
+/// Checks the fields of a workload's manifest that snapshots drop.
+pub(super) fn check_manifest(edit: &ObjectEdit) -> Result<(), Rejection> {
+    let spec = edit.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
+    let pod = &spec["template"]["spec"];
+    let has_volume = |name: &Value| {
+        array_items(&pod["volumes"]).iter().any(|it| it["name"] == *name)
+            || array_items(&spec["volumeClaimTemplates"])
+                .iter()
+                .any(|it| it["metadata"]["name"] == *name)
+    };
+    for container in
+        array_items(&pod["containers"]).iter().chain(array_items(&pod["initContainers"]))
+    {
+        let mut variables = array_items(&container["env"]).iter();
+        if let Some(it) = variables.find(|it| !it["value"].is_string() && !it["value"].is_null()) {
+            let name = str_or_empty(&it["name"]);
+            return Err(invalid(edit, &format!("the value of variable {name} must be a string")));
+        }
+        let mut mounts = array_items(&container["volumeMounts"]).iter();
+        if let Some(it) = mounts.find(|it| !has_volume(&it["name"]) && !spec["selector"].is_null())
+        {
+            let name = str_or_empty(&it["name"]);
+            return Err(invalid(edit, &format!("it mounts volume {name}, which it does not have")));
+        }
+    }
+    Ok(())
+}
+
+/// Follows `plugin/pkg/admission/storage/storageclass/setdefault`.
+fn set_default_class(snapshot: &Snapshot, claim: &mut Value) {
+    let Ok(spec) = from_json(&claim["spec"]) else { return };
+    if let Ok(Some(class)) = class_of_new_claim(snapshot, &spec) {
+        json_patch::merge(claim, &json!({"spec": {"storageClassName": class.metadata.name}}));
+    }
+}
+
+/// Follows `ValidateStorageClassUpdate`, `ValidatePersistentVolumeClaimUpdate` and
+/// `plugin/pkg/admission/storage/persistentvolume/resize`.
+fn forbidden_storage_change(
+    snapshot: &Snapshot,
+    kind: Kind,
+    old: &Value,
+    new: &Value,
+) -> Option<&'static str> {
+    if kind == Kind::StorageClass {
+        let mut fields = ["provisioner", "reclaimPolicy", "volumeBindingMode"].into_iter();
+        let changes = fields.any(|it| !old[it].is_null() && old[it] != new[it]);
+        return changes.then_some("its provisioner, reclaim policy and binding mode are immutable");
+    }
+    let size = |claim: &Value| parse_quantity(&claim["spec"]["resources"]["requests"]["storage"]);
+    let class = snapshot.storage_classes.find("", str_or_empty(&old["spec"]["storageClassName"]));
+    let is_fixed =
+        class.is_some_and(|it| !it.reclaim_policy.is_empty() && !it.allow_volume_expansion);
+    match size(new).filter(|_| kind == Kind::PersistentVolumeClaim)?.cmp(&size(old)?) {
+        Ordering::Less => Some("a claim cannot shrink"),
+        Ordering::Greater if is_fixed => Some("its storage class does not allow expansion"),
+        _ => None,
+    }
+}
+
 /// Discards writes to `status` and to the metadata that the server owns.
-fn keep_server_owned_fields(kind: Kind, object: &mut Value, current: Option<&Value>) {
+pub(super) fn keep_server_owned_fields(kind: Kind, object: &mut Value, current: Option<&Value>) {
     let Some(current) = current else {
         // Other new objects keep a status, since no kubelet or provisioner is there to write one.
         if kind == Kind::Pod {
@@ -105,6 +206,9 @@ fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<Strin
         // The scheduling constraints of a suspended Job may change.
         Kind::Job if old["suspend"] != true => &["template"],
         Kind::PersistentVolumeClaim => &["accessModes", "storageClassName", "volumeName"],
+        Kind::Service if new["type"] != "ExternalName" && !new["clusterIP"].is_null() => {
+            &["clusterIP"]
+        }
         _ => &[],
     };
     let changed = |field: &&&str| !old[**field].is_null() && old[**field] != new[**field];
@@ -121,7 +225,10 @@ fn claim_template_differs(old: &Value, new: &Value) -> bool {
     let fields =
         ["/metadata/name", "/spec/accessModes", "/spec/resources", "/spec/storageClassName"];
     // Files may hold abridged objects, so only the fields that the old claim has are compared.
-    fields.iter().any(|field| old.pointer(field).is_some_and(|it| new.pointer(field) != Some(it)))
+    old["metadata"]["labels"] != new["metadata"]["labels"]
+        || fields
+            .iter()
+            .any(|field| old.pointer(field).is_some_and(|it| new.pointer(field) != Some(it)))
 }
 
 /// Follows `ValidatePodUpdate`.
@@ -312,12 +419,22 @@ impl Validator {
         );
         match kind {
             Kind::Deployment => self.check_update_strategy(&spec["strategy"], "Recreate", true),
-            _ => self.check_update_strategy(
-                &spec["updateStrategy"],
-                "OnDelete",
-                kind == Kind::StatefulSet,
-            ),
+            Kind::DaemonSet => self.check_daemon_set_strategy(&spec["updateStrategy"]),
+            _ => self.check_update_strategy(&spec["updateStrategy"], "OnDelete", true),
         }
+    }
+
+    /// Follows `ValidateRollingUpdateDaemonSet`. `maxSurge` defaults to 0, and `maxUnavailable` to 1.
+    fn check_daemon_set_strategy(&mut self, strategy: &Value) {
+        self.check_update_strategy(strategy, "OnDelete", false);
+        let is_zero = |it: &Value| it == 0 || it == "0%";
+        let [surge, unavailable] =
+            ["maxSurge", "maxUnavailable"].map(|it| &strategy["rollingUpdate"][it]);
+        self.require(
+            strategy["type"] == "OnDelete"
+                || (surge.is_null() || is_zero(surge)) != is_zero(unavailable),
+            "exactly one of maxSurge and maxUnavailable must be 0",
+        );
     }
 
     /// Checks an update strategy whose type is `RollingUpdate` or `other`. With `exclusive`, only
@@ -387,6 +504,13 @@ impl Validator {
                     parse_quantity(&resources["limits"][resource])
                         .is_none_or(|limit| amount <= Some(limit)),
                     format_args!("container {name} requests more {resource} than its limit"),
+                );
+                let is_extended = resource.contains('/') && !resource.contains("kubernetes.io/");
+                self.require(
+                    !is_extended || amount == parse_quantity(&resources["limits"][resource]),
+                    format_args!(
+                        "the request and the limit of {resource} in container {name} must be equal"
+                    ),
                 );
             }
         }

@@ -41,6 +41,7 @@ mod sockets;
 mod state;
 mod terminal;
 mod third_party;
+mod upgrades;
 mod viewer;
 mod views;
 mod volumes;
@@ -78,6 +79,7 @@ fn main() {
         (connection::CONNECTION_ENV_VAR, connection::run_trial),
         (what_if::CHANGES_ENV_VAR, what_if::run_trial),
         (rollouts::ROLLOUTS_ENV_VAR, rollouts::run_trial),
+        (upgrades::HELM_ENV_VAR, upgrades::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
@@ -121,6 +123,7 @@ fn main() {
         .chain([what_if::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
         .chain(advice::trials())
         .chain(rollouts::trials())
+        .chain(upgrades::trials())
         .chain(drainers::trials())
         .chain(real_drainers::trials());
     let trials = checks.chain(states).chain(random).collect();

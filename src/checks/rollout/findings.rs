@@ -2,6 +2,7 @@
 //! `rollout-breaks-spread` and `rollout-shares-volume`.
 
 use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
+use crate::cluster::change_lookups::{Rejection, RejectionCause};
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -13,28 +14,11 @@ use crate::gpustack::values;
 use crate::kubernetes::scheduling::SpreadCounts;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
+use crate::simulation::rollout::Workload;
 use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy};
 
 use super::Assessment;
 use super::fixes::{self, Fix, Patch};
-
-pub(super) fn rejected_change_finding(key: &WorkloadKey, why: &str) -> Finding {
-    let message = format!("the API server rejects the change: {why}");
-    new_finding(
-        Code::RolloutRejected,
-        Severity::Unsafe,
-        Certainty::Certain,
-        workload_ref(key),
-        message,
-    )
-    .with_evidence(vec![why.to_owned()])
-    .with_consequence(
-        "the object stays as it is, and the upgrade fails after it has changed others",
-    )
-    .with_remedy(Remedy::new(
-        "correct the change. An immutable field can change only if you create the object again",
-    ))
-}
 
 pub(super) fn pods_not_created_finding(key: &WorkloadKey, why: &str) -> Finding {
     let message = format!("{} does not get its replicas: {why}", key.name);
@@ -141,6 +125,60 @@ impl Assessment<'_> {
             let mut components = install.components.iter();
             let (id, _) = components.find(|(_, it)| WorkloadKey::from_deployment(it) == *key)?;
             Some((install.values_location()?, *id))
+        })
+    }
+
+    pub(super) fn rejected_change_finding(
+        &self,
+        key: &WorkloadKey,
+        rejection: &Rejection,
+    ) -> Finding {
+        let message = format!("the API server rejects the change: {}", rejection.why);
+        new_finding(
+            Code::RolloutRejected,
+            Severity::Unsafe,
+            Certainty::Certain,
+            workload_ref(key),
+            message,
+        )
+        .with_evidence(vec![rejection.why.clone()])
+        .with_consequence(
+            "the object stays as it is, and the upgrade fails after it has changed others",
+        )
+        .with_remedy(self.rejection_remedy(key, rejection.cause))
+    }
+
+    fn rejection_remedy(&self, key: &WorkloadKey, cause: RejectionCause) -> Remedy {
+        Remedy::new(match (cause, key.kind.as_str()) {
+            (RejectionCause::Conflict, _) => {
+                "give the chart the value that the cluster has, or upgrade with --force-conflicts to overwrite it"
+            }
+            (RejectionCause::LeftoverRollingUpdate, _) => {
+                let Some(workload) = Workload::find(self.original, key) else {
+                    return Remedy::new("remove rollingUpdate from the strategy");
+                };
+                let command =
+                    self.options.request.kubectl.script(Patch::Recreate.action(&workload));
+                return Remedy::new("remove rollingUpdate first, and keep Recreate in the manifest. This restarts no pod:")
+                    .with_command(command);
+            }
+            (RejectionCause::ClaimTemplates, _) => {
+                "keep the old volumeClaimTemplates. Otherwise resize the existing claims yourself, and delete \
+                    the StatefulSet with --cascade=orphan before the upgrade, which keeps its pods and claims"
+            }
+            (_, "PersistentVolumeClaim") => {
+                "keep the old value, or copy the data to a claim with a new name. Deleting the claim may delete its data"
+            }
+            (RejectionCause::Immutable, "Job") => {
+                "give the Job a new name, or delete it once it has finished"
+            }
+            (RejectionCause::Immutable, "Service") => {
+                "keep the old value, or delete the Service first, which cuts off its clients until the upgrade"
+            }
+            (RejectionCause::Immutable, _) => {
+                "keep the old value. An immutable field can change only if you create the object again"
+            }
+            (RejectionCause::Invalid | RejectionCause::Denied, _) => "correct the change",
         })
     }
 

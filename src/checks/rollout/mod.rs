@@ -2,11 +2,14 @@
 //!
 //! The rollouts of one change form a group that is simulated together. With `-A`, each workload is
 //! a group of its own. `fixes` searches for patches that let stalled rollouts finish. `findings`
-//! reports how the rollouts end, and `outages` what they take down.
+//! reports how the rollouts end, `outages` what they take down, and `side_effects` what else the
+//! change does.
 
+mod change;
 mod findings;
 pub(crate) mod fixes;
 mod outages;
+mod side_effects;
 #[cfg(test)]
 mod tests;
 
@@ -15,6 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::cluster::change_lookups::Rejection;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
 use crate::cluster::objects::WorkloadKind;
@@ -26,6 +30,7 @@ use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
+use crate::document::rollout::ChangeSummary;
 use crate::document::rollout::{
     CountRange, RolloutFix, RolloutOutcome, RolloutPreflight, RolloutRow, TimelinePoint,
 };
@@ -36,44 +41,15 @@ use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Replaces, Rollout, Simulator, Step, Strategy};
+use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
 
 use super::impact::conclusion::{Conclusion, keep_worst_per_object};
 use super::results::{self, ViewOptions};
 use super::{object_ref, workload_ref};
 
+pub(crate) use change::{Change, CustomResource, Hook, LoweredReplicas};
 pub(crate) use findings::{describe_spread_violation, manual_remedy};
 use fixes::Fix;
-
-/// A change that the API server has stored, and that the controllers have yet to roll out.
-#[derive(Debug)]
-pub struct Change {
-    pub snapshot: Snapshot,
-    pub rollouts: Vec<Rollout>,
-    /// The workloads whose template stays the same.
-    pub unchanged: Vec<WorkloadKey>,
-    /// The objects that the API server rejects, with its message.
-    pub rejected: Vec<(WorkloadKey, String)>,
-    /// The workloads that cannot create their additional replicas, with the reason.
-    pub not_created: Vec<(WorkloadKey, String)>,
-}
-
-impl Change {
-    /// Returns the change that leaves a cluster as it is.
-    pub fn none(snapshot: &Snapshot) -> Self {
-        let (rollouts, unchanged, rejected, not_created) = Default::default();
-        Self { snapshot: snapshot.clone(), rollouts, unchanged, rejected, not_created }
-    }
-
-    /// Adds a restart of a workload, unless the change replaces its pods anyway.
-    pub fn restart(&mut self, key: &WorkloadKey) {
-        self.unchanged.retain(|it| it != key);
-        match self.rollouts.iter_mut().find(|it| it.key() == *key) {
-            Some(rollout) => rollout.replaces = Replaces::All,
-            None => self.rollouts.extend(Rollout::restart(&self.snapshot, key)),
-        }
-    }
-}
 
 /// The arguments of a rollout preflight.
 #[derive(Debug)]
@@ -103,14 +79,25 @@ pub(crate) fn assess(
     change: Change,
     options: &Options<'_>,
 ) -> RolloutPreflight {
-    let Change { snapshot, rollouts, unchanged, rejected, not_created } = change;
+    let Change {
+        snapshot,
+        rollouts,
+        unchanged,
+        rejected,
+        not_created,
+        lowered,
+        hooks,
+        custom,
+        gaps,
+        summary,
+    } = change;
     let simulator = Simulator::new(Placement::new(&snapshot));
     let installs = match install::find(original, None, None) {
         Installations::One(install) => vec![install],
         Installations::Several(installs) => installs,
         Installations::None | Installations::Unknown(_) => Vec::new(),
     };
-    let (rows, findings, gaps) = Default::default();
+    let (rows, findings) = Default::default();
     let mut assessment = Assessment {
         original,
         snapshot: &snapshot,
@@ -122,7 +109,14 @@ pub(crate) fn assess(
         gaps,
     };
     let mut taken: BTreeSet<WorkloadKey> = rollouts.iter().map(Rollout::key).collect();
+    if summary.is_some() {
+        assessment.add_deletions();
+        assessment.add_lost_endpoints(&rollouts);
+    }
     assessment.add_group(rollouts);
+    assessment.findings.extend(lowered.iter().map(|it| it.finding(&snapshot)));
+    assessment.findings.extend(custom.iter().map(CustomResource::finding));
+    hooks.iter().for_each(|hook| assessment.add_hook(hook));
     for (key, why) in &rejected {
         assessment.add_rejected(key, why);
         taken.insert(key.clone());
@@ -135,7 +129,7 @@ pub(crate) fn assess(
             assessment.add_group(Vec::from_iter(Rollout::restart(&snapshot, key)));
         }
     }
-    assessment.into_document(unchanged.iter().map(workload_ref).collect())
+    assessment.into_document(unchanged.iter().map(workload_ref).collect(), summary)
 }
 
 impl Assessment<'_> {
@@ -299,8 +293,8 @@ impl Assessment<'_> {
         }
     }
 
-    fn add_rejected(&mut self, key: &WorkloadKey, why: &str) {
-        self.findings.push(findings::rejected_change_finding(key, why));
+    fn add_rejected(&mut self, key: &WorkloadKey, rejection: &Rejection) {
+        self.findings.push(self.rejected_change_finding(key, rejection));
         if !matches!(
             key.kind,
             WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet
@@ -316,7 +310,7 @@ impl Assessment<'_> {
             strategy: String::new(),
             outcome: RolloutOutcome::Rejected,
             certainty: Certainty::Certain,
-            why: Some(why.to_owned()),
+            why: Some(rejection.why.clone()),
             replicas: self.simulator.pods_of(key).len(),
             before: ready,
             lowest: ready,
@@ -331,7 +325,11 @@ impl Assessment<'_> {
         });
     }
 
-    fn into_document(mut self, unchanged: Vec<ObjectRef>) -> RolloutPreflight {
+    fn into_document(
+        mut self,
+        unchanged: Vec<ObjectRef>,
+        change: Option<ChangeSummary>,
+    ) -> RolloutPreflight {
         let request = self.options.request;
         keep_worst_per_object(&mut self.findings, &request.accept);
         let about = match self.rows.as_slice() {
@@ -357,7 +355,15 @@ impl Assessment<'_> {
             basis: AssumptionBasis::Unknowable,
         }));
         let verdict = Verdict::from_findings(&findings);
-        RolloutPreflight { header, verdict, rollouts: self.rows, unchanged, findings, not_assessed }
+        RolloutPreflight {
+            header,
+            verdict,
+            change,
+            rollouts: self.rows,
+            unchanged,
+            findings,
+            not_assessed,
+        }
     }
 }
 

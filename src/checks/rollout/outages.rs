@@ -195,17 +195,25 @@ impl<'a> Assessment<'a> {
         predicted: &[Predicted],
         service: &ServiceOutage<'_>,
     ) -> Vec<Finding> {
-        let (Some(index), Some(caller)) = (service.rollouts.first(), service.callers.first())
-        else {
-            return Vec::new();
-        };
+        let Some(index) = service.rollouts.first() else { return Vec::new() };
         let (rollout, predicted) = (&rollouts[*index], &predicted[*index]);
-        let (key, (namespace, name)) = (rollout.key(), caller.service);
-        let configured = self.webhooks_of(caller.service);
         let duration =
             self.downtime(rollout, predicted).filter(|_| service.lasts == Frequency::Never);
-        let outage = Outage { goes_down: service.happens, stays_down: service.lasts, duration };
         let when = self.describe_downtime(rollout, predicted, service.lasts);
+        self.backend_findings(&rollout.key(), service, duration, &when)
+    }
+
+    /// Reports the callers of a Service that `key` serves. `when` says how long they are down.
+    pub(super) fn backend_findings(
+        &self,
+        key: &WorkloadKey,
+        service: &ServiceOutage<'_>,
+        duration: Option<DurationRange>,
+        when: &str,
+    ) -> Vec<Finding> {
+        let Some(caller) = service.callers.first() else { return Vec::new() };
+        let ((namespace, name), configured) = (caller.service, self.webhooks_of(caller.service));
+        let outage = Outage { goes_down: service.happens, stays_down: service.lasts, duration };
         let has_api = service.callers.iter().any(|it| it.kind == ExtensionKind::ApiService);
         let mut findings = Vec::new();
         for (kind, code, object_kind, noun) in [
@@ -237,7 +245,7 @@ impl<'a> Assessment<'a> {
                     Criticality::Optional => "the API server skips them during that time",
                     _ => "the API server rejects the requests that need them, including those of the upgrade itself",
                 })
-                .with_remedy(self.outage_remedy(&key, code));
+                .with_remedy(self.outage_remedy(key, code));
             finding.harm = criticality.harm(&outage);
             finding.aliases = names.iter().map(|it| object_ref(object_kind, "", it)).collect();
             finding.aliases.push(object_ref("Service", namespace, name));

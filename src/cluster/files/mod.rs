@@ -199,7 +199,21 @@ fn read_with_limits(
     snapshot.omissions = evidence.relevant_omissions();
     placeholder_nodes.into_iter().for_each(|node| snapshot.objects.nodes.insert(node));
     snapshot.objects.sort_and_dedup();
+    remove_rendered_hooks(&mut snapshot);
     Ok(snapshot)
+}
+
+/// Removes the pods of Helm hooks that were rendered but never created, such as a chart's tests.
+fn remove_rendered_hooks(snapshot: &mut Snapshot) {
+    let pods = snapshot.pods.loaded();
+    let is_hook = |id: &_| {
+        let pod = snapshot.pods.at(*id);
+        pod.status.phase.is_empty() && pod.metadata.annotations.contains_key("helm.sh/hook")
+    };
+    let hooks = Vec::from_iter(pods.ids().filter(is_hook));
+    if !hooks.is_empty() {
+        snapshot.objects.pods.remove_and_add(&hooks, Vec::new());
+    }
 }
 
 /// The kinds that `kubectl get all` prints, plus nodes.

@@ -8,7 +8,7 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use flate2::read::MultiGzDecoder;
+use flate2::bufread::GzDecoder;
 use serde::Deserialize;
 
 use super::archive::{self, ArchiveFormat, UnpackBudget};
@@ -150,9 +150,11 @@ impl Walker<'_, '_> {
         let outcome = match format {
             ArchiveFormat::Tar => archive::read_tar(reader, &mut member),
             ArchiveFormat::Zip => archive::read_zip(reader, limits, budget, &mut member),
-            ArchiveFormat::Gzip => {
-                self.read(name, &mut budget.count_unpacked(GzipReader(MultiGzDecoder::new(reader))))
-            }
+            ArchiveFormat::Gzip => self.read(
+                name,
+                &mut budget
+                    .count_unpacked(GzipReader(Some(GzDecoder::new(io::BufReader::new(reader))))),
+            ),
             ArchiveFormat::Unsupported(format) => Err(InputError::new(format!(
                 "compressed with {format}"
             ))
@@ -278,12 +280,22 @@ impl Walker<'_, '_> {
     }
 }
 
-/// A gzip decoder whose errors say what to do about them.
-struct GzipReader<R>(MultiGzDecoder<R>);
+/// A decoder of concatenated gzip members, whose errors say what to do about them.
+struct GzipReader<R>(Option<GzDecoder<io::BufReader<R>>>);
 
 impl<R: Read> Read for GzipReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        self.0.read(buffer).map_err(|error| io::Error::other(archive::damaged_archive_error(error)))
+        let damaged = |error| io::Error::other(archive::damaged_archive_error(error));
+        while let Some(member) = self.0.as_mut().filter(|_| !buffer.is_empty()) {
+            let read = member.read(buffer).map_err(damaged)?;
+            if read > 0 {
+                return Ok(read);
+            }
+            // bsdtar pads an archive with zeros when it writes to a pipe.
+            let next = io::BufRead::fill_buf(member.get_mut())?.first().copied().unwrap_or(0);
+            self.0 = self.0.take().filter(|_| next != 0).map(|it| GzDecoder::new(it.into_inner()));
+        }
+        Ok(0)
     }
 }
 

@@ -24,12 +24,22 @@ pub(crate) struct DryRun {
     method: Method,
     /// Path and query.
     path: String,
+    content_type: &'static str,
     body: Value,
 }
 
 impl DryRun {
-    fn new(method: Method, path: &str, body: Value) -> Self {
-        Self { method, path: format!("{path}?{DRY_RUN_QUERY}"), body }
+    pub(super) fn new(method: Method, path: &str, body: Value) -> Self {
+        let path = format!("{path}?{DRY_RUN_QUERY}");
+        Self { method, path, content_type: "application/json", body }
+    }
+
+    pub(super) fn patch(path: &str, content_type: &'static str, body: Value) -> Self {
+        Self { content_type, ..Self::new(Method::PATCH, path, body) }
+    }
+
+    pub(super) fn with_parameter(self, name: &str, value: &str) -> Self {
+        Self { path: format!("{}&{name}={}", self.path, percent_encode(value)), ..self }
     }
 
     /// Builds the eviction request that `kubectl drain` sends.
@@ -101,7 +111,7 @@ impl ReadOnlyRequest<'_> {
             Self::Get(path) => headers(Request::get(*path)).body(Body::empty()),
             Self::DryRun(dry_run) => {
                 headers(Request::builder().method(&dry_run.method).uri(&dry_run.path))
-                    .header(header::CONTENT_TYPE, "application/json")
+                    .header(header::CONTENT_TYPE, dry_run.content_type)
                     .body(Body::from(dry_run.body.to_string().into_bytes()))
             }
         }
@@ -127,29 +137,36 @@ pub(crate) enum DryRunOutcome {
 
 impl ApiReader {
     /// Sends a dry run, and retries transient failures.
-    pub(crate) async fn dry_run(&self, dry_run: &DryRun) -> DryRunOutcome {
+    pub(super) async fn send_dry_run(&self, dry_run: &DryRun) -> Result<Value, RequestError> {
         let mut attempt = 0;
         loop {
-            let response =
-                self.send(ReadOnlyRequest::DryRun(dry_run), BufferedJson::<Value>::default()).await;
-            let fault = match response {
-                Ok(stored) => return DryRunOutcome::Admitted(stored),
+            let fault = match self
+                .send(ReadOnlyRequest::DryRun(dry_run), BufferedJson::<Value>::default())
+                .await
+            {
                 // Do not retry a rejection by the API server, because admission would repeat it.
-                Err(RequestError::Refused(refusal)) if refusal.from_api_server => {
-                    return classify_refusal(&refusal);
+                Err(fault) if !matches!(&fault, RequestError::Refused(it) if it.from_api_server) => {
+                    fault
                 }
-                Err(fault) => fault,
+                result => return result,
             };
             match fault.retry_delay(attempt, self.retry_backoff, true) {
                 Some(pause) if attempt < MAX_RETRIES => tokio::time::sleep(pause).await,
-                _ => {
-                    return DryRunOutcome::Skipped(match fault.not_read_reason() {
-                        NotReadReason::Failed(message) => message,
-                        _ => "the server does not answer".to_owned(),
-                    });
-                }
+                _ => return Err(fault),
             }
             attempt += 1;
+        }
+    }
+
+    /// Sends the dry run of a pod's eviction, deletion or creation.
+    pub(crate) async fn dry_run(&self, dry_run: &DryRun) -> DryRunOutcome {
+        match self.send_dry_run(dry_run).await {
+            Ok(stored) => DryRunOutcome::Admitted(stored),
+            Err(RequestError::Refused(it)) if it.from_api_server => classify_refusal(&it),
+            Err(fault) => DryRunOutcome::Skipped(match fault.not_read_reason() {
+                NotReadReason::Failed(message) => message,
+                _ => "the server does not answer".to_owned(),
+            }),
         }
     }
 
@@ -220,6 +237,7 @@ mod tests {
             names_object: false,
             blocked_by_pdb,
             retry_after: None,
+            causes: Vec::new(),
         })
     }
 

@@ -50,6 +50,16 @@ pub(super) struct ErrorResponse {
     /// Whether a PDB blocked an eviction.
     pub(super) blocked_by_pdb: bool,
     pub(super) retry_after: Option<Duration>,
+    pub(super) causes: Vec<StatusCause>,
+}
+
+/// One of the reasons in a `Status`. Its texts are untrusted.
+#[derive(Clone, Debug, Default, serde::Deserialize)]
+#[serde(default)]
+pub(super) struct StatusCause {
+    pub(super) reason: String,
+    pub(super) field: String,
+    pub(super) message: String,
 }
 
 impl RequestError {

@@ -15,6 +15,7 @@
 //! server answers consistent reads from the same cache, once that has caught up with etcd
 //! (`k8s.io/apiserver/pkg/storage/cacher`).
 
+pub(crate) mod apply;
 mod background;
 mod binary;
 mod decode;

@@ -12,7 +12,7 @@ use serde::Deserialize;
 use super::binary::{self, MEDIA_TYPE};
 use super::decode::{BodyReceiver, MAX_DOCUMENT_BYTES};
 use super::dry_run::ReadOnlyRequest;
-use super::fault::{ErrorResponse, MAX_RETRIES, RequestError};
+use super::fault::{ErrorResponse, MAX_RETRIES, RequestError, StatusCause};
 use super::{ApiReader, RequestStats};
 use crate::cluster::connect::{ConnectError, sanitize};
 use crate::cluster::protobuf::fields::STATUS;
@@ -143,12 +143,7 @@ impl ApiReader {
         struct Details {
             name: Option<String>,
             #[serde(default)]
-            causes: Vec<Cause>,
-        }
-        #[derive(Deserialize)]
-        struct Cause {
-            #[serde(default)]
-            reason: String,
+            causes: Vec<StatusCause>,
         }
         let mut text = Vec::new();
         while let Some(Ok(frame)) = body.frame().await {
@@ -208,7 +203,8 @@ impl ApiReader {
             .get(header::RETRY_AFTER)
             .and_then(|value| value.to_str().ok()?.trim().parse().ok())
             .map(Duration::from_secs);
-        let from_api_server = from_api_server.is_some();
+        let details = from_api_server.map(|it| it.details);
+        let from_api_server = details.is_some();
         RequestError::Refused(ErrorResponse {
             status,
             message,
@@ -216,6 +212,7 @@ impl ApiReader {
             names_object,
             blocked_by_pdb,
             retry_after,
+            causes: details.flatten().map(|it| it.causes).unwrap_or_default(),
         })
     }
 

@@ -414,6 +414,7 @@ async fn retry_after_is_honored() {
         blocked_by_pdb: false,
         names_object: false,
         retry_after: Some(Duration::from_secs(3600)),
+        causes: Vec::new(),
     };
     assert_eq!(
         RequestError::Refused(hour).retry_delay(0, DEFAULT_BACKOFF, true),

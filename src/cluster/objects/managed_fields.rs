@@ -1,21 +1,27 @@
 //! Extracts the few facts that the rules need from `metadata.managedFields`
 //! (`k8s.io/apimachinery/pkg/apis/meta/v1/types.go`).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt;
 
 use compact_str::CompactString;
 use serde::de::{SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::Time;
 use super::slim::{is_zero, nullable};
+use super::{FieldSet, Time};
 
 /// HorizontalPodAutoscaler API versions that no supported Kubernetes version serves.
 pub(super) const REMOVED_HPA_VERSIONS: [&str; 2] = ["autoscaling/v2beta1", "autoscaling/v2beta2"];
 
+/// Helm's field manager.
+pub(crate) const HELM: &str = "helm";
+
+/// The field manager of `kubectl apply`.
+pub(crate) const CLIENT_SIDE_APPLY: &str = "kubectl-client-side-apply";
+
 /// A summary of `managedFields`: the removed API version that a field manager still writes the
-/// object with, and the manager that cordoned a node.
+/// object with, the manager that cordoned a node, and who set which fields of a workload.
 ///
 /// A manager that has moved to a newer version keeps its old entry for the fields that did not
 /// change. Such an entry is ignored.
@@ -26,7 +32,8 @@ pub struct ManagedFields(Option<Box<ManagedSummary>>);
 struct ManagedSummary {
     removed: Option<u8>,
     cordon: Option<CordonRecord>,
-    edited: Option<BTreeSet<String>>,
+    /// The entries of a workload. The first is that of its creator, who owns the selector.
+    workload: Vec<Entry>,
 }
 
 /// The field manager that set `spec.unschedulable`, and when it did.
@@ -43,10 +50,54 @@ impl ManagedFields {
         REMOVED_HPA_VERSIONS.get(usize::from(self.0.as_ref()?.removed?)).copied()
     }
 
+    fn workload(&self) -> Option<(&Entry, &[Entry])> {
+        self.0.as_ref()?.workload.split_first()
+    }
+
     /// Returns the pod spec fields, and `strategy`, that were set by managers other than the
     /// workload's creator. Returns `None` if that is not known.
-    pub(crate) fn edited_fields(&self) -> Option<&BTreeSet<String>> {
-        self.0.as_ref()?.edited.as_ref()
+    pub(crate) fn edited_fields(&self) -> Option<BTreeSet<&str>> {
+        let mut fields = BTreeSet::new();
+        for Entry { fields: Fields { spec }, .. } in self.workload()?.1 {
+            let pod_spec = spec.template.as_ref().and_then(|it| it.field("spec"));
+            fields.extend(pod_spec.into_iter().flat_map(FieldSet::field_names));
+            fields.extend(
+                spec.strategy.as_ref().or(spec.update_strategy.as_ref()).map(|_| "strategy"),
+            );
+        }
+        Some(fields)
+    }
+
+    /// Returns the fields of the pod template that were set by hand, and not by a manifest.
+    pub(super) fn template_edits(&self) -> impl Iterator<Item = &FieldSet> {
+        let editors = self.workload().into_iter().flat_map(|(_, editors)| editors);
+        let by_hand = editors.filter(|it| !it.is_apply() && it.manager != CLIENT_SIDE_APPLY);
+        by_hand.filter_map(|it| it.fields.spec.template.as_ref())
+    }
+
+    /// Returns whether Helm applies the workload on the server, as Helm 4 does.
+    pub(crate) fn is_applied_by_helm(&self) -> bool {
+        self.workload().is_some_and(|(creator, _)| creator.is_apply() && creator.manager == HELM)
+    }
+
+    /// Returns whether only the creator set `spec.replicas`, or `None` if that is not known.
+    pub(crate) fn creator_owns_replicas(&self) -> Option<bool> {
+        let (creator, editors) = self.workload().filter(|(it, _)| !it.manager.is_empty())?;
+        let owns = |entry: &Entry| entry.fields.spec.replicas.is_some();
+        Some(owns(creator) && !editors.iter().any(owns))
+    }
+
+    /// Returns whether the creator set the parameters of a Deployment's rolling update.
+    pub(crate) fn creator_owns_rolling_update(&self) -> bool {
+        let strategy = self.workload().and_then(|(it, _)| it.fields.spec.strategy.as_ref());
+        let rolling = strategy.and_then(|it| it.field("rollingUpdate"));
+        rolling.is_some_and(|it| it.field("maxSurge").and(it.field("maxUnavailable")).is_some())
+    }
+
+    /// Returns the other managers of a workload, each with its fields.
+    pub(crate) fn editors(&self) -> impl Iterator<Item = (&str, FieldSet)> {
+        let editors = self.workload().into_iter().flat_map(|(_, editors)| editors);
+        editors.map(|it| (it.manager.as_str(), super::from_json(&it.fields).unwrap_or_default()))
     }
 
     /// Returns who cordoned the node and when, if that is recorded.
@@ -57,49 +108,50 @@ impl ManagedFields {
 
 /// One `managedFields` entry. Most pods of a large cluster have several, so the short strings are
 /// stored inline to avoid allocations.
-#[derive(Default, Deserialize, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase", default)]
 struct Entry {
     #[serde(deserialize_with = "nullable")]
     manager: CompactString,
     #[serde(deserialize_with = "nullable")]
     api_version: CompactString,
+    #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
+    operation: CompactString,
     #[serde(skip_serializing_if = "is_zero")]
     time: Time,
     #[serde(rename = "fieldsV1", deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     fields: Fields,
 }
 
+impl Entry {
+    fn is_apply(&self) -> bool {
+        self.operation == "Apply"
+    }
+}
+
 /// An entry's `fieldsV1`, reduced to the fields that a rule reads.
-#[derive(Default, PartialEq, Deserialize, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(default)]
 struct Fields {
     #[serde(rename = "f:spec", deserialize_with = "nullable")]
     spec: SpecFields,
 }
 
-#[derive(Default, PartialEq, Deserialize, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(default)]
 struct SpecFields {
     #[serde(rename = "f:unschedulable", skip_serializing_if = "Option::is_none")]
     unschedulable: Option<Nothing>,
     #[serde(rename = "f:selector", skip_serializing_if = "Option::is_none")]
     selector: Option<Nothing>,
-    #[serde(
-        rename = "f:strategy",
-        alias = "f:updateStrategy",
-        skip_serializing_if = "Option::is_none"
-    )]
-    strategy: Option<Nothing>,
+    #[serde(rename = "f:replicas", skip_serializing_if = "Option::is_none")]
+    replicas: Option<Nothing>,
+    #[serde(rename = "f:strategy", skip_serializing_if = "Option::is_none")]
+    strategy: Option<FieldSet>,
+    #[serde(rename = "f:updateStrategy", skip_serializing_if = "Option::is_none")]
+    update_strategy: Option<FieldSet>,
     #[serde(rename = "f:template", skip_serializing_if = "Option::is_none")]
-    template: Option<TemplateFields>,
-}
-
-#[derive(Default, PartialEq, Deserialize, Serialize)]
-#[serde(default)]
-struct TemplateFields {
-    #[serde(rename = "f:spec", deserialize_with = "nullable")]
-    spec: BTreeMap<String, Nothing>,
+    template: Option<FieldSet>,
 }
 
 /// Returns the index in [`REMOVED_HPA_VERSIONS`] of the first version whose manager has no entry
@@ -114,33 +166,22 @@ fn removed_version_in_use(entries: &[Entry]) -> Option<usize> {
     entries.iter().find_map(|entry| removed_index(entry).filter(|_| !has_moved_on(entry)))
 }
 
-/// Returns the fields of a workload that were set by managers who do not own its selector.
-fn edited_fields(entries: &[Entry]) -> Option<BTreeSet<String>> {
-    let specs = || entries.iter().map(|entry| &entry.fields.spec);
-    specs().find(|spec| spec.selector.is_some() && spec.template.is_some())?;
-    let mut fields = BTreeSet::new();
-    for spec in specs().filter(|spec| spec.selector.is_none()) {
-        let keys = spec.template.iter().flat_map(|template| template.spec.keys());
-        fields.extend(keys.filter_map(|key| key.strip_prefix("f:")).map(str::to_owned));
-        fields.extend(spec.strategy.as_ref().map(|_| "strategy".to_owned()));
-    }
-    Some(fields)
-}
-
-/// Returns entries from which [`edited_fields`] reads the same fields.
-fn template_entries(edited: &BTreeSet<String>) -> impl Iterator<Item = Entry> {
-    let spec = edited.iter().map(|field| (format!("f:{field}"), Nothing {})).collect();
-    let creator = SpecFields {
-        selector: Some(Nothing {}),
-        template: Some(TemplateFields::default()),
-        ..SpecFields::default()
+/// Returns the entries of a workload, with its creator's first, or none for another kind.
+fn workload_entries(mut entries: Vec<Entry>) -> Vec<Entry> {
+    let creates =
+        |it: &&Entry| it.fields.spec.selector.is_some() && it.fields.spec.template.is_some();
+    let Some(mut creator) = entries.iter().filter(creates).max_by_key(|it| it.is_apply()).cloned()
+    else {
+        return Vec::new();
     };
-    let editors = SpecFields { template: Some(TemplateFields { spec }), ..SpecFields::default() };
-    let entry = |spec| Entry { fields: Fields { spec }, ..Entry::default() };
-    std::iter::once(creator).chain((!edited.is_empty()).then_some(editors)).map(entry)
+    creator.fields.spec.template = Some(FieldSet::default());
+    entries.retain(|it| it.fields.spec.selector.is_none());
+    entries.insert(0, creator);
+    entries.iter_mut().for_each(|it| it.time = Time::default());
+    entries
 }
 
-#[derive(PartialEq, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
 struct Nothing {}
 
 /// The entries that use an `autoscaling` API version or own a field that a rule reads.
@@ -183,7 +224,7 @@ impl<'de> Deserialize<'de> for ManagedFields {
         let cordon = cordons
             .max_by_key(|entry| entry.time)
             .map(|entry| CordonRecord { manager: entry.manager.clone(), time: entry.time });
-        let kept = ManagedSummary { removed, cordon, edited: edited_fields(&entries) };
+        let kept = ManagedSummary { removed, cordon, workload: workload_entries(entries) };
         Ok(Self((kept != ManagedSummary::default()).then(|| Box::new(kept))))
     }
 }
@@ -200,12 +241,13 @@ impl Serialize for ManagedFields {
             fields: Fields {
                 spec: SpecFields { unschedulable: Some(Nothing {}), ..SpecFields::default() },
             },
+            ..Entry::default()
         });
         serializer.collect_seq(
             removed
                 .into_iter()
                 .chain(cordon)
-                .chain(self.edited_fields().into_iter().flat_map(template_entries)),
+                .chain(self.0.iter().flat_map(|it| it.workload.iter().cloned())),
         )
     }
 }

@@ -62,6 +62,9 @@ pub(super) trait Slim {
 
     /// Reads the next value of `map` into the field named `KEYS[index]`.
     fn read<'de, A: MapAccess<'de>>(&mut self, index: usize, map: &mut A) -> Result<(), A::Error>;
+
+    /// Completes the struct after all of its fields are read.
+    fn finish(&mut self) {}
 }
 
 /// A visitor that fills a struct from a map.
@@ -79,6 +82,7 @@ impl<'de, T: Slim> Visitor<'de> for Fill<T> {
         while let Some(index) = next_field(&mut map, T::KEYS, &mut seen)? {
             self.0.read(index, &mut map)?;
         }
+        self.0.finish();
         Ok(self.0)
     }
 }
@@ -170,12 +174,13 @@ impl CamelCase {
 }
 
 /// Declares object types whose fields are all optional and accept `null`. A field's key is its name
-/// in camelCase, unless `as "key"` overrides it. With `via Type`, it is read as that type.
+/// in camelCase, unless `as "key"` overrides it. With `via Type`, it is read as that type. With
+/// `then METHOD`, the digest of a workload's template is completed with its metadata.
 ///
 /// serde's derive generates two types for each field that accepts `null` and instantiates them for
 /// each format, which makes the build slow.
 macro_rules! slim {
-    ($($(#[$meta:meta])* struct $name:ident { $($(#[$doc:meta])* $field:ident $(as $key:literal)? $(via $via:ident)? : $ty:ty,)* })*) => {$(
+    ($($(#[$meta:meta])* struct $name:ident $(then $finish:ident)? { $($(#[$doc:meta])* $field:ident $(as $key:literal)? $(via $via:ident)? : $ty:ty,)* })*) => {$(
         $(#[$meta])*
         #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
         pub struct $name { $($(#[$doc])* pub $field: $ty,)* }
@@ -195,6 +200,8 @@ macro_rules! slim {
                 fn read<'de, A: serde::de::MapAccess<'de>>(&mut self, index: usize, map: &mut A) -> Result<(), A::Error> {
                     match FIELDS[index] { $(Field::$field => slim::read::<A, slim::first_type!($($via,)? $ty), _>(map, &mut self.$field),)* }
                 }
+
+                $(fn finish(&mut self) { self.spec.template.metadata.digest.$finish(&self.metadata) })?
             }
 
             impl<'de> serde::Deserialize<'de> for $name {

@@ -45,6 +45,8 @@ slim! {
         node_affinity: VolumeNodeAffinity,
         /// The claim that the volume is bound to or reserved for.
         claim_ref: Option<ClaimReference>,
+        /// `Retain` or `Delete`; empty in older snapshots.
+        persistent_volume_reclaim_policy: String,
         /// The size, under the key `storage`.
         capacity: ResourceList,
         access_modes: Vec<String>,
@@ -93,6 +95,9 @@ slim! {
         metadata: Meta,
         /// The provisioner; `kubernetes.io/no-provisioner` disables dynamic provisioning.
         provisioner: String,
+        /// `Retain` or `Delete`; empty in older snapshots, which also lack the next field.
+        reclaim_policy: String,
+        allow_volume_expansion: bool,
         /// `Immediate` (also when empty) or `WaitForFirstConsumer`.
         volume_binding_mode: String,
         /// Topologies in which volumes may be provisioned; empty means anywhere.

@@ -12,26 +12,60 @@ use crate::cluster::listings::Listings;
 use crate::cluster::shared;
 
 use super::slim::Slim;
-use super::{PodSpec, PodTemplate};
+use super::{Meta, PodSpec, PodTemplate};
 
 /// Placeholder for the digest of a template that was read from a snapshot without digests.
 const UNKNOWN: &str = "unknown";
 
-/// Fields of a pod spec that are kept only in part.
-const PARTLY_KEPT: [&str; 4] = ["containers", "initContainers", "securityContext", "volumes"];
+/// The prefix of digests of [`Rule::Current`].
+const VERSION: &str = "v2:";
 
-/// Fields that are not hashed, because snapshots keep them or no manifest sets them.
-const SKIPPED: [&str; 9] = [
-    "args",
-    "command",
-    "creationTimestamp",
-    "image",
-    "kubectl.kubernetes.io/restartedAt",
-    "labels",
-    "ports",
-    "resources",
-    "serviceAccount",
-];
+const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
+
+/// Which fields are hashed. A manifest is hashed by the rule of the digest it is compared with.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Rule {
+    /// The rule of older snapshots. It skips fields by their name alone, and so misses some, such
+    /// as the `command` of a probe.
+    First,
+    Current,
+}
+
+impl Rule {
+    /// Returns whether snapshots keep all of a field of the pod spec.
+    fn is_kept(self, field: &str) -> bool {
+        let is_partial =
+            matches!(field, "containers" | "initContainers" | "securityContext" | "volumes");
+        let is_partial = is_partial || self == Self::Current && field == "affinity";
+        PodSpec::KEYS.contains(&field) && !is_partial
+    }
+
+    /// Returns whether a field is not hashed, because snapshots keep it or no manifest sets it.
+    fn skips(self, parent: &str, field: &str) -> bool {
+        let owner = match field {
+            RESTARTED_AT => return true,
+            "args" | "command" | "image" | "ports" => "containers",
+            "creationTimestamp" | "labels" => "metadata",
+            "serviceAccount" => "spec",
+            "resources" if self == Self::First => "",
+            "limits" | "requests" => return self == Self::Current && parent == "resources",
+            _ => return false,
+        };
+        match self {
+            Self::First => !matches!(parent, "annotations" | "volumeAttributes"),
+            Self::Current => parent == owner || (parent, owner) == ("initContainers", "containers"),
+        }
+    }
+
+    fn hash(self, mut template: Value) -> String {
+        if let Some(spec) = template.get_mut("spec").and_then(Value::as_object_mut) {
+            spec.retain(|field, _| !self.is_kept(field));
+        }
+        // Half of the bits are enough to notice a change, and reveal less about the content.
+        let bits = digest(self, &template, "", "").unwrap_or(0) >> 32;
+        format!("{}{bits:08x}", if self == Self::Current { VERSION } else { "" })
+    }
+}
 
 /// The digest of a workload's pod template.
 #[derive(Clone, Debug, Default, Eq)]
@@ -39,9 +73,36 @@ pub struct TemplateDigest {
     value: String,
     /// Whether the digest was computed from the input, rather than read from it.
     computed: bool,
+    /// The whole template, until the workload's metadata has been read.
+    source: Option<Box<Value>>,
 }
 
 impl TemplateDigest {
+    /// Computes the digest without the fields that were set by hand, because a manifest lacks them
+    /// and leaves them as they are.
+    pub(super) fn finish(&mut self, workload: &Meta) {
+        if let Some(mut template) = self.source.take() {
+            workload.managed_fields.template_edits().for_each(|it| it.remove_from(&mut template));
+            (self.value, self.computed) = (Rule::Current.hash(*template), true);
+        }
+    }
+
+    /// Returns the digest of a manifest's template, for a comparison with this one.
+    pub(crate) fn of_manifest(&self, template: &Value) -> Self {
+        let rule = if self.is_known() && !self.is_current() { Rule::First } else { Rule::Current };
+        Self { value: rule.hash(template.clone()), ..Self::default() }
+    }
+
+    /// Returns a digest that differs from this one.
+    pub(crate) fn changed(&self) -> Self {
+        Self { value: format!("{}+", self.value), ..Self::default() }
+    }
+
+    /// Returns whether the template was read by a version that hashes all fields.
+    pub(crate) fn is_current(&self) -> bool {
+        self.value.starts_with(VERSION)
+    }
+
     pub(crate) fn is_known(&self) -> bool {
         !self.value.is_empty() && self.value != UNKNOWN
     }
@@ -54,7 +115,7 @@ impl TemplateDigest {
     /// Discards a digest that was computed from a template which had already lost fields.
     fn forget_if_computed(&mut self) {
         if self.computed {
-            *self = Self { value: UNKNOWN.to_owned(), computed: false };
+            *self = Self { value: UNKNOWN.to_owned(), ..Self::default() };
         }
     }
 }
@@ -73,7 +134,7 @@ impl Hash for TemplateDigest {
 
 impl<'de> Deserialize<'de> for TemplateDigest {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(Self { value: String::deserialize(deserializer)?, computed: false })
+        Ok(Self { value: String::deserialize(deserializer)?, ..Self::default() })
     }
 }
 
@@ -88,6 +149,7 @@ impl Listings {
     pub(crate) fn forget_computed_digests(&mut self) {
         forget_computed(&mut self.deployments, |workload| &mut workload.spec.template);
         forget_computed(&mut self.stateful_sets, |workload| &mut workload.spec.template);
+        forget_computed(&mut self.jobs, |workload| &mut workload.spec.template);
         forget_computed(&mut self.daemon_sets, |workload| &mut workload.spec.template);
     }
 }
@@ -116,18 +178,11 @@ impl From<DigestedTemplate> for PodTemplate {
 
 impl<'de> Deserialize<'de> for DigestedTemplate {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let mut json = Value::deserialize(deserializer)?;
+        let json = Value::deserialize(deserializer)?;
         let mut template =
             shared::from_parsed(|| PodTemplate::deserialize(&json)).map_err(D::Error::custom)?;
         if template.metadata.digest.value.is_empty() {
-            if let Some(spec) = json.get_mut("spec").and_then(Value::as_object_mut) {
-                let is_kept =
-                    |key: &str| PodSpec::KEYS.contains(&key) && !PARTLY_KEPT.contains(&key);
-                spec.retain(|key, _| !is_kept(key));
-            }
-            // Half of the bits are enough to notice a change, and reveal less about the content.
-            let value = format!("{:08x}", digest(&json, "", "").unwrap_or(0) >> 32);
-            template.metadata.digest = TemplateDigest { value, computed: true };
+            template.metadata.digest.source = Some(Box::new(json));
         }
         Ok(Self(template))
     }
@@ -135,24 +190,26 @@ impl<'de> Deserialize<'de> for DigestedTemplate {
 
 /// Hashes the value of a field, or returns `None` if it is empty or the default. `image` is the
 /// image of the enclosing container.
-fn digest(value: &Value, field: &str, image: &str) -> Option<u64> {
+fn digest(rule: Rule, value: &Value, field: &str, image: &str) -> Option<u64> {
     match value {
         Value::Object(fields) => {
-            let image = value["image"].as_str().unwrap_or(image);
-            let is_free_form = matches!(field, "annotations" | "volumeAttributes");
-            let counted = fields.iter().filter(|(key, _)| {
-                !SKIPPED.contains(&key.as_str()) || is_free_form && !key.contains('/')
+            let image = value["image"].as_str().or(value["reference"].as_str()).unwrap_or(image);
+            let counted = fields.iter().filter(|(key, _)| !rule.skips(field, key));
+            let hashes = counted.filter_map(|(key, value)| {
+                Some(mix(digest(rule, value, key, image)?, key.as_bytes()))
             });
-            let hashes = counted
-                .filter_map(|(key, value)| Some(mix(digest(value, key, image)?, key.as_bytes())));
             // The sum does not depend on the order of the keys.
             hashes.reduce(u64::wrapping_add)
         }
         Value::Array(items) => {
-            let hashes = items.iter().filter_map(|item| digest(item, "", image));
+            let field = if rule == Rule::Current { field } else { "" };
+            let hashes = items.iter().filter_map(|item| digest(rule, item, field, image));
             hashes.reduce(|all, next| mix(all, &next.to_le_bytes()))
         }
         _ if is_default(field, value, image) => None,
+        _ if rule == Rule::Current && field == "pullPolicy" => {
+            (value != default_pull_policy(image)).then(|| mix(0, value.to_string().as_bytes()))
+        }
         Value::String(text) => Some(mix(0, text.as_bytes())),
         other => Some(mix(0, other.to_string().as_bytes())),
     }
@@ -201,7 +258,7 @@ mod tests {
 
     fn digest_of(container: &str, more: &str) -> TemplateDigest {
         let yaml = format!("{{spec: {{containers: [{{name: c, {container}}}], {more}}}}}");
-        serde_saphyr::from_str::<DigestedTemplate>(&yaml).unwrap().0.metadata.digest
+        TemplateDigest::default().of_manifest(&serde_saphyr::from_str(&yaml).unwrap())
     }
 
     #[test]

@@ -23,7 +23,7 @@ slim! {
     }
 
     /// A Deployment.
-    struct Deployment {
+    struct Deployment then finish {
         metadata: Meta,
         spec: DeploymentSpec,
         status: WorkloadStatus,
@@ -86,7 +86,7 @@ slim! {
     }
 
     /// A StatefulSet.
-    struct StatefulSet {
+    struct StatefulSet then finish {
         metadata: Meta,
         spec: StatefulSetSpec,
         status: StatefulSetStatus,
@@ -131,7 +131,7 @@ slim! {
     }
 
     /// A DaemonSet.
-    struct DaemonSet {
+    struct DaemonSet then finish {
         metadata: Meta,
         spec: DaemonSetSpec,
         status: DaemonSetStatus,
@@ -156,7 +156,7 @@ slim! {
     }
 
     /// A Job.
-    struct Job {
+    struct Job then finish {
         metadata: Meta,
         spec: JobSpec,
         status: JobStatus,
@@ -181,7 +181,7 @@ slim! {
         managed_by: Option<String>,
         /// A suspended Job creates no pods.
         suspend: bool,
-        template: PodTemplate,
+        template via DigestedTemplate: PodTemplate,
     }
 
     /// Rules for how a Job handles failed pods.

@@ -33,11 +33,38 @@ pub struct SourceFlags {
 #[derive(Args, Clone, Debug, Default)]
 #[command(next_help_heading = "Source")]
 pub struct WithFlags {
-    /// Assume a manifest or a kubectl command is applied
+    /// Assume a manifest or a command is applied
     ///
-    /// Takes a file, a directory, - for standard input, or a command. You can repeat it.
+    /// Takes a file, a directory, - for standard input, a kubectl command or `helm upgrade …`. You can repeat it.
     #[arg(long, value_name = "FILE|COMMAND", value_hint = clap::ValueHint::AnyPath)]
     pub with: Vec<String>,
+}
+
+/// Whether the API server is asked about `--with`.
+#[derive(Args, Clone, Copy, Debug, Default)]
+#[command(next_help_heading = "Source")]
+pub struct DryRunFlag {
+    /// Send --with as dry runs: server or none
+    ///
+    /// Dry runs store nothing, but call admission webhooks. The default is server for
+    /// rollout-preflight and for a Helm command, and none otherwise.
+    #[arg(
+        long,
+        value_enum,
+        require_equals = true,
+        hide_possible_values = true,
+        value_name = "HOW"
+    )]
+    pub dry_run: Option<DryRunMode>,
+}
+
+/// The values of `--dry-run`.
+#[derive(ValueEnum, Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DryRunMode {
+    /// Ask the API server
+    Server,
+    /// Imitate it
+    None,
 }
 
 /// Which install is meant.
@@ -208,6 +235,10 @@ pub struct ViewFlags {
     #[command(flatten)]
     pub with: WithFlags,
 
+    /// Whether the API server is asked about the changes.
+    #[command(flatten)]
+    pub dry_run: DryRunFlag,
+
     /// Which install.
     #[command(flatten)]
     pub install: InstallFlags,
@@ -228,6 +259,7 @@ impl ViewFlags {
         CommonFlags {
             source: &self.source,
             with: &self.with.with,
+            dry_run: self.dry_run.dry_run,
             release: self.install.release.as_deref(),
             output: &self.output,
             accept: &self.accept,

@@ -21,10 +21,11 @@ use crate::render::changes::DocumentWithDiff;
 use crate::render::page::{Page, Report};
 
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::{FailOn, OutputFlags, SourceFlags};
+use crate::commands::common::flags::{DryRunMode, FailOn, OutputFlags, SourceFlags};
 use crate::commands::common::rbac::{self, Permissions};
 use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
+use crate::what_if;
 
 /// Flags shared by all read-only commands.
 #[derive(Clone, Copy, Debug)]
@@ -33,6 +34,8 @@ pub struct CommonFlags<'a> {
     pub source: &'a SourceFlags,
     /// Changes to assume before assessing (`--with`).
     pub with: &'a [String],
+    /// Whether the API server is asked about them; `None` for the command's default.
+    pub dry_run: Option<DryRunMode>,
     /// Helm release that selects the installation.
     pub release: Option<&'a str>,
     /// Flags that control the output format.
@@ -150,7 +153,9 @@ pub async fn run<C: ReadOnlyCommand>(
             true => command.permissions(),
             false => reading::all_kinds::permissions(),
         };
-        return rbac::print_roles(C::NAME, &permissions, connection.namespace.as_deref(), &kubectl);
+        let namespace = connection.namespace.as_deref();
+        rbac::print_roles(C::NAME, &permissions, namespace, &kubectl)?;
+        return if sends_dry_runs(command) { rbac::print_dry_run_note() } else { Ok(0) };
     }
     if flags.fail_on == Some(FailOn::New) && flags.since.is_none() {
         let hint = "give --since FILE: what the same command printed with -o json".to_owned();
@@ -266,10 +271,18 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
     let snapshot = match (source.filename.is_empty(), with.is_empty()) {
         (true, true) => command.read_cluster(connection).await?,
         // Which objects matter after the changes is not known in advance, so read everything.
-        (true, false) => reading::all_kinds::read(connection).await?,
+        (true, false) => {
+            with::read_cluster(connection, with, sends_dry_runs(command), C::APPLIES_CHANGES)
+                .await?
+        }
         (false, _) => reading::from_incomplete_files(source)?,
     };
     assess_with_changes(command, snapshot, with, connection, request, chosen)
+}
+
+fn sends_dry_runs<C: ReadOnlyCommand>(command: &C) -> bool {
+    let CommonFlags { with, dry_run, .. } = command.common_flags();
+    dry_run.map_or(C::APPLIES_CHANGES || what_if::runs_helm(with), |it| it == DryRunMode::Server)
 }
 
 /// Assesses a snapshot after applying the changes in `with`.
@@ -320,7 +333,8 @@ fn assess_install<C: ReadOnlyCommand>(
         false => Installations::None,
     };
     let accept = acceptance::rules_from_flags_and_annotations(&request.accept, snapshot);
-    let mut request = ViewOptions { accept, ..request.clone() };
+    let kubectl = request.kubectl.clone().with_helm_workloads(snapshot);
+    let mut request = ViewOptions { accept, kubectl, ..request.clone() };
     if let Installations::Several(installs) = installations {
         let install = installs::prompt_for_install(installs)?;
         *chosen = Some((install.release.to_owned(), install.namespace.to_owned()));

@@ -96,6 +96,19 @@ pub(crate) fn print_roles(
     ))
 }
 
+/// Prints the optional permissions of `--with`, as a comment. No role grants them, because they
+/// allow real writes, too.
+///
+/// # Errors
+/// Fails if stdout cannot be written.
+pub(crate) fn print_dry_run_note() -> Result<u8, Failure> {
+    exit_code_after_write(writeln!(
+        io::stdout().lock(),
+        "# Optional: get, create and patch for the kinds in --with let the API server validate the\n\
+         # change in dry runs. They also allow real writes. Helm needs to read its release Secrets."
+    ))
+}
+
 /// A permission that a command needs to change the cluster: the API group, resources and verbs.
 type Grant = (&'static str, &'static [&'static str], &'static [&'static str]);
 

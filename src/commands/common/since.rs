@@ -15,6 +15,8 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
 use crate::commands::common::pipeline::{ReadOnlyCommand, assess_with_changes};
 use crate::commands::reading;
+use crate::values::source::SourceFile;
+use std::io::{BufRead, Read};
 
 /// Returns the changes since the result or snapshot in `file`, and whether the current result has
 /// unknowns that could hide a new finding.
@@ -65,9 +67,15 @@ pub(crate) fn changes_since<C: ReadOnlyCommand>(
 
 /// Parses the file as earlier JSON output. Returns `None` if it is not, since it may be a snapshot.
 fn parse_earlier_output(file: &Path, name: &str) -> Result<Option<ComparableResult>, Failure> {
-    let opened = File::open(file)
-        .map_err(|error| Failure::unreadable(format!("cannot read {name}: {error}"), None))?;
-    Ok(serde_json::from_reader(BufReader::new(opened)).ok())
+    let unreadable = |error| Failure::unreadable(format!("cannot read {name}: {error}"), None);
+    let mut reader = BufReader::new(File::open(file).map_err(unreadable)?);
+    if reader.fill_buf().map_err(unreadable)?.starts_with(b"{") {
+        return Ok(serde_json::from_reader(reader).ok());
+    }
+    // PowerShell writes UTF-16, or a byte order mark.
+    let mut bytes = Vec::new();
+    reader.read_to_end(&mut bytes).map_err(unreadable)?;
+    Ok(SourceFile::decode(name, &bytes).ok().and_then(|it| serde_json::from_str(&it.text).ok()))
 }
 
 fn to_comparable(document: &impl Serialize) -> Result<ComparableResult, Failure> {

@@ -11,8 +11,10 @@ use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
+use crate::commands::reading::all_kinds;
 use crate::document::finding::Verdict;
-use crate::what_if::Invocation;
+use crate::what_if::{self, Invocation};
+use std::sync::Arc;
 
 /// Number of seeds for which a drain must be safe.
 const DRAIN_SEEDS: usize = 8;
@@ -32,6 +34,29 @@ pub(super) fn check_stdin(source: &SourceFlags, changes: &[String]) -> Result<()
 pub(crate) fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> Invocation {
     let namespace = context_namespace(snapshot, connection, &Environment::from_process());
     Invocation::new(namespace, connection.namespace.clone())
+}
+
+/// Reads the cluster, and what Helm and, with `asks_server`, the API server say about the changes.
+/// With `namespace_applies_to_commands`, the plugin's `-n` is the default of kubectl commands.
+pub(super) async fn read_cluster(
+    connection: &ConnectionFlags,
+    changes: &[String],
+    asks_server: bool,
+    namespace_applies_to_commands: bool,
+) -> Result<Snapshot, Failure> {
+    let (reader, mut snapshot) = all_kinds::read_and_keep_reader(connection).await?;
+    let upgrades = what_if::dry_run_helm(changes, connection, snapshot.context.as_deref()).await;
+    Arc::make_mut(&mut snapshot.change_lookups).upgrades =
+        upgrades.map_err(|why| Failure::usage(why, None))?;
+    if asks_server {
+        let mut invocation = invocation(&snapshot, connection);
+        if namespace_applies_to_commands {
+            invocation = invocation.with_default_command_namespace();
+        }
+        let answers = invocation.ask_server(&reader, &snapshot, changes).await;
+        Arc::make_mut(&mut snapshot.change_lookups).answers = answers;
+    }
+    Ok(snapshot)
 }
 
 /// Evaluates the changed cluster. With `predicts_drain`, the verdict is safe only if it is safe for

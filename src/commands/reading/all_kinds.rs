@@ -9,6 +9,7 @@ use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::rbac::Permissions;
 
+use crate::cluster::live::ApiReader;
 use crate::commands::reading::{
     connect_and_read, control_plane, extension_namespaces, fallback_namespace, print_request_stats,
 };
@@ -35,6 +36,16 @@ pub(crate) fn common_kinds() -> impl Iterator<Item = Kind> {
 /// # Errors
 /// Fails if the connection fails.
 pub(crate) async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+    Ok(read_and_keep_reader(connection).await?.1)
+}
+
+/// Like [`read`], for a caller that sends more requests.
+///
+/// # Errors
+/// Same as [`read`].
+pub(crate) async fn read_and_keep_reader(
+    connection: &ConnectionFlags,
+) -> Result<(ApiReader, Snapshot), Failure> {
     let all: Vec<_> = common_kinds().map(|kind| (kind, Scope::Cluster)).collect();
     let (reader, mut snapshot) = connect_and_read(connection, &all).await?;
     let forbidden: Vec<Kind> = Kind::ALL
@@ -71,5 +82,5 @@ pub(crate) async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failu
         }
     }
     print_request_stats(&reader);
-    Ok(snapshot)
+    Ok((reader, snapshot))
 }

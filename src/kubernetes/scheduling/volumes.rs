@@ -43,7 +43,7 @@ pub(super) fn class_name_of_volume(volume: &PersistentVolume) -> &str {
 
 /// Returns the class of a claim that is yet to be created. If it names none, that is the newest
 /// default class (`pkg/volume/util/storageclass.go`, GetDefaultClass).
-pub(super) fn class_of_new_claim<'a>(
+pub(crate) fn class_of_new_claim<'a>(
     snapshot: &'a Snapshot,
     spec: &PersistentVolumeClaimSpec,
 ) -> Result<Option<&'a StorageClass>, NotRead> {

@@ -112,7 +112,13 @@ pub(crate) fn prepare(
     if scales { scale(old, new, key, 0) } else { Ok(()) }
 }
 
-fn scale(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey, seed: usize) -> Result<(), String> {
+/// Gives a workload its number of pods, without a rollout.
+pub(crate) fn scale(
+    old: &Snapshot,
+    new: &mut Snapshot,
+    key: &WorkloadKey,
+    seed: usize,
+) -> Result<(), String> {
     match key.kind {
         WorkloadKind::DaemonSet => daemon_sets::reconcile(old, new, key),
         _ => pods::scale(old, new, key, seed),

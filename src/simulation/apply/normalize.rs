@@ -31,6 +31,8 @@ pub(crate) fn normalize_spec(value: &Value) -> Value {
 fn is_default(field: &str, value: &Value) -> bool {
     match field {
         "protocol" => value == "TCP",
+        "failureThreshold" => value == 3,
+        "periodSeconds" => value == 10,
         "restartPolicy" => value == "Always",
         "schedulerName" => value == "default-scheduler",
         "terminationGracePeriodSeconds" => value == 30,

@@ -31,7 +31,7 @@ const DEFAULT_STARTUP_SECONDS: u64 = 10;
 
 /// A workload that can be rolled out.
 #[derive(Clone, Debug)]
-pub enum Workload {
+pub(crate) enum Workload {
     Deployment(Deployment),
     StatefulSet(StatefulSet),
     DaemonSet(DaemonSet),
@@ -39,7 +39,7 @@ pub enum Workload {
 
 /// The pods that a rollout replaces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Replaces {
+pub(crate) enum Replaces {
     /// None: the workload only waits for its additional replicas.
     Nothing,
     /// The pods of earlier templates: a rollout that was waiting goes on.
@@ -50,7 +50,7 @@ pub enum Replaces {
 
 /// A request to replace the pods of a workload.
 #[derive(Clone, Debug)]
-pub struct Rollout {
+pub(crate) struct Rollout {
     /// The workload with its new spec.
     pub workload: Workload,
     /// The workload before the change, or `None` if it is new.
@@ -82,7 +82,7 @@ pub(crate) enum Strategy {
 
 impl Workload {
     /// Looks up a Deployment, a StatefulSet or a DaemonSet.
-    pub fn find(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
+    pub(crate) fn find(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
         let WorkloadKey { kind, namespace, name } = key;
         Some(match kind.as_str() {
             "Deployment" => Self::Deployment(snapshot.deployments.find(namespace, name)?.clone()),
@@ -94,7 +94,7 @@ impl Workload {
         })
     }
 
-    pub fn key(&self) -> WorkloadKey {
+    pub(crate) fn key(&self) -> WorkloadKey {
         let kind = match self {
             Self::Deployment(_) => WorkloadKind::Deployment,
             Self::StatefulSet(_) => WorkloadKind::StatefulSet,
@@ -104,7 +104,7 @@ impl Workload {
         WorkloadKey { kind, namespace: namespace.to_string(), name: name.clone() }
     }
 
-    pub fn metadata(&self) -> &Meta {
+    pub(crate) fn metadata(&self) -> &Meta {
         match self {
             Self::Deployment(it) => &it.metadata,
             Self::StatefulSet(it) => &it.metadata,
@@ -112,7 +112,7 @@ impl Workload {
         }
     }
 
-    pub fn template(&self) -> &PodTemplate {
+    pub(crate) fn template(&self) -> &PodTemplate {
         match self {
             Self::Deployment(it) => &it.spec.template,
             Self::StatefulSet(it) => &it.spec.template,
@@ -121,7 +121,7 @@ impl Workload {
     }
 
     /// Returns `spec.replicas`, which a DaemonSet does not have.
-    pub fn replicas(&self) -> Option<i64> {
+    pub(crate) fn replicas(&self) -> Option<i64> {
         match self {
             Self::Deployment(it) => Some(it.spec.replicas.unwrap_or(1)),
             Self::StatefulSet(it) => Some(stateful_set::desired_replicas(it)),
@@ -134,7 +134,7 @@ impl Workload {
     }
 
     /// Returns whether a rollout starts new pods while the old ones still run.
-    pub fn surges(&self) -> bool {
+    pub(crate) fn surges(&self) -> bool {
         let strategy = self.update_strategy();
         match self {
             Self::Deployment(it) => surge::fenceposts(it).is_some_and(|(surge, _)| surge > 0),
@@ -162,13 +162,13 @@ impl Workload {
 
 impl Rollout {
     /// Builds the rollout of `kubectl rollout restart`, or of a new image.
-    pub fn restart(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
+    pub(crate) fn restart(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
         let workload = Workload::find(snapshot, key)?;
         Some(Self::update(Some(workload.clone()), workload))
     }
 
     /// Builds the rollout of a changed template, or of a new workload.
-    pub fn update(previous: Option<Workload>, workload: Workload) -> Self {
+    pub(crate) fn update(previous: Option<Workload>, workload: Workload) -> Self {
         Self { workload, previous, replaces: Replaces::All, startup_seconds: None }
     }
 
@@ -177,7 +177,7 @@ impl Rollout {
         Self { replaces: Replaces::Nothing, ..Self::update(Some(workload.clone()), workload) }
     }
 
-    pub fn key(&self) -> WorkloadKey {
+    pub(crate) fn key(&self) -> WorkloadKey {
         self.workload.key()
     }
 

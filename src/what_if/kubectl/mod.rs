@@ -14,8 +14,10 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::text::split_arguments;
 
-use super::manifest::Manifests;
-use super::{Invocation, patch, validation};
+use super::helm::command::is_helm;
+use super::input::Input;
+use super::manifest::{KubectlApply, Manifests};
+use super::{Effect, Invocation, patch};
 use crate::simulation::apply::edit::{ObjectEdit, array_items, existing_object, was_read};
 
 use args::{
@@ -25,13 +27,9 @@ use targets::TargetResolver;
 
 pub(super) use args::KubectlCommand;
 
-const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
+const CREDENTIAL_FLAGS: [&str; 2] = ["--token", "--password"];
 
-/// The effect of a command on the cluster.
-pub(super) enum Effect {
-    Edits(Vec<ObjectEdit>),
-    Apply(Manifests),
-}
+const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
 /// Splits a script into commands. A pasted plan ends at its `kubectl drain`, since the drain is
 /// what is being predicted.
@@ -59,7 +57,7 @@ fn split_at_and_operator(line: &str) -> Vec<String> {
     commands.map(|command| command.join(" ")).collect()
 }
 
-/// Shortens a rejected command that may hold a Secret's data, for use in an error message.
+/// Returns a command without its credentials, and without values that may be secret.
 pub(super) fn redact_command(line: &str) -> String {
     let is_secret = |word: &str| {
         word == "env" || word.split(['/', '.']).any(|it| matches!(it, "secret" | "secrets"))
@@ -67,28 +65,31 @@ pub(super) fn redact_command(line: &str) -> String {
     let words = split_arguments(line);
     let end = match line.starts_with("kubectl ") {
         true => words.iter().position(|word| is_secret(&word.to_lowercase())).map(|at| at + 1),
-        // A manifest that was passed as text instead of as a file.
-        false => line.contains([':', '{']).then_some(0),
-    };
-    match end.filter(|end| *end < words.len()) {
-        Some(end) => [&words[..end], &["…"]].concat().join(" "),
-        None => line.to_owned(),
-    }
-}
-
-/// Returns the effect of a command, if the API server accepts it.
-pub(super) fn evaluate(
-    snapshot: &Snapshot,
-    command: KubectlCommand,
-    invocation: &Invocation,
-) -> Result<Effect, String> {
-    match unvalidated_effect(snapshot, command, invocation)? {
-        Effect::Edits(edits) => {
-            let admitted = edits.into_iter().map(|edit| validation::admit(snapshot, edit));
-            admitted.collect::<Result<_, _>>().map(Effect::Edits)
+        // The subcommand and the name of the release.
+        false if is_helm(line) => {
+            Some(words.iter().take(3).take_while(|it| !it.starts_with('-')).count())
         }
-        manifests @ Effect::Apply(_) => Ok(manifests),
-    }
+        // A manifest that was passed as text, or another program with its settings.
+        false => line.contains([':', '{', '=']).then_some(0),
+    };
+    let end = end.unwrap_or(words.len()).min(words.len());
+    let shown = words[..end].iter().enumerate().map(|(at, word)| {
+        let is_patch = word.contains(['{', '[', ':'])
+            && word
+                .split(|it: char| !it.is_alphanumeric())
+                .any(|it| matches!(it, "env" | "args" | "command"));
+        let flag = word.split_once('=').map(|(flag, _)| flag);
+        match flag
+            .filter(|it| CREDENTIAL_FLAGS.contains(it) || word.contains('@') && *it == "--server")
+        {
+            Some(flag) => format!("{flag}=…"),
+            None if is_patch || at > 0 && CREDENTIAL_FLAGS.contains(&words[at - 1]) => {
+                "…".to_owned()
+            }
+            None => (*word).to_owned(),
+        }
+    });
+    Vec::from_iter(shown.chain((end < words.len()).then(|| "…".to_owned()))).join(" ")
 }
 
 /// Returns the existing objects that `KIND/NAME…` or `KIND NAME…` refers to.
@@ -135,19 +136,22 @@ pub(super) fn unvalidated_effect(
             pairs::edit_labels_or_annotations(&targets, &pairs, "annotations")?
         }
         Verb::Taint(pairs) => pairs::taint(&targets, &pairs)?,
-        Verb::Apply { files, .. } => {
-            let manifests = read(&files)?;
-            check_namespaces_exist(snapshot, &manifests.objects)?;
+        Verb::Apply { files, server_side, force_conflicts } => {
+            let kubectl = Some(KubectlApply { server_side, force_conflicts });
+            let manifests = Manifests { kubectl, ..read(&files)? };
+            check_namespaces_exist(snapshot, &manifests)?;
             return Ok(Effect::Apply(manifests));
         }
         Verb::Create { object, files } => {
             let manifests = match object {
                 Some(CreateCommand::Budget(it)) => {
-                    Manifests::new(&[budget_manifest(&it)?], targets.namespace)?
+                    let input =
+                        Input { objects: vec![budget_manifest(&it)?], releases: Vec::new() };
+                    Manifests::new(&input, targets.namespace)?
                 }
                 None => read(&files)?,
             };
-            check_namespaces_exist(snapshot, &manifests.objects)?;
+            check_namespaces_exist(snapshot, &manifests)?;
             return match manifests.objects.iter().find(|it| it.current_object(snapshot).is_some()) {
                 Some(it) => {
                     Err(format!("{} \"{}\" already exists", it.kind.info().plural, it.name))
@@ -185,11 +189,14 @@ fn read_manifests(
     if files.paths.is_empty() {
         return Err("name a file with -f".to_owned());
     }
-    let mut documents = Vec::new();
+    let mut documents = Input::default();
     for path in &files.paths {
-        documents.extend_from_slice(&invocation.inputs.read(path, files.recursive)?);
+        documents.extend(Input::clone(&*invocation.inputs.read(path, files.recursive)?));
     }
-    let manifests = Manifests::new(&documents, flag.unwrap_or(invocation.namespace()))?;
+    let mut manifests = Manifests::new(&documents, flag.unwrap_or(invocation.namespace()))?;
+    manifests.check_not_empty()?;
+    // The command does what it says, even if its -n was forgotten.
+    manifests.without_namespace.clear();
     let mut namespaced = manifests.objects.iter().filter(|it| !it.namespace.is_empty());
     match namespaced.find(|it| flag.is_some_and(|flag| flag != it.namespace)) {
         Some(it) => Err(format!(
@@ -203,16 +210,8 @@ fn read_manifests(
 }
 
 /// Fails if an object would be created in a namespace that does not exist.
-fn check_namespaces_exist(snapshot: &Snapshot, objects: &[ObjectEdit]) -> Result<(), String> {
-    // Every cluster has `default`. Files without it list only some namespaces.
-    if snapshot.namespaces.find("", "default").is_none() || !was_read(snapshot, Kind::Namespace, "")
-    {
-        return Ok(());
-    }
-    let created =
-        |name: &str| objects.iter().any(|it| it.kind == Kind::Namespace && it.name == name);
-    let mut namespaces = objects.iter().map(|it| it.namespace.as_str()).filter(|it| !it.is_empty());
-    match namespaces.find(|name| snapshot.namespaces.find("", name).is_none() && !created(name)) {
+fn check_namespaces_exist(snapshot: &Snapshot, manifests: &Manifests) -> Result<(), String> {
+    match manifests.missing_namespace(snapshot) {
         Some(name) => Err(format!("namespaces \"{name}\" not found")),
         None => Ok(()),
     }

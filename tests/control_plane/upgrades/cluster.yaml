@@ -1,0 +1,11 @@
+kind: State
+title: "Two nodes and a storage class for the releases of upgrades.rs"
+rule: "--with 'helm upgrade' predicts what Helm does"
+nodes: [{name: n1}, {name: n2}]
+steps:
+  - drain: {nodes: [n1]}
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: fixed}
+provisioner: kubernetes.io/no-provisioner
