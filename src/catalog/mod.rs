@@ -3,9 +3,12 @@
 //! - `operators` describes the operators that own pods and PDBs.
 //! - `drainers` describes the controllers that drain nodes.
 //! - `data_directories` lists the mount paths where applications keep their data.
-//! - `singletons` lists the applications that must not run two pods.
+//! - `providers` lists the pods that others depend on.
+//! - `scalable` lists the applications that can run several pods, and `singletons` those that cannot.
 
 pub(crate) mod data_directories;
 pub mod drainers;
 pub(crate) mod operators;
+pub(crate) mod providers;
+pub(crate) mod scalable;
 pub(crate) mod singletons;

@@ -139,6 +139,8 @@ codes! {
         node, or does not start.";
     RolloutRejected "rollout-rejected": "The API server rejects a change, so its rollout does not \
         start.";
+    DependencyOutage "dependency-outage": "A workload stops working, because its storage or its \
+        operator is down.";
     ChangeDeletes "change-deletes": "A change deletes a workload, a claim or a Service that is in \
         use.";
     ChangeNotSimulated "change-not-simulated": "A changed custom resource runs pods, and its \

@@ -264,6 +264,15 @@ pub struct Finding {
     /// Whether the workload only loses replicas and keeps a Ready pod.
     #[serde(skip)]
     pub stays_up: bool,
+    /// Whether nobody notices the loss, because other pods do the work.
+    #[serde(skip)]
+    pub is_covered: bool,
+    /// What the outage means for the whole cluster, as a clause for the headline.
+    #[serde(skip)]
+    pub effect: Option<&'static str>,
+    /// What would prevent the problem, as a clause that starts with "unless".
+    #[serde(skip)]
+    pub condition: Option<String>,
     /// The harm, which orders findings of the same severity.
     #[serde(skip)]
     pub harm: Harm,
@@ -281,6 +290,16 @@ pub struct Finding {
 pub type FindingKey = (Code, ObjectRef);
 
 impl Finding {
+    /// Completes a headline about the finding with its condition and its effect.
+    pub(crate) fn qualify(&self, text: &str) -> String {
+        let condition = self.condition.iter().map(|it| format!(", {it}"));
+        let effect = self.effect.iter().map(|it| format!(". Meanwhile, {it}"));
+        std::iter::once(text.trim_end_matches('.').to_owned())
+            .chain(condition)
+            .chain(effect)
+            .collect()
+    }
+
     pub(crate) fn key(&self) -> FindingKey {
         (self.code, self.object.clone())
     }

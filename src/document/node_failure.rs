@@ -172,6 +172,9 @@ pub struct WorkloadRecovery {
     pub why: String,
     #[serde(skip)]
     pub importance: Importance,
+    /// Whether nobody notices the loss, because other pods do the work.
+    #[serde(skip)]
+    pub is_covered: bool,
 }
 
 impl WorkloadRecovery {

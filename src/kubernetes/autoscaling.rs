@@ -1,24 +1,61 @@
 //! Detects node autoscalers (Cluster Autoscaler and Karpenter), which add nodes for Pending pods.
 
-use crate::cluster::objects::Deployment;
+use crate::cluster::objects::{Deployment, Node};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// Name of the Cluster Autoscaler image, and usually of its Deployment.
 const CLUSTER_AUTOSCALER: &str = "cluster-autoscaler";
 
-/// Returns a display name for the cluster's node autoscaler, or `None` if none is detected.
+const KARPENTER_POOL: &str = "karpenter.sh/nodepool";
+
+/// Labels that name the node group of a cloud provider.
+pub(crate) const CLOUD_POOLS: [&str; 3] = [
+    "eks.amazonaws.com/nodegroup",
+    "cloud.google.com/gke-nodepool",
+    "kubernetes.azure.com/agentpool",
+];
+
+/// A running node autoscaler.
+#[derive(Clone, Debug)]
+pub(crate) struct NodeAutoscaler {
+    is_karpenter: bool,
+    /// `None` if it runs outside the cluster.
+    pub workload: Option<WorkloadKey>,
+}
+
+impl NodeAutoscaler {
+    pub(crate) fn title(&self) -> &'static str {
+        if self.is_karpenter { "Karpenter" } else { "the Cluster Autoscaler" }
+    }
+
+    /// Returns the pool of a node that it may add more of. The name is empty if no label has it.
+    pub(crate) fn pool_of<'a>(&self, node: &'a Node) -> Option<&'a str> {
+        let labels = &node.metadata.labels;
+        if self.is_karpenter {
+            return labels.get_str(KARPENTER_POOL);
+        }
+        let pool = CLOUD_POOLS.iter().find_map(|it| labels.get_str(it));
+        (!labels.contains_key("node-role.kubernetes.io/control-plane")).then(|| pool.unwrap_or(""))
+    }
+}
+
+/// Returns the cluster's node autoscaler.
 ///
 /// Cluster Autoscaler is recognized by a Deployment's name, labels or image, and Karpenter by its
-/// CRDs. An autoscaler that the provider runs outside the cluster cannot be detected.
-pub(crate) fn detect_autoscaler(snapshot: &Snapshot) -> Option<String> {
-    let scaler = snapshot.deployments.loaded().iter().find(|deployment| is_autoscaler(deployment));
-    if let Some(scaler) = scaler {
-        return Some(format!("Deployment {}/{}", scaler.metadata.namespace, scaler.metadata.name));
+/// Deployment or its CRDs. Any other autoscaler outside the cluster cannot be detected.
+pub(crate) fn detect_autoscaler(snapshot: &Snapshot) -> Option<NodeAutoscaler> {
+    let is_karpenter = |it: &Deployment| {
+        it.spec.template.metadata.labels.get_str("app.kubernetes.io/name") == Some("karpenter")
+    };
+    let mut deployments = snapshot.deployments.loaded().iter();
+    if let Some(found) = deployments.find(|it| is_karpenter(it) || is_autoscaler(it)) {
+        let workload = Some(WorkloadKey::from_deployment(found));
+        return Some(NodeAutoscaler { is_karpenter: is_karpenter(found), workload });
     }
-    let karpenter = ["nodepools.karpenter.sh", "nodeclaims.karpenter.sh"];
-    let found =
-        karpenter.into_iter().find(|name| snapshot.custom_resources.find("", name).is_some())?;
-    Some(format!("Karpenter (custom resource {found})"))
+    let mut kinds = ["nodepools.karpenter.sh", "nodeclaims.karpenter.sh"].into_iter();
+    kinds.find_map(|name| snapshot.custom_resources.find("", name))?;
+    Some(NodeAutoscaler { is_karpenter: true, workload: None })
 }
 
 fn is_autoscaler(deployment: &Deployment) -> bool {
@@ -58,7 +95,7 @@ mod tests {
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{namespace: kube-system, \
                     {meta}}}\nspec: {{replicas: {replicas}, template: {spec}}}"
         );
-        detect_autoscaler(&snapshot(&text))
+        Some(detect_autoscaler(&snapshot(&text))?.workload?.name)
     }
 
     fn detect_from_crd(name: &str) -> Option<String> {
@@ -66,6 +103,7 @@ mod tests {
             "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: \
                     {{name: {name}}}"
         )))
+        .map(|it| it.title().to_owned())
     }
 
     #[test]
@@ -74,7 +112,7 @@ mod tests {
             |image: &str| format!("{{spec: {{containers: [{{name: c, image: '{image}'}}]}}}}");
         assert_eq!(
             detect_from_deployment("name: cluster-autoscaler", 1, "{}").as_deref(),
-            Some("Deployment kube-system/cluster-autoscaler")
+            Some("cluster-autoscaler")
         );
         assert_eq!(detect_from_deployment("name: cluster-autoscaler", 0, "{}"), None);
         assert!(
@@ -105,10 +143,7 @@ mod tests {
             detect_from_deployment("name: x", 1, &image("example/vertical-pod-autoscaler:1")),
             None
         );
-        assert_eq!(
-            detect_from_crd("nodepools.karpenter.sh").as_deref(),
-            Some("Karpenter (custom resource nodepools.karpenter.sh)")
-        );
+        assert_eq!(detect_from_crd("nodepools.karpenter.sh").as_deref(), Some("Karpenter"));
         assert_eq!(detect_from_crd("nodepools.example.com"), None);
     }
 }

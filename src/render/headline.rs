@@ -96,7 +96,9 @@ fn first_line(doc: &DrainPreflight) -> String {
         // If the drain finishes, the worst finding is what explains the verdict.
         Some(lead) if finishes => {
             let cost = |it: &Finding| {
-                losses::describe_impact(doc, it).unwrap_or_else(|| it.message.clone())
+                let impact =
+                    losses::describe_impact(doc, it).filter(|_| it.code != Code::DependencyOutage);
+                it.qualify(&impact.unwrap_or_else(|| it.message.clone()))
             };
             let all = more_harmful_finding(doc, lead).into_iter().chain([lead]);
             format!("{start}, but {}", join_sentences(&Vec::from_iter(all.map(cost))))
@@ -107,7 +109,8 @@ fn first_line(doc: &DrainPreflight) -> String {
         {
             format!("{start}: {}. No workload loses its last Ready pod.", doc.drain.why)
         }
-        _ => format!("{start}: {}", with_period(&doc.drain.why)),
+        Some(lead) => format!("{start}: {}", with_period(&lead.qualify(&doc.drain.why))),
+        None => format!("{start}: {}", with_period(&doc.drain.why)),
     }
 }
 

@@ -125,7 +125,7 @@ fn describe_conditions(header: &Header) -> String {
 
 /// Summarizes the failure in clauses, worst first.
 fn describe_effects(doc: &NodeFailure) -> Vec<String> {
-    let down = doc.workloads.iter().filter(|row| row.goes_down());
+    let down = doc.workloads.iter().filter(|row| row.goes_down() && !row.is_covered);
     let (lasting, temporary): (Vec<_>, Vec<_>) = down.partition(|row| row.stays_down());
     let (certain, possible): (Vec<_>, Vec<_>) =
         lasting.into_iter().partition(|row| row.after.most == 0);
@@ -156,6 +156,14 @@ fn describe_effects(doc: &NodeFailure) -> Vec<String> {
     if clauses.is_empty() {
         clauses.push(describe_no_outage(doc));
     }
+    if let (Some(first), Some(lead)) =
+        (clauses.first_mut(), doc.findings.iter().find(|it| it.affects_verdict()))
+    {
+        *first = lead.qualify(first);
+    }
+    let hidden =
+        open.find(|it| it.code == Code::DependencyOutage && !clauses.contains(&it.message));
+    clauses.extend(hidden.map(|it| it.message.clone()));
     clauses
 }
 
@@ -173,6 +181,11 @@ fn name_or_count(rows: &[&WorkloadRecovery], is_first: bool) -> Option<String> {
 }
 
 fn describe_no_outage(doc: &NodeFailure) -> String {
+    let covered = Vec::from_iter(doc.workloads.iter().filter(|row| row.is_covered));
+    if let Some((subject, first)) = name_or_count(&covered, true).zip(covered.first()) {
+        let is = singular_or_plural(covered.len(), "is", "are");
+        return format!("only {subject} {is} down, and {}", first.why);
+    }
     let affected = doc.workloads.iter().filter(|row| is_listed(row));
     let (automatic, lasting): (Vec<_>, Vec<_>) =
         affected.partition(|row| row.recovery == Recovery::Automatic);

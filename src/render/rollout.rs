@@ -97,6 +97,9 @@ impl RolloutPreflight {
             Some(it) => format!("{}, but {}", self.describe_all_finished(), it.message),
             None => self.healthy_summary(),
         };
+        if let Some(finding) = known {
+            text = finding.qualify(&text);
+        }
         if let Some(unknown) = worst.filter(|it| it.severity == Severity::Unknown) {
             text = match known.is_none() && self.rollouts.is_empty() {
                 true => unknown.message.clone(),

@@ -5,7 +5,7 @@
 //! So advice adds a pod only if the workload's own spec, or the catalog, gives evidence.
 
 use crate::catalog::data_directories::{EmptyDirSummary, summarize_empty_dirs};
-use crate::catalog::{operators, singletons};
+use crate::catalog::{operators, scalable, singletons};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, OPENSHIFT_RELEASE_ANNOTATION, PodSpec};
@@ -33,7 +33,7 @@ pub(crate) enum ExtraPodEvidence {
     Replicated,
     /// The workload's autoscaler may run two or more replicas.
     Autoscaled,
-    /// The workload is a part of GPUStack that is known to scale as installed.
+    /// The workload is known to scale as installed.
     Catalog,
 }
 
@@ -198,13 +198,17 @@ fn autoscaler_allows_two(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     find_autoscaler(snapshot, key).is_some_and(|scaler| scaler.spec.max_replicas > 1)
 }
 
-/// Returns whether the Deployment is a part of GPUStack that `kubectl scale` alone can scale.
+/// Returns whether `kubectl scale` alone is known to scale the Deployment.
 ///
 /// The NFD master does not qualify when it is installed with one replica, because its chart then
 /// omits the flag for leader election. NFD's garbage collector never elects a leader.
 fn scales_as_installed(snapshot: &Snapshot, key: &WorkloadKey, deployment: &Deployment) -> bool {
     match ComponentId::from_deployment(deployment) {
         Some(component) => !component.elections(deployment).is_empty(),
+        // `Recreate` is not the default of any of those, so it may have been set for a reason.
+        None if scalable::is_scalable(deployment) => {
+            has_max_surge(deployment) || is_inferred(snapshot, deployment)
+        }
         None => serving::identify_component(snapshot, key)
             .and_then(ServingComponent::replicas_key)
             .is_some(),

@@ -3,7 +3,7 @@
 use crate::document::finding::Certainty;
 
 /// How often a condition holds across the runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Frequency {
     /// In no run.
     Never,

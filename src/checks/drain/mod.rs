@@ -17,6 +17,7 @@ mod aftermath;
 mod awaited;
 pub(crate) mod budgets;
 mod causes;
+mod dependencies;
 mod dry_run_denials;
 mod eviction_webhooks;
 mod issue;

@@ -219,6 +219,7 @@ impl DrainSummary {
                 CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
             escalate_joint_causes(trace, &mut findings);
             outages::assign_harm_and_duration(&mut findings, &losses);
+            super::dependencies::apply(&context, &mut findings);
             findings
         });
         let mut alternatives = Alternatives::new(findings_per_trace.collect(), &request.accept);

@@ -11,7 +11,7 @@ use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::preflight::name_with_role;
+use crate::document::preflight::{WorkloadLoss, name_with_role};
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
@@ -86,6 +86,33 @@ fn some_workload_always_drops_to(
     always == Frequency::Always
 }
 
+fn surely_gone(trace: &Trace<'_>, index: WorkloadId) -> Frequency {
+    trace.frequency(|end| {
+        count_running(trace, end, index, true) == 0
+            && !may_return_to_drained_node(trace, end, index)
+    })
+}
+
+fn find_loss<'a>(context: &CheckContext<'a>, entry: &Workload<'_>) -> Option<&'a WorkloadLoss> {
+    let mut losses = context.losses.iter();
+    losses.find(|loss| loss.matches_workload(&entry.key) && loss.role.as_deref() == entry.role)
+}
+
+/// Returns how often, and for how long, a workload has no Ready pod.
+pub(super) fn outage(context: &CheckContext<'_>, index: WorkloadId) -> Outage {
+    let trace = context.trace;
+    let may_stay_down = trace.frequency(|end| count_running(trace, end, index, true) == 0);
+    Outage {
+        goes_down: Frequency::from_bounds(
+            trace.frequency(|end| end.workload_lows[index].certain == 0),
+            trace.frequency(|end| end.workload_lows[index].possible == 0),
+        ),
+        stays_down: Frequency::from_bounds(surely_gone(trace, index), may_stay_down),
+        duration: find_loss(context, &trace.model.workloads[index])
+            .and_then(|it| it.downtime_seconds),
+    }
+}
+
 /// Returns what the drain does to a workload, or `None` if it has nothing to lose.
 fn workload_impact(
     context: &CheckContext<'_>,
@@ -101,20 +128,7 @@ fn workload_impact(
         return None;
     }
     let ends_with = |count| trace.frequency(|end| count_running(trace, end, index, true) == count);
-    let surely_gone = trace.frequency(|end| {
-        count_running(trace, end, index, true) == 0
-            && !may_return_to_drained_node(trace, end, index)
-    });
-    let loss = (context.losses.iter())
-        .find(|loss| loss.matches_workload(&entry.key) && loss.role.as_deref() == entry.role);
-    let outage = Outage {
-        goes_down: Frequency::from_bounds(
-            trace.frequency(|end| end.workload_lows[index].certain == 0),
-            trace.frequency(|end| end.workload_lows[index].possible == 0),
-        ),
-        stays_down: Frequency::from_bounds(surely_gone, ends_with(0)),
-        duration: loss.and_then(|loss| loss.downtime_seconds),
-    };
+    let (outage, loss) = (outage(context, index), find_loss(context, entry));
     Some(WorkloadImpact {
         role,
         before: entry.ready_before,
@@ -122,7 +136,9 @@ fn workload_impact(
         outage,
         one_left: if serves && before >= 2 { ends_with(1) } else { Frequency::Never },
         unavoidable: Unavoidable {
-            stays_down: serves && unavoidable.stays_down && surely_gone != Frequency::Never,
+            stays_down: serves
+                && unavoidable.stays_down
+                && surely_gone(trace, index) != Frequency::Never,
             ..unavoidable
         },
     })
@@ -253,11 +269,6 @@ fn issue_to_finding(
     let pending = matches!(issue.code, Code::ReplacementPending | Code::GpuCapacityShort);
     let mut ends = context.trace.final_states.iter();
     finding.stays_up = pending && ends.all(|end| end.workload_lows[index].possible > 0);
-    if pending && let Some(scaler) = context.trace.model.baseline.autoscaler() {
-        finding
-            .evidence
-            .push(format!("{scaler} may add a node, which the verdict does not assume"));
-    }
     if let Some(part) = serving::identify_component(context.snapshot, &entry.key)
         && issue.code == Code::SingleReplica
     {

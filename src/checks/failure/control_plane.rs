@@ -8,6 +8,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::harm::HarmClass;
 use crate::document::kubectl::CommandBuilder;
+use crate::kubernetes::autoscaling::CLOUD_POOLS;
 use crate::kubernetes::control_plane::{ControlPlane, Datastore};
 
 use super::FailureContext;
@@ -19,11 +20,6 @@ const KUBE_VIP_LEASE: &str = "plndr-cp-lock";
 /// Node annotations and labels that show a controller which may delete a failed Node.
 const CLUSTER_API: &str = "cluster.x-k8s.io/machine";
 const KARPENTER: &str = "karpenter.sh/nodepool";
-const CLOUD_POOLS: [&str; 3] = [
-    "eks.amazonaws.com/nodegroup",
-    "cloud.google.com/gke-nodepool",
-    "kubernetes.azure.com/agentpool",
-];
 
 /// Returns the findings of a reboot of the same nodes, worded for a failure.
 pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {

@@ -10,6 +10,7 @@ mod advice;
 mod causes;
 pub(crate) mod control_plane;
 pub(crate) mod current;
+mod dependencies;
 mod emergency;
 pub(crate) mod outlook;
 mod services;
@@ -93,6 +94,7 @@ impl<'a> FailureContext<'a> {
         findings.extend(workloads::lost_data_findings(self));
         findings.extend(services::findings(self, accept));
         findings.extend(control_plane::findings(self));
+        dependencies::apply(self, &mut rows, &mut findings);
         for id in self.failure.nodes.iter() {
             let node = self.model.placement.node(id);
             if current::has_failed(node.node()) {
@@ -144,7 +146,7 @@ fn merge_rows(mut all: Vec<Vec<WorkloadRecovery>>) -> Vec<WorkloadRecovery> {
         row.after = after;
     }
     rows.sort_by_cached_key(|row| {
-        let is_daemon_set = row.cause == RecoveryCause::DaemonSet;
+        let is_daemon_set = row.cause == RecoveryCause::DaemonSet || row.is_covered;
         let harm = Reverse((row.harm(), row.importance != Importance::Ordinary));
         (is_daemon_set, harm, row.lowest, row.namespace.clone(), row.name.clone())
     });
@@ -176,7 +178,9 @@ fn build_document(
             row.name == object.name && object.namespace.as_ref() == Some(&row.namespace)
         });
         let is_control_plane = object.kind == "Node" && context.failure.stops_control_plane;
-        let harm = (row.is_some() || finding.code == Code::LocalData).then_some(finding.harm.class);
+        let harm = (row.is_some()
+            || matches!(finding.code, Code::LocalData | Code::DependencyOutage))
+        .then_some(finding.harm.class);
         (Reverse(finding.severity), !is_control_plane, Reverse(harm), row)
     });
     let verdict = Verdict::from_findings(&findings);

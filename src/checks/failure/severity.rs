@@ -55,7 +55,7 @@ fn certain_if(is_certain: bool) -> Certainty {
     if is_certain { Certainty::Certain } else { Certainty::Possible }
 }
 
-fn impact(row: &RecoveryRow, is_timed: bool, one_stays_down: bool) -> WorkloadImpact {
+pub(super) fn impact(row: &RecoveryRow, is_timed: bool, one_stays_down: bool) -> WorkloadImpact {
     let recovery = &row.recovery;
     let frequency = |happens: bool, is_certain: bool| match (happens, is_certain) {
         (false, _) => Frequency::Never,
@@ -160,7 +160,7 @@ fn grade_quorum(row: &RecoveryRow) -> Option<Grade> {
     ))
 }
 
-fn key_of(row: &WorkloadRecovery) -> WorkloadKey {
+pub(super) fn key_of(row: &WorkloadRecovery) -> WorkloadKey {
     WorkloadKey { kind: row.kind.clone(), namespace: row.namespace.clone(), name: row.name.clone() }
 }
 

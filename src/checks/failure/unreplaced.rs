@@ -109,6 +109,7 @@ fn row(
         cause,
         why: why.to_owned(),
         importance: role.importance(None),
+        is_covered: false,
     };
     RecoveryRow {
         goes_down: if recovery.goes_down() { Frequency::Always } else { Frequency::Never },

@@ -182,6 +182,7 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         cause,
         why,
         importance: role.importance(criticality.max()),
+        is_covered: false,
     };
     let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
     let goes_down =

@@ -7,9 +7,11 @@
 //! [`data`] reports the data that lost pods take with them. [`conclusion`] turns findings and gaps
 //! into a verdict.
 
+pub(crate) mod autoscaler;
 pub(crate) mod backend;
 pub(crate) mod conclusion;
 pub(crate) mod data;
+pub(crate) mod dependencies;
 pub(crate) mod workload;
 
 use crate::document::seconds::DurationRange;

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::catalog::operators;
+use crate::catalog::providers::Provider;
 use crate::checks::grade_by_frequency;
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
@@ -20,10 +21,6 @@ use super::backend::Criticality;
 
 /// The smallest number of members whose majority survives the loss of one.
 const MIN_VOTERS: i64 = 3;
-
-/// Values of the label `k8s-app` on cluster DNS pods
-/// (`cmd/kubeadm/app/phases/addons/dns/manifests.go`, and CoreDNS's chart).
-const DNS_APP_LABELS: [&str; 2] = ["kube-dns", "coredns"];
 
 /// What a workload does for the cluster.
 #[derive(Clone, Copy, Debug)]
@@ -47,12 +44,11 @@ impl Role {
     ) -> Self {
         let mut installs = installs.into_iter().filter(|_| key.kind == WorkloadKind::Deployment);
         let component = installs.find_map(|it| it.component_of(&key.namespace, &key.name));
-        let app = pod.and_then(|pod| pod.metadata.labels.get_str("k8s-app"));
         Self {
             loss: component.map_or(LossImpact::ApiRequests, |id| id.info().loss),
             serving: serving::identify_component(snapshot, key),
             voters: pod.and_then(|pod| count_voters(snapshot, key, replicas, pod)),
-            is_dns: app.is_some_and(|app| DNS_APP_LABELS.contains(&app)),
+            is_dns: pod.and_then(Provider::of) == Some(Provider::Dns),
         }
     }
 

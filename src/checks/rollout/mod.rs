@@ -6,6 +6,7 @@
 //! change does.
 
 mod change;
+mod dependencies;
 mod findings;
 pub(crate) mod fixes;
 mod outages;
@@ -18,6 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::catalog::providers::ProviderIndex;
 use crate::cluster::change_lookups::Rejection;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
@@ -67,6 +69,7 @@ struct Assessment<'a> {
     snapshot: &'a Snapshot,
     simulator: &'a Simulator<'a>,
     installs: Vec<Install<'a>>,
+    providers: ProviderIndex,
     options: &'a Options<'a>,
     rows: Vec<RolloutRow>,
     findings: Vec<Finding>,
@@ -103,6 +106,7 @@ pub(crate) fn assess(
         snapshot: &snapshot,
         simulator: &simulator,
         installs,
+        providers: ProviderIndex::new(original),
         options,
         rows,
         findings,
@@ -173,7 +177,7 @@ impl Assessment<'_> {
             let startup = self.startup_duration(rollout);
             rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
         }
-        let prediction = self.simulator.predict(&rollouts);
+        let (prediction, first_finding) = (self.simulator.predict(&rollouts), self.findings.len());
         let fixes = fixes::find_fixes_for_stalls(self.simulator, &rollouts, &prediction.rollouts);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
             self.add_gaps(rollout, predicted.goes_down);
@@ -198,6 +202,7 @@ impl Assessment<'_> {
                 self.unserved_backend_findings(&rollouts, &prediction.rollouts, outage);
             self.findings.extend(new_findings);
         }
+        self.apply_dependencies(&rollouts, &prediction.rollouts, first_finding);
         self.gaps.extend(prediction.gaps);
     }
 

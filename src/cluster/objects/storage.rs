@@ -57,6 +57,7 @@ slim! {
         /// A directory on whichever node the pod runs on.
         host_path: Option<Present>,
         csi: Option<CsiVolume>,
+        nfs: Option<NfsVolume>,
         aws_elastic_block_store: Option<Present>,
         gce_persistent_disk: Option<Present>,
         azure_disk: Option<Present>,
@@ -74,6 +75,22 @@ slim! {
         driver: String,
         /// The driver's ID for the volume.
         volume_handle: String,
+        volume_attributes: VolumeAttributes,
+    }
+
+    /// The attributes of a CSI volume that say where its data is.
+    struct VolumeAttributes {
+        /// The address of an NFS server.
+        server: String,
+        /// The number of Longhorn's copies.
+        number_of_replicas: String,
+        /// For Ceph, the namespace of Rook's cluster.
+        cluster_id as "clusterID": String,
+    }
+
+    /// An NFS export.
+    struct NfsVolume {
+        server: String,
     }
 
     /// A reference from a PV to its claim.

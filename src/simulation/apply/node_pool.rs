@@ -1,8 +1,10 @@
 //! Adds and retires nodes to simulate the replacement of a node pool.
 
+use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement};
 
 pub(crate) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
@@ -71,6 +73,33 @@ pub(crate) fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]
         snapshot.objects.pods.remove_and_add(&[], pods);
     }
     name
+}
+
+/// Returns the first of `pools` in which a new node would take a pending pod. Each pool comes with
+/// one of its nodes. The rest of the cluster is left out, which keeps this cheap.
+pub(crate) fn pool_with_room<'p>(
+    snapshot: &Snapshot,
+    pools: &[(&'p str, &Node)],
+    pod: &Pod,
+) -> Option<&'p str> {
+    let mut small = snapshot.clone();
+    let empty = Snapshot::default().objects;
+    (small.objects.nodes, small.objects.pods) = (empty.nodes, empty.pods);
+    for kind in [Kind::Node, Kind::Pod] {
+        small.objects.record_coverage(kind, Scope::Cluster, Ok(()));
+    }
+    let fits = |old: &Node| {
+        let mut small = small.clone();
+        let pods = snapshot.pods.loaded_on_node(&old.metadata.name);
+        small.objects.pods.remove_and_add(&[], pods.cloned().collect());
+        let name = add_node_like(&mut small, old, &[]);
+        let placement = Placement::new(&small);
+        placement.node_id(&name).is_some_and(|id| {
+            scheduling::decide_on_node(&placement, &IncomingPod::from_pod(pod), id)
+                == Decision::Fits
+        })
+    };
+    pools.iter().find(|(_, node)| fits(node)).map(|(pool, _)| *pool)
 }
 
 fn new_node_name(number: usize) -> String {

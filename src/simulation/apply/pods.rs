@@ -221,7 +221,7 @@ pub(crate) fn pending_copy(snapshot: &Snapshot, pod: &Pod) -> Pod {
 }
 
 /// Returns a pending pod of a template.
-pub(super) fn from_template(
+pub(crate) fn from_template(
     snapshot: &Snapshot,
     key: &WorkloadKey,
     template: &PodTemplate,

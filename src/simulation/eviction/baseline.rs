@@ -6,12 +6,12 @@ use std::rc::Rc;
 
 use foldhash::HashMap;
 
+use crate::catalog::providers::ProviderIndex;
 use crate::cluster::ids::PodId;
 use crate::cluster::objects::{
     ContainerPort, Lease, Pod, PodDisruptionBudget, Service, ServicePort,
 };
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::kubernetes::autoscaling;
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::eviction;
@@ -34,7 +34,7 @@ pub struct Baseline<'a> {
     leases: Rc<OnceCell<HolderIndex>>,
     unscheduled_pods: Rc<OnceCell<Vec<Vec<PodId>>>>,
     lowest_priority: Rc<OnceCell<i64>>,
-    autoscaler: Rc<OnceCell<Option<String>>>,
+    providers: Rc<OnceCell<ProviderIndex>>,
     /// Pods that the scheduler marked Unschedulable although the snapshot shows a node that fits.
     /// Maps namespace and name to the scheduler's message.
     pub unexplained: Rc<BTreeMap<(String, String), String>>,
@@ -86,7 +86,7 @@ impl<'a> Baseline<'a> {
             leases: Rc::default(),
             unscheduled_pods: Rc::default(),
             lowest_priority: Rc::default(),
-            autoscaler: Rc::default(),
+            providers: Rc::default(),
         }
     }
 
@@ -206,9 +206,8 @@ impl<'a> Baseline<'a> {
         })
     }
 
-    /// Returns the display name of the autoscaler that adds nodes for Pending pods, if any.
-    pub fn autoscaler(&self) -> Option<&str> {
-        self.autoscaler.get_or_init(|| autoscaling::detect_autoscaler(self.snapshot())).as_deref()
+    pub(crate) fn providers(&self) -> &ProviderIndex {
+        self.providers.get_or_init(|| ProviderIndex::new(self.snapshot()))
     }
 
     /// Returns the leases that any of `pods` may hold.

@@ -1,0 +1,39 @@
+//! Applications whose makers document several replicas without further settings.
+
+use crate::cluster::objects::Deployment;
+
+const NAME: &str = "app.kubernetes.io/name";
+const COMPONENT: &str = "app.kubernetes.io/component";
+
+/// The labels of an application's pods, and a part of its image.
+type Entry = (&'static [(&'static str, &'static str)], &'static str);
+
+const SCALABLE: &[Entry] = &[
+    // https://kubernetes.io/docs/tasks/administer-cluster/dns-horizontal-autoscaling/
+    (&[("k8s-app", "kube-dns")], ""),
+    (&[("k8s-app", "coredns")], ""),
+    // kubernetes/ingress-nginx: `controller.replicaCount` in `charts/ingress-nginx/values.yaml`.
+    (&[(NAME, "ingress-nginx"), (COMPONENT, "controller")], ""),
+    // kubernetes-sigs/metrics-server: "High Availability" in `README.md`.
+    (&[(NAME, "metrics-server")], ""),
+    (&[("k8s-app", "metrics-server")], ""),
+    // https://cert-manager.io/docs/installation/best-practice/#high-availability
+    (&[(NAME, "cert-manager"), (COMPONENT, "controller")], ""),
+    (&[(NAME, "cainjector")], "cert-manager"),
+    (&[(NAME, "webhook")], "cert-manager"),
+    // https://kyverno.io/docs/high-availability/
+    (&[("app.kubernetes.io/part-of", "kyverno"), (COMPONENT, "admission-controller")], ""),
+    // argoproj/argo-cd: `docs/operator-manual/high_availability.md`.
+    (&[(NAME, "argocd-repo-server")], ""),
+    // cloudnative-pg/cloudnative-pg: `docs/src/installation_upgrade.md`. It elects a leader.
+    (&[(NAME, "cloudnative-pg")], ""),
+];
+
+/// Returns whether a Deployment is known to tolerate more replicas.
+pub(crate) fn is_scalable(deployment: &Deployment) -> bool {
+    let template = &deployment.spec.template;
+    SCALABLE.iter().any(|(labels, image)| {
+        labels.iter().all(|(key, value)| template.metadata.labels.get_str(key) == Some(value))
+            && template.spec.containers.iter().any(|it| it.image.contains(image))
+    })
+}
