@@ -378,3 +378,37 @@ fn running_pod(
     pod["spec"]["preemptionPolicy"] = "PreemptLowerPriority".into();
     pod
 }
+
+/// Writes a cluster that has only one Deployment, with 25 of its pods on each node.
+pub fn write_large_deployment(
+    replicas: usize,
+    mut out: impl std::io::Write,
+) -> std::io::Result<()> {
+    use serde_json::json;
+    let nodes = replicas.div_ceil(25);
+    let spec =
+        json!({"containers": [{"name": "main", "resources": {"requests": {"cpu": "400m"}}}]});
+    let (labels, ready) = (json!({"app": "web"}), json!([{"type": "Ready", "status": "True"}]));
+    let metadata = |name: &str, kind: &str, owner: &str| {
+        json!({"name": name, "namespace": "app", "uid": name, "labels": labels, "ownerReferences":
+            [{"apiVersion": "apps/v1", "kind": kind, "name": owner, "uid": owner, "controller": true}]})
+    };
+    let workload = json!({"replicas": replicas, "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": spec}});
+    let mut items = vec![
+        json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "app", "uid": "web"}, "spec": workload}),
+        json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": metadata("web-1", "Deployment", "web"), "spec": workload}),
+    ];
+    items.extend((0..nodes).map(node_name).map(|name| {
+        json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}},
+            "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110"}, "conditions": ready}})
+    }));
+    items.extend((0..replicas).map(|index| {
+        json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata(&format!("web-1-{index}"), "ReplicaSet", "web-1"),
+            "spec": {"containers": spec["containers"], "nodeName": node_name(index % nodes)},
+            "status": {"phase": "Running", "conditions": ready}})
+    }));
+    out.write_all(
+        json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string().as_bytes(),
+    )
+}

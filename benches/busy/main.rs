@@ -125,6 +125,27 @@ fn main() {
             print_row(row, &label, median_times(&words, &ordinary(300)), 2.0, "");
         }
     }
+    if is_selected("zones") {
+        let took = median_times(&["node-failure", "--each-zone"], &ordinary(300));
+        print_row("zones", "`node-failure --each-zone`, 300 nodes", took, 10.0, "");
+    }
+    if is_selected("audit") {
+        print_row(
+            "audit",
+            "`audit`, 300 nodes",
+            median_times(&["audit"], &ordinary(300)),
+            15.0,
+            "",
+        );
+    }
+    if is_selected("replicas") {
+        for (replicas, limit) in [(500, 0.2), (5000, 3.0)] {
+            let file = folder.path().join("deployment.json");
+            cluster::write_large_deployment(replicas, File::create(&file).unwrap()).unwrap();
+            let took = median_times(&["rollout-preflight", "-A"], &file);
+            print_row("replicas", &format!("one rollout of {replicas} replicas"), took, limit, "");
+        }
+    }
     if is_selected("verify") {
         for (nodes, limit) in [(300, 0.6), (3000, 6.0)] {
             let took = median_times(&["verify"], &ordinary(nodes));

@@ -336,9 +336,9 @@ fn describe_interruption(snapshot: &Snapshot, pod: &Pod) -> String {
     }
     match pod.spec.restart_policy.as_deref() {
         Some("Never" | "OnFailure") => {
-            "its work, which starts over, or from its last checkpoint".to_owned()
+            "its work starts over, or from its last checkpoint".to_owned()
         }
-        _ => "what this pod serves, until another has loaded its model".to_owned(),
+        _ => "nothing answers for this pod until another has loaded its model".to_owned(),
     }
 }
 

@@ -1,5 +1,6 @@
 //! Decides which findings are accepted, by `--accept` or by the annotation `gpustack-ha/accept`.
 
+use crate::cluster::kinds::Kind;
 use crate::cluster::listing::Object;
 use crate::cluster::objects::{ACCEPT_ANNOTATION, Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -7,6 +8,8 @@ use crate::document::accepted::{AcceptRule, Target};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef};
 use crate::kubernetes::{selectors, workloads};
+use crate::text::suggest::closest_name;
+use std::collections::BTreeSet;
 
 use super::object_ref;
 
@@ -54,6 +57,21 @@ pub(crate) fn rules_from_flags_and_annotations(
         }
     }
     rules
+}
+
+/// Describes each word in an accept annotation that is not a code.
+pub(crate) fn misspelled_annotations(snapshot: &Snapshot) -> BTreeSet<String> {
+    let metas = Kind::ALL.iter().flat_map(|kind| snapshot.objects.metas(*kind));
+    let words = metas
+        .filter_map(|it| it.annotations.get_str(ACCEPT_ANNOTATION))
+        .flat_map(|it| it.split(','));
+    let unknown = words.map(str::trim).filter(|it| !it.is_empty() && it.parse::<Code>().is_err());
+    let describe = |word| {
+        let closest = closest_name(word, Code::ALL.iter().map(|it| it.as_str()));
+        let hint = closest.map(|it| format!("; did you mean {it}?")).unwrap_or_default();
+        format!("the annotation {ACCEPT_ANNOTATION} has the unknown code {word}{hint}")
+    };
+    BTreeSet::from_iter(unknown).into_iter().map(describe).collect()
 }
 
 fn annotated_objects<'a, T: Object + 'a>(

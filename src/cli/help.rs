@@ -17,7 +17,10 @@ const MAX_WIDTH: usize = 80;
 const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
     ("Before a change", &["drain-preflight", "rollout-preflight", "node-failure", "drain-plan"]),
     ("During maintenance", &["drain", "stuck", "failover-drill"]),
-    ("The current state", &["verify", "placement", "pdb", "leases", "control-plane", "gpu"]),
+    (
+        "The current state",
+        &["audit", "verify", "placement", "pdb", "leases", "control-plane", "gpu"],
+    ),
     ("GPUStack's values", &["values"]),
     ("Integration", &["snapshot", "mcp", "completion"]),
 ];
@@ -34,7 +37,8 @@ command. All flags of one: kubectl gpustack-ha help COMMAND
 ";
 
 /// Two example argument lists per command.
-const COMMAND_EXAMPLES: [(&str, [&str; 2]); 21] = [
+const COMMAND_EXAMPLES: [(&str, [&str; 2]); 22] = [
+    ("audit", ["", "-n shop -o html > report.html"]),
     ("drain-preflight", ["cp-1", "--each"]),
     ("drain-plan", ["-l pool=gpu", "-l pool=gpu -o sh > drain.sh"]),
     ("rollout-preflight", ["deployment/llm -n ai", "-n ai --with new.yaml"]),

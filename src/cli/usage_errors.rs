@@ -46,6 +46,9 @@ fn tip_for_flag(error: &mut Error, words: &[OsString]) -> Option<String> {
 
 fn tip_for_node_name(error: &Error, words: &[OsString]) -> Option<String> {
     let word = error.get(ContextKind::InvalidSubcommand)?.to_string();
+    if ["status", "check", "report"].contains(&word.as_str()) {
+        return Some("to check the whole cluster, run 'kubectl gpustack-ha audit'".to_owned());
+    }
     let is_typo = error.get(ContextKind::SuggestedSubcommand).is_some()
         && word.chars().all(|character| character.is_ascii_lowercase() || character == '-');
     let is_nested = words.iter().any(|word| word == "values" || word == "help");

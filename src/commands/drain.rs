@@ -125,7 +125,9 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         return Ok(u8::from(current.document.verdict != Verdict::Safe));
     }
     report.because = print_summary(&current.document);
-    let plan = match args.restore || report.because.is_some() && can_prompt() {
+    let may_avoid_outage = !args.yes && current.document.verdict == Verdict::AtRisk;
+    let is_required = args.restore || report.because.is_some();
+    let plan = match args.restore || (is_required || may_avoid_outage) && can_prompt() {
         true => ExecutablePlan::find(&current.snapshot, &current.request, &current.document),
         false => None,
     };
@@ -145,7 +147,11 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         print(&report, &args.output)?;
         return Ok(if current.document.verdict == Verdict::Unknown { 3 } else { 1 });
     }
-    if !confirm_drain(&current, plan.as_ref(), args.yes)? {
+    let agrees = confirm_drain(&current, plan.as_ref(), args.yes)?;
+    // Whoever declines an optional plan may still want the plain drain.
+    let asks_again = !agrees && !is_required && plan.is_some();
+    let plan = plan.filter(|_| agrees);
+    if !(agrees || asks_again && confirm_drain(&current, None, args.yes)?) {
         report.outcome = RealDrainOutcome::Declined;
         report.because = Some("you said no".to_owned());
         print(&report, &args.output)?;

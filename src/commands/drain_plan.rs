@@ -35,6 +35,7 @@ use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::common::{drainer_flag, nodes};
 use crate::commands::reading::all_kinds;
+use std::time::Duration;
 
 /// Arguments of `drain-plan`.
 #[derive(Args, Clone, Debug)]
@@ -179,6 +180,10 @@ impl ReadOnlyCommand for DrainPlanArgs {
             }
             DrainPlanOutput::Run(run) => run.drain.outcome.may_block(run.drain.certainty),
         }
+    }
+
+    fn max_downtime(&self) -> Option<Duration> {
+        self.downtime.max_downtime
     }
 
     fn permissions(&self) -> Permissions {

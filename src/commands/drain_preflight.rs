@@ -250,6 +250,10 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         }
     }
 
+    fn max_downtime(&self) -> Option<Duration> {
+        self.downtime.max_downtime
+    }
+
     fn permissions(&self) -> Permissions {
         let dry_runs = match self.drain.to_drain_flags() {
             Ok(flags) if self.drain.is_server_dry_run() => reading::admission::permissions(&flags),

@@ -80,6 +80,18 @@ const TOOLS: &[Tool] = &[
         args_with_names: &["drain-plan"],
     },
     Tool {
+        name: "audit",
+        description: "The worst that any one drain, rollout or node failure does, and which changes \
+            prevent the most harm. Without workloads, for the whole cluster.",
+        parameters: &[Parameter {
+            name: "workloads",
+            description: "Workloads as KIND/NAME, such as deployment/web, in any namespace.",
+            form: ParameterType::Names,
+        }],
+        default_args: &["audit"],
+        args_with_names: &["audit"],
+    },
+    Tool {
         name: "rollout_preflight",
         description: "Whether a restart or a new image of these workloads would finish or stall, and what \
             goes down. Without workloads, each one of the cluster on its own.",

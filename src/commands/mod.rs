@@ -10,6 +10,7 @@
 //! To add a read-only command, implement [`pipeline::ReadOnlyCommand`] in a new module and list it
 //! in the `read_only_subcommands!` call below.
 
+pub(crate) mod audit;
 pub mod common;
 pub(crate) mod control_plane;
 pub(crate) mod drain;
@@ -66,6 +67,8 @@ macro_rules! read_only_subcommands {
 }
 
 read_only_subcommands! {
+    /// Check every drain, rollout and failure, and rank the fixes
+    Audit(audit::AuditArgs),
     /// Predict what kubectl drain does to these nodes
     DrainPreflight(drain_preflight::DrainPreflightArgs),
     /// Plan the order in which to drain nodes

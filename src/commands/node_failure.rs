@@ -15,12 +15,12 @@ use crate::document::finding::{Finding, Verdict};
 use crate::document::node_failure::{NodeFailure, NodeFailures};
 use crate::gpustack::install::Installations;
 use crate::maintenance::each_failure;
-use crate::remediation::advice;
 use crate::render::page::{Page, Report};
 use crate::render::prometheus::Gauge;
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::eviction::model::Effort;
 
+use crate::commands::audit;
 use crate::commands::common::drain_flags::parse_selector;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::DryRunFlag;
@@ -32,6 +32,8 @@ use crate::commands::common::nodes;
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::reading;
+use crate::maintenance::audit::{Event, attach_best_fix};
+use std::time::Duration;
 
 /// Arguments of `node-failure`.
 #[derive(Args, Clone, Debug)]
@@ -152,23 +154,19 @@ impl NodeFailureArgs {
         snapshot: &Snapshot,
         nodes: &[String],
         request: &failure::FailureOptions<'_>,
-    ) -> NodeFailure {
+    ) -> Result<NodeFailure, Failure> {
         let mut document = failure::assess(&Baseline::new(snapshot), nodes, request);
         if self.output.output.shows_plans() {
-            advice::verify_remedies(
-                &mut document.findings,
+            let evaluator =
+                audit::evaluator(request.options, request.install, request.max_downtime)?;
+            attach_best_fix(
+                &evaluator,
                 snapshot,
-                request.install,
-                |changed, install| {
-                    // A few runs per command keep the advice from taking longer than the
-                    // prediction.
-                    let effort = Effort { quick: true, ..Effort::default() };
-                    let request = failure::FailureOptions { install, effort, ..*request };
-                    failure::assess(&Baseline::new(changed), nodes, &request).findings
-                },
+                &Event::Failure(nodes.to_vec()),
+                &mut document.findings,
             );
         }
-        document
+        Ok(document)
     }
 }
 
@@ -192,6 +190,10 @@ impl ReadOnlyCommand for NodeFailureArgs {
             metrics_to: self.routine.metrics_to.as_deref(),
             since: self.routine.since.as_deref(),
         }
+    }
+
+    fn max_downtime(&self) -> Option<Duration> {
+        self.downtime.max_downtime
     }
 
     fn permissions(&self) -> Permissions {
@@ -230,7 +232,7 @@ impl ReadOnlyCommand for NodeFailureArgs {
         };
         let _progress = ProgressLine::new("simulating the failure", Instant::now());
         if !self.is_each() {
-            let document = self.assess_one(snapshot, &nodes, &request);
+            let document = self.assess_one(snapshot, &nodes, &request)?;
             let verdict = document.verdict;
             return Ok((FailureOutput::One(Box::new(document)), verdict));
         }

@@ -26,6 +26,7 @@ use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::common::with;
 use crate::commands::reading::all_kinds;
+use std::time::Duration;
 
 const KINDS: [Kind; 3] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
 
@@ -77,41 +78,44 @@ pub struct RolloutPreflightArgs {
     pub output: OutputFlags,
 }
 
-impl RolloutPreflightArgs {
-    /// Resolves the named workloads. With `-A`, a name may be in any namespace.
-    fn resolve_workloads(
-        &self,
-        snapshot: &Snapshot,
-        namespace: &str,
-    ) -> Result<Vec<WorkloadKey>, Failure> {
-        if self.workloads.is_empty() {
-            return Ok(Vec::new());
-        }
-        let resolve = |namespace: &str, words: &[String]| {
-            Invocation::resolve_workloads(snapshot, namespace, words)
-        };
-        let resolved = match self.all {
-            false => resolve(namespace, &self.workloads),
-            true => self.workloads.chunks(1).try_fold(Vec::new(), |mut resolved, word| {
-                let metas = KINDS.iter().flat_map(|kind| snapshot.objects.metas(*kind));
-                let namespaces = BTreeSet::from_iter(metas.map(|meta| meta.namespace.as_str()));
-                let keys = namespaces.into_iter().flat_map(|it| resolve(it, word)).flatten();
-                let keys = Vec::from_iter(keys);
-                resolved.extend(if keys.is_empty() { resolve(namespace, word)? } else { keys });
-                Ok(resolved)
-            }),
-        };
-        let scope = Scope::Namespace(namespace.to_owned());
-        resolved.map_err(|why| {
-            match KINDS.iter().any(|kind| snapshot.objects.covered(*kind, &scope)) {
-                true => Failure::usage(why, None),
-                false => Failure::unreadable(
-                    why,
-                    Some("--explain-rbac prints the permissions that it needs".to_owned()),
-                ),
-            }
-        })
+/// Resolves the named workloads. With `anywhere`, a name may be in any namespace.
+pub(super) fn resolve_workloads(
+    snapshot: &Snapshot,
+    names: &[String],
+    namespace: &str,
+    anywhere: bool,
+) -> Result<Vec<WorkloadKey>, Failure> {
+    if names.is_empty() {
+        return Ok(Vec::new());
     }
+    if let [name] = names
+        && !name.contains('/')
+    {
+        let hint = format!("name a workload as KIND/NAME, such as deployment/{name}");
+        return Err(Failure::usage(format!("`{name}` has no kind"), Some(hint)));
+    }
+    let resolve = |namespace: &str, words: &[String]| {
+        Invocation::resolve_workloads(snapshot, namespace, words)
+    };
+    let resolved = match anywhere {
+        false => resolve(namespace, names),
+        true => names.chunks(1).try_fold(Vec::new(), |mut resolved, word| {
+            let metas = KINDS.iter().flat_map(|kind| snapshot.objects.metas(*kind));
+            let namespaces = BTreeSet::from_iter(metas.map(|meta| meta.namespace.as_str()));
+            let keys = namespaces.into_iter().flat_map(|it| resolve(it, word)).flatten();
+            let keys = Vec::from_iter(keys);
+            resolved.extend(if keys.is_empty() { resolve(namespace, word)? } else { keys });
+            Ok(resolved)
+        }),
+    };
+    let scope = Scope::Namespace(namespace.to_owned());
+    resolved.map_err(|why| match KINDS.iter().any(|kind| snapshot.objects.covered(*kind, &scope)) {
+        true => Failure::usage(why, None),
+        false => Failure::unreadable(
+            why,
+            Some("--explain-rbac prints the permissions that it needs".to_owned()),
+        ),
+    })
 }
 
 impl ReadOnlyCommand for RolloutPreflightArgs {
@@ -135,6 +139,10 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
             since: None,
             metrics_to: None,
         }
+    }
+
+    fn max_downtime(&self) -> Option<Duration> {
+        self.downtime.max_downtime
     }
 
     fn permissions(&self) -> Permissions {
@@ -188,7 +196,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
                 invocation.stage(snapshot, changes).map_err(|why| Failure::usage(why, None))?
             }
         };
-        for key in self.resolve_workloads(&change.snapshot, namespace)? {
+        for key in resolve_workloads(&change.snapshot, &self.workloads, namespace, self.all)? {
             change.restart(&key);
         }
         let each = match (self.workloads.is_empty(), self.all, self.with.with.is_empty()) {

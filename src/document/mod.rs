@@ -7,6 +7,7 @@
 pub(crate) mod accelerators;
 pub(crate) mod accepted;
 pub mod action;
+pub mod audit;
 pub(crate) mod budgets;
 pub(crate) mod changes;
 pub mod codes;

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::document::codes::Code;
 use crate::document::finding::Certainty;
 
 /// The outcome of a drain. Later values take precedence over earlier ones.
@@ -41,3 +42,17 @@ impl DrainOutcome {
         }
     }
 }
+
+/// Finding codes that explain why a drain does not finish.
+pub(crate) const BLOCKING_CODES: &[Code] = &[
+    Code::PodAwaited,
+    Code::DrainRefused,
+    Code::OrphanedDaemonSetPod,
+    Code::PdbBlocksDrain,
+    Code::PdbStatusUncomputable,
+    Code::NodeNotResponding,
+    Code::FinalizerHoldsPod,
+    Code::StuckTerminating,
+    Code::PdbOverlap,
+    Code::WebhookBlocksEviction,
+];

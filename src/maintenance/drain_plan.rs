@@ -42,9 +42,9 @@ use crate::simulation::eviction::successor;
 
 use super::window;
 use crate::checks::drain::one_by_one_command;
-use crate::checks::drain::outcome::BLOCKING_CODES;
 use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
 use crate::checks::drain::sequence::{DrainSequence, FindingCollector, Successors};
+use crate::document::outcome::BLOCKING_CODES;
 
 /// Maximum number of nodes that `reorder_nodes_to_minimize_moves` reorders.
 const MAX_NODES_TO_OPTIMIZE: usize = 50;

@@ -7,6 +7,7 @@
 //! - `drainer_run` simulates a drainer other than kubectl, such as Karpenter or kured (`--by`).
 //! - `stuck` explains drains that are already in progress (`stuck`).
 
+pub(crate) mod audit;
 pub(crate) mod drain_plan;
 pub(crate) mod drainer_run;
 pub mod each;

@@ -32,8 +32,8 @@ use crate::kubernetes::drain::{DrainFlags, DrainerRule};
 use crate::kubernetes::workloads;
 use crate::simulation::eviction::baseline::Baseline;
 
-use crate::checks::drain::outcome::BLOCKING_CODES;
 use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::document::outcome::BLOCKING_CODES;
 
 /// Maximum number of stuck nodes to search a fix for. One search can cost as much as several
 /// hundred simulated drains.

@@ -20,7 +20,7 @@ use crate::render::table::{Cell, Table};
 
 impl Report for PerNodePreflights {
     fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new("Drain of each node");
+        let mut page = Page::new("Drain of each node").for_one_screen();
         page.picture = wide.then(|| super::pictures::tiles::picture(self)).flatten();
         page.add_section("", [headline(self, wide).into()]);
         page.add_section("Nodes", node_blocks(self, wide));

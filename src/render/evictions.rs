@@ -67,7 +67,7 @@ pub(crate) fn blocks(
     }
     totals.extend(describe_skipped_pods(&doc.evictions).filter(|_| !wide));
     totals.extend(many.then(|| "-o wide lists each pod".to_owned()));
-    let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
+    let totals = (!totals.is_empty()).then(|| Prose::aside(join_sentences(&totals)).into());
     std::iter::once(table.into()).chain(totals).collect()
 }
 

@@ -5,8 +5,10 @@
 
 use std::io::{self, Write};
 
+use crate::document::codes::Code;
 use crate::document::finding::Severity;
-use crate::render::page::{Block, FindingItem, Page};
+use crate::document::outcome::BLOCKING_CODES;
+use crate::render::page::{Block, FindingItem, Gate, Page};
 use crate::text::escape;
 
 /// Writes an annotation for each unaccepted finding that is more severe than `info`.
@@ -19,14 +21,21 @@ pub(crate) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
             items
                 .iter()
                 .filter(|item| item.severity > Severity::Info && !item.accepted)
-                .try_for_each(|item| write_annotation(item, out))?;
+                .try_for_each(|item| write_annotation(item, page.gate, out))?;
         }
     }
     Ok(())
 }
 
-fn write_annotation(item: &FindingItem, out: &mut dyn Write) -> io::Result<()> {
-    let level = if item.severity == Severity::Unsafe { "error" } else { "warning" };
+fn write_annotation(item: &FindingItem, gate: Gate, out: &mut dyn Write) -> io::Result<()> {
+    let blocks = BLOCKING_CODES.contains(&item.code)
+        || matches!(item.code, Code::RolloutStalls | Code::RolloutRejected);
+    let level = match (gate, item.severity) {
+        (Gate::Severity, Severity::Unsafe) => "error",
+        (Gate::Blocked, _) if blocks => "error",
+        (Gate::Passed, Severity::AtRisk) => "notice",
+        _ => "warning",
+    };
     write!(out, "::{level} ")?;
     if let Some(location) = &item.location {
         write!(

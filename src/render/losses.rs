@@ -189,7 +189,10 @@ pub(crate) fn describe_impact(doc: &DrainPreflight, worst: &Finding) -> Option<S
     }
     let all = headline_workloads(doc, worst);
     let names = Vec::from_iter(all.iter().map(|loss| loss.title()));
-    let names = abbreviated_sentence_list(&names, phrasing::MAX_LISTED_NAMES);
+    // The table names the others, and a long list would hide the worst.
+    let named =
+        if names.len() > 2 * phrasing::MAX_LISTED_NAMES { 1 } else { phrasing::MAX_LISTED_NAMES };
+    let names = abbreviated_sentence_list(&names, named);
     let recreated = |loss: &&WorkloadLoss| {
         matches!(
             loss.kind,

@@ -13,6 +13,7 @@
 
 pub(crate) mod accelerators;
 pub(crate) mod accepted;
+mod audit;
 pub(crate) mod brief;
 pub(crate) mod budgets;
 pub(crate) mod by_namespace;
@@ -45,6 +46,7 @@ pub(crate) mod plans;
 pub(crate) mod preflight;
 pub(crate) mod prometheus;
 mod rollout;
+pub mod screen;
 mod spans;
 pub(crate) mod stuck;
 pub mod style;

@@ -3,6 +3,7 @@
 use crate::document::accepted::accepted_findings;
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
+use crate::document::finding::Remedy;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::node_failure::{
@@ -19,6 +20,7 @@ use crate::render::plans;
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
+use std::collections::BTreeSet;
 
 /// The number of table rows that fit on one screen with the rest of the page.
 const MAX_ROWS: usize = 10;
@@ -37,7 +39,8 @@ const CODES_SHOWN_IN_TABLE: [Code; 5] = [
 
 impl Report for NodeFailure {
     fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)));
+        let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)))
+            .for_one_screen();
         let headline = headline(self, wide);
         let headline_text = headline.text.clone();
         page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
@@ -48,12 +51,18 @@ impl Report for NodeFailure {
             "If it happens",
             emergency_blocks("If it happens", &self.emergency_steps, &self.after_repair),
         );
-        let findings = self.findings.iter();
-        page.add_findings(
-            findings.filter(|it| wide || it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code)),
-            &headline_text,
-            wide,
-        );
+        let (in_table, mut findings): (Vec<Finding>, Vec<Finding>) = self
+            .findings
+            .iter()
+            .cloned()
+            .partition(|it| !wide && !it.accepted && CODES_SHOWN_IN_TABLE.contains(&it.code));
+        // "To do now" has the commands of the findings in the table.
+        for finding in findings.iter_mut().filter(|it| it.remedy.command.is_some()) {
+            if in_table.iter().any(|it| it.remedy == finding.remedy) {
+                finding.remedy = Remedy::default();
+            }
+        }
+        page.add_findings(&findings, &headline_text, wide);
         page.add_not_assessed(&self.not_assessed);
         page.add_section(
             "Assumed",
@@ -232,7 +241,7 @@ fn workload_blocks(doc: &NodeFailure, wide: bool) -> Vec<Block> {
         let down = rest.iter().filter(|row| row.goes_down()).count();
         let text =
             format!("{} more, {down} of them without a Ready pod: -o wide lists each.", rest.len());
-        blocks.push(Prose::text(text).into());
+        blocks.push(Prose::aside(text).into());
     }
     blocks
 }
@@ -261,23 +270,28 @@ fn preventive_commands(doc: &NodeFailure, wide: bool) -> Vec<Block> {
         .iter()
         .filter(|it| !wide && it.affects_verdict() && CODES_SHOWN_IN_TABLE.contains(&it.code));
     let remedies = open.filter_map(|it| Some((&it.remedy, it.remedy.command.as_ref()?)));
-    let remedies = Vec::from_iter(remedies);
+    let mut seen = BTreeSet::new();
+    let remedies = Vec::from_iter(remedies.filter(|(_, command)| seen.insert(command.to_string())));
     let mut blocks = Vec::new();
     for (remedy, command) in remedies.iter().take(MAX_COMMANDS) {
-        let helm =
-            remedy.values_key.as_ref().map(|key| format!(" (Helm: {key})")).unwrap_or_default();
         blocks.push(
             Prose::text(format!(
-                "{}{helm}:",
+                "{}:",
                 phrasing::capitalize(remedy.text_without_final_punctuation())
             ))
             .into(),
         );
-        blocks.push(plans::command_block(command.to_string()));
+        blocks.extend(plans::chain_commands(command.commands(), None));
+        blocks.extend(
+            remedy
+                .values_key
+                .iter()
+                .map(|it| Prose::aside(format!("In your Helm values, set {it}.")).into()),
+        );
     }
     if remedies.len() > MAX_COMMANDS {
         let more = remedies.len() - MAX_COMMANDS;
-        blocks.push(Prose::text(format!("-o wide has {more} more.")).into());
+        blocks.push(Prose::aside(format!("-o wide has {more} more.")).into());
     }
     blocks
 }
@@ -326,7 +340,7 @@ impl Report for NodeFailures {
     fn page(&self, wide: bool) -> Page {
         let by_zone = self.failures.iter().any(|row| row.zone.is_some());
         let noun = if by_zone { "zone" } else { "node" };
-        let mut page = Page::new(format!("Failure of each {noun}"));
+        let mut page = Page::new(format!("Failure of each {noun}")).for_one_screen();
         page.picture = wide.then(|| super::pictures::tiles::failures(self)).flatten();
         page.add_section("", [each_headline(self, noun, wide).into()]);
         let headers =
@@ -338,7 +352,7 @@ impl Report for NodeFailures {
         }
         let rest = self.failures.len() - shown;
         let more = (rest > 0)
-            .then(|| Prose::text(format!("{rest} more, none worse: -o wide lists each.")));
+            .then(|| Prose::aside(format!("{rest} more, none worse: -o wide lists each.")));
         page.add_section("Failures", std::iter::once(table.into()).chain(more.map(Block::from)));
         if wide {
             page.add_findings(&self.findings, "", wide);
@@ -379,12 +393,12 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
             )
         }
         Verdict::AtRisk => format!(
-            "a failure of {which} is a risk: {}",
+            "the failure of any one of these is a risk ({which}): {}",
             abbreviated_list(&names, MAX_LISTED_NAMES)
         ),
         Verdict::Unsafe => {
             format!(
-                "the cluster does not survive a failure of {which}: {}",
+                "the failure of any one of these is unsafe ({which}): {}",
                 abbreviated_list(&names, MAX_LISTED_NAMES)
             )
         }

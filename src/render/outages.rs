@@ -36,7 +36,7 @@ pub(super) fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
     let more = (!rest.is_empty()).then(|| {
         let go = singular_or_plural(rest.len(), "goes", "go");
         let may = if rest.iter().all(|loss| loss.always_down) { go } else { "may go" };
-        Prose::text(format!(
+        Prose::aside(format!(
             "{} {may} down: -o wide lists all.",
             pluralize(rest.len(), "more workload")
         ))

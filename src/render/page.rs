@@ -27,6 +27,9 @@ use crate::render::table::Table;
 /// Maximum number of findings with the same code and severity that are shown in full.
 const MAX_FULL_FINDINGS: usize = 3;
 
+/// Heading of the checks that could not be made.
+pub(super) const NOT_CHECKED: &str = "Not checked";
+
 /// Label of the recommended action.
 pub(crate) const TO_DO_LABEL: &str = "To do";
 
@@ -69,6 +72,22 @@ pub struct Page {
     pub picture: Option<Picture>,
     /// The sections, none of which is empty.
     pub sections: Vec<Section>,
+    /// Whether the terminal's default output is shortened to one screen.
+    pub is_for_one_screen: bool,
+    /// The gate of `--fail-on`.
+    pub gate: Gate,
+}
+
+/// Which findings fail a job.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Gate {
+    /// Those that are unsafe, if any.
+    #[default]
+    Severity,
+    /// Those that block the operation.
+    Blocked,
+    /// None.
+    Passed,
 }
 
 /// A group of related blocks.
@@ -164,6 +183,8 @@ pub struct Prose {
     /// The label, without its colon. May be empty.
     pub label: String,
     pub text: String,
+    /// Whether it is the first thing to go when the page is shortened.
+    pub is_aside: bool,
 }
 
 /// The displayed form of a finding, or of a group of similar findings.
@@ -224,7 +245,12 @@ impl FindingItem {
 impl Prose {
     /// Creates a paragraph with a label.
     pub(crate) fn labelled(label: impl Into<String>, text: impl Into<String>) -> Self {
-        Self { depth: 0, label: label.into(), text: text.into() }
+        Self { depth: 0, label: label.into(), text: text.into(), is_aside: false }
+    }
+
+    /// Creates a paragraph that a shortened page omits, such as a pointer to `-o wide`.
+    pub(crate) fn aside(text: impl Into<String>) -> Self {
+        Self { is_aside: true, ..Self::text(text) }
     }
 
     /// Creates a paragraph without a label.
@@ -259,7 +285,27 @@ impl From<Headline> for Block {
 impl Page {
     /// Creates an empty page.
     pub fn new(title: impl Into<String>) -> Self {
-        Self { title: title.into(), picture: None, sections: Vec::new() }
+        Self {
+            title: title.into(),
+            picture: None,
+            sections: Vec::new(),
+            is_for_one_screen: false,
+            gate: Gate::default(),
+        }
+    }
+
+    /// Lets the terminal's default output omit details, so that it fits on one screen.
+    pub(crate) fn for_one_screen(self) -> Self {
+        Self { is_for_one_screen: true, ..self }
+    }
+
+    /// Adds a line below the verdict.
+    pub(crate) fn add_note(&mut self, note: Prose) {
+        let mut blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
+        if let Some(Block::Headline(headline)) = blocks.find(|it| matches!(it, Block::Headline(_)))
+        {
+            headline.notes.push(note);
+        }
     }
 
     /// Returns the headline, if the page has one.
@@ -361,6 +407,7 @@ impl Page {
             if gaps.is_empty() {
                 continue;
             }
+            let is_aside = !gaps[0].affects_verdict;
             let mut blocks = vec![Prose::text(title).into()];
             for gap in gaps {
                 blocks.push(
@@ -379,7 +426,12 @@ impl Page {
                     );
                 }
             }
-            self.add_section("Not checked", blocks);
+            for block in &mut blocks {
+                if let Block::Prose(prose) = block {
+                    prose.is_aside = is_aside;
+                }
+            }
+            self.add_section(NOT_CHECKED, blocks);
         }
     }
 

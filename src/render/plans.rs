@@ -135,7 +135,7 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
         if wide || plan.command_count_through_drain() <= MAX_LISTED_COMMANDS {
             blocks.extend(command_blocks(plan));
         } else {
-            let text = "-o wide lists the commands, and -o sh prints them as a script that undoes its changes on failure.";
+            let text = "-o sh prints the commands as a script that undoes its changes on failure.";
             blocks.push(Prose::text(text).into());
         }
         blocks.extend(restart_note(plan));
@@ -216,7 +216,8 @@ pub(crate) fn explain_no_plan<'a>(
 pub(crate) fn permanent_values_note(plan: &Plan) -> Option<Block> {
     let settings = phrasing::abbreviated_list(&plan.lasting, phrasing::MAX_LISTED_NAMES);
     (!settings.is_empty()).then(|| {
-        Prose::text(format!("To be prepared next time, set {settings} in your Helm values.")).into()
+        Prose::aside(format!("To be prepared next time, set {settings} in your Helm values."))
+            .into()
     })
 }
 

@@ -82,7 +82,8 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
     let headline = headline::headline(doc, wide);
     let mut shown_text =
         headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
-    let mut page = Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)));
+    let mut page =
+        Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes))).for_one_screen();
     page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
     page.add_section("", [headline.into()]);
     let go_ahead = doc.deciding_finding().is_none() && doc.header.provided.is_none();
@@ -203,7 +204,7 @@ fn shown_findings(
         "More findings with -o wide: {}.",
         abbreviated_list(&Vec::from_iter(codes), MAX_LISTED_NAMES)
     );
-    (items, (!rest.is_empty()).then(|| Prose::text(more)))
+    (items, (!rest.is_empty()).then(|| Prose::aside(more)))
 }
 
 /// Returns whether a finding adds information that is not elsewhere on the page.

@@ -140,7 +140,8 @@ impl RolloutPreflight {
 
     fn table(&self, wide: bool) -> Vec<Block> {
         let headers = ["WORKLOAD", "OUTCOME", "LOWEST", "DOWN FOR", "STRATEGY", "AFTERWARDS"];
-        let mut table = Table::new(&headers, 3);
+        let mut table =
+            Table::new(&headers, 3).optional(if wide { &[] } else { &["AFTERWARDS", "STRATEGY"] });
         let shown = if wide { self.rollouts.len() } else { self.rollouts.len().min(MAX_ROWS) };
         let one_namespace = self.rollouts.windows(2).all(|it| it[0].namespace == it[1].namespace);
         for row in &self.rollouts[..shown] {
@@ -171,7 +172,7 @@ impl RolloutPreflight {
                 pluralize(self.unchanged.len(), "workload")
             ));
         }
-        let rest = (!rest.is_empty()).then(|| Prose::text(rest.join(" ")).into());
+        let rest = (!rest.is_empty()).then(|| Prose::aside(rest.join(" ")).into());
         std::iter::once(table.into()).chain(rest).collect()
     }
 }
@@ -278,7 +279,7 @@ impl Report for RolloutPreflight {
         let headline = self.headline(wide);
         let notes = headline.notes.iter().map(|note| note.text.as_str());
         let shown_text = Vec::from_iter(notes.chain([headline.text.as_str()])).join(" ");
-        let mut page = Page::new("Rollout preflight");
+        let mut page = Page::new("Rollout preflight").for_one_screen();
         page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
         page.add_section("", [headline.into()]);
         page.add_section("Rollouts", self.table(wide));

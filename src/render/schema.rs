@@ -19,6 +19,7 @@ use super::changes::DocumentWithDiff;
 use crate::cluster::files::Frame;
 use crate::cluster::shared::Shared;
 use crate::document::accelerators::Accelerators;
+use crate::document::audit::Audit;
 use crate::document::budgets::BudgetRows;
 use crate::document::codes::Code;
 use crate::document::control_plane::{ControlPlaneMembers, Reboot};
@@ -89,6 +90,7 @@ fn all_schemas() -> BTreeMap<&'static str, Schema> {
             "rollout-preflight",
             output_schema::<RolloutPreflight>("RolloutPreflight", "rollout-preflight"),
         ),
+        ("audit", output_schema::<Audit>("Audit", "audit")),
         ("stuck", output_schema::<StuckNodes>("StuckNodes", "stuck")),
         ("values-lint", output_schema::<ValuesLint>("ValuesLint", "values lint")),
         ("verify", comparable_output_schema::<Verification>("Verification", "verify")),

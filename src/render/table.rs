@@ -56,6 +56,8 @@ pub struct Table {
     /// Headers of the columns that a narrow terminal drops, in that order.
     optional: &'static [&'static str],
     rows: Vec<Row>,
+    /// Whether all rows stay when a page is shortened.
+    is_essential: bool,
 }
 
 /// The column layout for a given terminal width.
@@ -72,6 +74,7 @@ impl Table {
             fixed_columns: fixed.clamp(1, headers.len().max(1)),
             optional: &[],
             rows: Vec::new(),
+            is_essential: false,
         }
     }
 
@@ -91,6 +94,26 @@ impl Table {
             last.shares_notes_with_next = last.notes == below;
         }
         self.push(cells, below);
+    }
+
+    /// Keeps all rows when the page is shortened.
+    pub(crate) fn essential(self) -> Self {
+        Self { is_essential: true, ..self }
+    }
+
+    /// Removes the last row, if more than `least` remain. Returns whether it did.
+    pub(super) fn shorten(&mut self, least: usize) -> bool {
+        let is_removed = !self.is_essential && self.rows.len() > least && self.rows.pop().is_some();
+        self.rows.last_mut().into_iter().for_each(|last| last.shares_notes_with_next = false);
+        is_removed
+    }
+
+    /// Removes the last column, if more than `least` remain. Returns whether it did.
+    pub(super) fn narrow(&mut self, least: usize) -> bool {
+        let is_removed = self.headers.len() > least && self.headers.pop().is_some();
+        self.rows.iter_mut().for_each(|row| row.cells.truncate(self.headers.len()));
+        self.fixed_columns = self.fixed_columns.min(self.headers.len());
+        is_removed
     }
 
     /// Removes the columns in which no row has a value, except the first.

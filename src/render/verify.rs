@@ -81,7 +81,7 @@ impl Report for Verification {
             _ => with_period(&self.survives),
         };
         if self.survives_any_node == Some(false) {
-            let text = "For every node and workload: kubectl gpustack-ha node-failure --each";
+            let text = "For all workloads, and what to fix first: kubectl gpustack-ha audit";
             headline.notes.push(Prose::text(text));
         }
         let headline_text = headline.text.clone();

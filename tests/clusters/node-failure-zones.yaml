@@ -23,7 +23,7 @@ cases:
       /workloads/0/cause: "spread"
       /workloads/0/after: {"least": 1, "most": 1}
       /emergencySteps/2: "kubectl delete node b1"
-      /findings/0/remedy/command: null
+      /findings/0/remedy/command: kubectl scale deployment/spread -n app --replicas=3
   a spread constraint that honors taints ignores the failed node:
     ask: [node-failure, b2]
     verdict: safe

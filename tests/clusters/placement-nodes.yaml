@@ -42,7 +42,7 @@ cases:
     ask: [placement, -n, zone]
     verdict: safe
     exit: 0
-    findings: [replicas-share-zone: info]
+    findings: [replicas-share-zone: unsafe]
     absent: [taint-not-tolerated, replicas-share-node]
     document:
       /nodes/1/cordoned: true

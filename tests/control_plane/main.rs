@@ -5,6 +5,7 @@
 mod accuracy;
 mod advice;
 mod api;
+mod audit;
 mod authority;
 mod cluster;
 mod compare;
@@ -80,6 +81,7 @@ fn main() {
         (what_if::CHANGES_ENV_VAR, what_if::run_trial),
         (rollouts::ROLLOUTS_ENV_VAR, rollouts::run_trial),
         (upgrades::HELM_ENV_VAR, upgrades::run_trial),
+        (audit::AUDIT_ENV_VAR, audit::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
@@ -124,6 +126,7 @@ fn main() {
         .chain(advice::trials())
         .chain(rollouts::trials())
         .chain(upgrades::trials())
+        .chain(audit::trials())
         .chain(drainers::trials())
         .chain(real_drainers::trials());
     let trials = checks.chain(states).chain(random).collect();

@@ -20,6 +20,7 @@ mod examples;
 mod files;
 mod mcp;
 mod monitoring;
+mod one_screen;
 mod packaging;
 mod properties;
 mod readme;

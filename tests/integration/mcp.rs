@@ -100,6 +100,7 @@ fn every_tool_answers_briefly_and_only_reads() {
         [
             "drain_preflight",
             "drain_plan",
+            "audit",
             "rollout_preflight",
             "node_failure",
             "verify",

@@ -27,7 +27,10 @@ fn first_paragraph(arguments: &str) -> String {
         .output()
         .unwrap();
     assert!(matches!(output.status.code(), Some(0 | 1)), "{arguments}: {output:?}");
-    String::from_utf8(output.stdout).unwrap().split("\n\n").next().unwrap().to_owned()
+    // The ranked fixes are the second paragraph of an audit.
+    let count = if arguments.starts_with("audit") { 2 } else { 1 };
+    let text = String::from_utf8(output.stdout).unwrap();
+    Vec::from_iter(text.split("\n\n").take(count)).join("\n\n")
 }
 
 fn escaped(text: &str) -> String {

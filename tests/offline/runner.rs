@@ -25,6 +25,7 @@ use serde_json::Value;
 use tempfile::NamedTempFile;
 
 use crate::schema;
+use gpustack_ha::render::screen;
 
 /// The terminal width for text output.
 const COLUMNS: usize = 100;
@@ -42,6 +43,7 @@ const COMMANDS: &[&str] = &[
     "stuck",
     "node-failure",
     "rollout-preflight",
+    "audit",
 ];
 
 thread_local! {
@@ -124,6 +126,7 @@ impl Input {
             ReadOnlySubcommand::RolloutPreflight(command) => {
                 evaluate(command, &connection, snapshot, formats)
             }
+            ReadOnlySubcommand::Audit(command) => evaluate(command, &connection, snapshot, formats),
             ReadOnlySubcommand::Stuck(command) => evaluate(command, &connection, snapshot, formats),
             ReadOnlySubcommand::NodeFailure(command) => {
                 evaluate(command, &connection, snapshot, formats)
@@ -251,7 +254,7 @@ fn evaluate<Q: ReadOnlyCommand>(
     output::write(&document, flags.output, &mut json)?;
     if formats == Formats::JsonAndText {
         let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
-        terminal::write(&document.page(false), &style, &mut page)?;
+        terminal::write(&screen::fit(document.page(false)), &style, &mut page)?;
     }
     Ok(CommandResult {
         exit: pipeline::exit_code(command, &document, verdict).into(),

@@ -109,7 +109,9 @@ fn pages_for_3_nodes_have_no_layout_problem() {
         for arguments in ["rollout-preflight -A", "node-failure cp-1", "node-failure --each-zone"] {
             pages.with_picture(arguments, cluster);
         }
-        for arguments in ["pdb", "leases", "control-plane", "gpu", "stuck", "drain-plan --by eks"] {
+        for arguments in
+            ["audit", "pdb", "leases", "control-plane", "gpu", "stuck", "drain-plan --by eks"]
+        {
             pages.add(arguments, &page(arguments, cluster), "");
         }
     }

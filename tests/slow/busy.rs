@@ -78,6 +78,29 @@ fn view_time_is_not_quadratic_in_cluster_size() {
 }
 
 #[test]
+fn a_zone_failure_does_not_schedule_again_after_each_pod() {
+    let cluster = write_cluster(100, 70);
+    let [nodes, zones] = ["--each", "--each-zone"].map(|flag| {
+        let words = ["node-failure", flag, "--fail-on=never"];
+        cpu_seconds_of_one_run(&mut plugin_command(&words, &cluster), 0)
+    });
+    let ratio = zones / nodes;
+    assert!(ratio < 8.0, "the zones take {ratio:.1} times as long as the nodes");
+}
+
+#[test]
+fn rollout_time_is_not_quadratic_in_replicas() {
+    let [small, large] = [500, 2000].map(|replicas| {
+        let file = NamedTempFile::new().unwrap();
+        cluster::write_large_deployment(replicas, &file).unwrap();
+        cpu_seconds(plugin_command(&["rollout-preflight", "-A"], &file), 0)
+    });
+    // Linear growth gives 4, quadratic growth 16.
+    let ratio = large / small;
+    assert!(ratio < 8.0, "four times the replicas take {ratio:.1} times as long");
+}
+
+#[test]
 fn a_large_drain_is_not_simulated_again_for_each_workload() {
     let cluster = write_cluster(50, 80);
     let plan = cpu_seconds(plugin_command(&["drain-plan"], &cluster), 1);

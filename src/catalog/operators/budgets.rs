@@ -226,7 +226,14 @@ impl<'a> ManagedBudget<'a> {
         if steps.is_empty() {
             steps.push(self.owning_resource.as_ref().map_or_else(
                 || self.inspect_field_managers_step(),
-                OwningResource::generic_edit_step,
+                |it| match has_no_peer == Some(true) {
+                    true => it.edit_step(format!(
+                        "run 2 replicas by a setting of {it}, which writes the PDB back"
+                    )),
+                    false => it.edit_step(format!(
+                        "let the PDB allow an eviction by a setting of {it}, which writes it back"
+                    )),
+                },
             ));
         }
         steps

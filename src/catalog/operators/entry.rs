@@ -119,7 +119,7 @@ impl Recreation {
             }
             Self::NewName => "makes another pod in its place",
             Self::SameNode => "recreates it on the same node immediately, cordoned or not",
-            Self::AfterUncordon => "recreates it on the same node, after the uncordon",
+            Self::AfterUncordon => "recreates it on the same node, once that takes pods again",
             Self::WholeGroup => "makes its whole group again, the pods on other nodes too",
             Self::Migrates => "moves it to another node first. If that fails, it stays",
             Self::Conditional => "recreates it only if it is set to",

@@ -95,7 +95,7 @@ impl<'a> OwningResource<'a> {
 
     /// Builds the fallback step, which edits this resource with `kubectl edit`.
     pub(crate) fn generic_edit_step(&self) -> RemedyStep {
-        self.edit_step(format!("change it in {self}, which writes it back"))
+        self.edit_step(format!("raise the replicas in {self}, which writes them back"))
     }
 
     pub(super) fn edit_step(&self, text: String) -> RemedyStep {

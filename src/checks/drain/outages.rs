@@ -14,8 +14,8 @@ use crate::kubernetes::{scheduling, startup};
 use crate::simulation::eviction::ids::WorkloadId;
 
 use super::leaders::DrainedLeader;
-use super::outcome::BLOCKING_CODES;
 use super::{CheckContext, serving};
+use crate::document::outcome::BLOCKING_CODES;
 
 /// The wait until a volume is detached from a healthy node. The cluster keeps no record of it. The
 /// time to attach it is already part of a pod's start.

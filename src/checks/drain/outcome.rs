@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::outcome::BLOCKING_CODES;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::format_duration;
 use crate::document::preflight::{DrainResult, NodeResult};
@@ -12,20 +12,6 @@ use crate::simulation::eviction::trace::{FinalState, Trace};
 use crate::simulation::frequency::Frequency;
 
 use super::pods::pod_name;
-
-/// Finding codes that explain why a drain does not finish.
-pub(crate) const BLOCKING_CODES: &[Code] = &[
-    Code::PodAwaited,
-    Code::DrainRefused,
-    Code::OrphanedDaemonSetPod,
-    Code::PdbBlocksDrain,
-    Code::PdbStatusUncomputable,
-    Code::NodeNotResponding,
-    Code::FinalizerHoldsPod,
-    Code::StuckTerminating,
-    Code::PdbOverlap,
-    Code::WebhookBlocksEviction,
-];
 
 /// Raises the at-risk causes to unsafe if the drain never finishes, but no single cause blocks it
 /// in every final state.

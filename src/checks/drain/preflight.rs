@@ -197,7 +197,17 @@ pub(crate) fn summarize_drain(
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> DrainSummary {
-    with_traces(baseline, request, Effort::default(), |traces| {
+    summarize_drain_with(baseline, installations, request, Effort::default())
+}
+
+/// Like [`summarize_drain`], with another number of simulations.
+pub(crate) fn summarize_drain_with(
+    baseline: &Baseline<'_>,
+    installations: &Installations<'_>,
+    request: &DrainRequest,
+    effort: Effort,
+) -> DrainSummary {
+    with_traces(baseline, request, effort, |traces| {
         DrainSummary::new(traces, installations, request)
     })
 }

@@ -102,7 +102,12 @@ pub(super) fn port_collision_issue(
             )),
         }
         .after_drain()
-        .with_alternative(format!("add a node that can run {name} and has that port free"))
+        .with_alternative(match nodes.is_empty() {
+            true => format!("add a node that can run {name} and has that port free"),
+            false => format!(
+                "keep {name} off {nodes} with a spread constraint, and have another node for it"
+            ),
+        })
         .with_values_key(
             context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name).and_then(
                 |id| {

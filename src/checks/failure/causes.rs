@@ -283,6 +283,8 @@ fn explain_pending_pod<'a>(
             _ => {}
         }
     }
+    // The volume filters run after the one for resources, so these nodes have room.
+    let is_pinned = refusals.iter().any(|(it, _)| it.is_from_volume_plugin() && !it.resolvable);
     let closest = refusals.into_iter().max_by_key(|(refusal, nodes)| {
         (refusal.is_spread_skew(), refusal.resolvable, refusal.is_from_volume_plugin(), *nodes)
     });
@@ -293,7 +295,13 @@ fn explain_pending_pod<'a>(
         }
         Some(refusal) if !refusal.insufficient.is_empty() => {
             let lacks = refusal.insufficient.join(" and ");
-            explain(Cause::Unschedulable, format!("no other node has enough free {lacks}"))
+            explain(
+                Cause::Unschedulable,
+                match is_pinned {
+                    true => format!("the nodes with free {lacks} cannot use its volume"),
+                    false => format!("no other node has enough free {lacks}"),
+                },
+            )
         }
         Some(refusal) if refusal.is_from_volume_plugin() && refusal.resolvable => {
             explain(Cause::VolumeAttached, refusal.message)

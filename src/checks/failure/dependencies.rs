@@ -46,6 +46,11 @@ pub(super) fn apply(
         {
             recovery.why.clone_from(&covered.consequence);
             recovery.is_covered = true;
+            // Its operator, which is not simulated, does what the emergency steps would do.
+            if recovery.recovery == Recovery::Manual {
+                (recovery.recovery, recovery.cause) =
+                    (Recovery::NodeReturns, RecoveryCause::Operator);
+            }
         }
     }
 }

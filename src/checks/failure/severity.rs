@@ -221,7 +221,6 @@ fn to_finding(
     (code, severity, certainty, message): Grade,
 ) -> Finding {
     let WorkloadRecovery { kind, namespace, name, before, lowest, after, why, .. } = &row.recovery;
-    let key = key_of(&row.recovery);
     let counts =
         format!("Ready pods: {before} before, {lowest} at the worst moment, {after} in the end");
     let part = row.role.serving.filter(|_| *lowest == 0);
@@ -238,6 +237,5 @@ fn to_finding(
             .with_consequence("if it needs a majority, it accepts no writes")
             .with_remedy(Remedy::new(text));
     }
-    (finding.remedy, finding.fallback_remedies) = advice::remedies(context, &key, &row.recovery);
-    finding
+    finding.with_remedy(Remedy::new(advice::describe_fix(context, &row.recovery)))
 }

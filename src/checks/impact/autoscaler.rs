@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::checks::{object_ref, workload_ref};
 use crate::cluster::objects::Pod;
 use crate::document::codes::Code;
+use crate::document::finding::Remedy;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::kubernetes::autoscaling::NodeAutoscaler;
 use crate::kubernetes::endpoints::PodRoute;
@@ -14,6 +15,8 @@ use crate::simulation::apply::node_pool;
 use crate::simulation::frequency::Frequency;
 
 use super::dependencies::Event;
+
+pub(crate) const CHECK_LIMITS: &str = "check that the autoscaler's limits allow another node";
 
 /// Labels in which the nodes of one pool differ.
 const SHAPE_LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "node.kubernetes.io/instance-type"];
@@ -62,6 +65,9 @@ impl Event<'_> {
                     finding.condition = Some(format!("unless {title} adds a node{pool}"));
                     finding.severity = finding.severity.min(Severity::AtRisk);
                     finding.certainty = Certainty::Possible;
+                    if finding.remedy.command.is_none() {
+                        finding.remedy = Remedy::new(CHECK_LIMITS);
+                    }
                 }
             }
             helped.extend(survives.then_some(key));

@@ -260,7 +260,13 @@ impl<'a> Event<'a> {
             lost.iter().any(|it| providers::is_shared_by(volume, it.pod))
         };
         findings.extend(self.user_findings(is_shared, &cause));
-        self.snapshot.volumes.all().ok().map(|_| "Longhorn replaces it by itself".to_owned())
+        // Without its volume, its users are not known.
+        self.snapshot
+            .volumes
+            .loaded()
+            .iter()
+            .any(is_shared)
+            .then(|| "Longhorn replaces it by itself".to_owned())
     }
 
     fn check_failover(

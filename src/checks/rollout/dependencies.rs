@@ -1,6 +1,7 @@
 //! Applies the rules for providers and node autoscalers to a group of rollouts.
 
 use crate::checks::impact::Outage;
+use crate::checks::impact::autoscaler::CHECK_LIMITS;
 use crate::checks::impact::dependencies::{Event, StoppedPod};
 use crate::checks::workload_ref;
 use crate::cluster::objects::OwnerReference;
@@ -63,7 +64,7 @@ impl Assessment<'_> {
                 .find(|it| it.code == Code::RolloutStalls && it.object == workload_ref(&key));
             if let Some(stall) = stall.filter(|_| row.fix.as_ref().is_none_or(|it| it.lowest == 0))
             {
-                stall.remedy = Remedy::new("check that the autoscaler's limits allow another node");
+                stall.remedy = Remedy::new(CHECK_LIMITS);
             }
         }
         self.findings.append(&mut findings);

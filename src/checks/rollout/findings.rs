@@ -1,6 +1,7 @@
 //! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
 //! `rollout-breaks-spread` and `rollout-shares-volume`.
 
+use crate::catalog::operators;
 use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
 use crate::cluster::change_lookups::{Rejection, RejectionCause};
 use crate::document::action::PlanCommand;
@@ -236,6 +237,18 @@ impl Assessment<'_> {
             _ => format!("is down {}", self.describe_downtime(rollout, result, Frequency::Never)),
         };
         let key = rollout.key();
+        if let Some(owner) =
+            operators::owning_resource_of(self.snapshot, rollout.workload.metadata())
+        {
+            let field = if *patch == Patch::SpreadByRevision {
+                "topologySpreadConstraints"
+            } else {
+                "update strategy"
+            };
+            return Remedy::new(format!(
+                "{change}. Set the {field} in {owner}, whose operator may revert a patch. Then it finishes, and {cost}"
+            ));
+        }
         let values_key = self.component(&key).and_then(|(location, id)| match patch {
             Patch::SpreadByRevision => values::spread_constraints(
                 location,
@@ -248,9 +261,11 @@ impl Assessment<'_> {
             Patch::Resume | Patch::StopFirst(_) => None,
         });
         let command = PlanCommand::new(&self.options.request.kubectl, action.clone());
-        Remedy::new(format!("{change}, also in its manifest. Then it finishes, and {cost}:"))
-            .with_command(Script::from(command))
-            .with_values_key(values_key)
+        Remedy::new(format!(
+            "{change}, and put that in its manifest. Then it finishes, and {cost}:"
+        ))
+        .with_command(Script::from(command))
+        .with_values_key(values_key)
     }
 
     /// Reports a claim that a new and an old pod write to at the same time.

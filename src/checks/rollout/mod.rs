@@ -19,6 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::catalog::operators;
 use crate::catalog::providers::ProviderIndex;
 use crate::cluster::change_lookups::Rejection;
 use crate::cluster::kinds::Kind;
@@ -29,7 +30,7 @@ use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
 };
 use crate::document::action::PlanCommand;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
+use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
 use crate::document::rollout::ChangeSummary;
@@ -44,6 +45,7 @@ use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
+use std::mem::take;
 
 use super::impact::conclusion::{Conclusion, keep_worst_per_object};
 use super::results::{self, ViewOptions};
@@ -95,23 +97,8 @@ pub(crate) fn assess(
         summary,
     } = change;
     let simulator = Simulator::new(Placement::new(&snapshot));
-    let installs = match install::find(original, None, None) {
-        Installations::One(install) => vec![install],
-        Installations::Several(installs) => installs,
-        Installations::None | Installations::Unknown(_) => Vec::new(),
-    };
-    let (rows, findings) = Default::default();
-    let mut assessment = Assessment {
-        original,
-        snapshot: &snapshot,
-        simulator: &simulator,
-        installs,
-        providers: ProviderIndex::new(original),
-        options,
-        rows,
-        findings,
-        gaps,
-    };
+    let mut assessment =
+        Assessment { gaps, ..Assessment::new(original, &snapshot, &simulator, options) };
     let mut taken: BTreeSet<WorkloadKey> = rollouts.iter().map(Rollout::key).collect();
     if summary.is_some() {
         assessment.add_deletions();
@@ -129,33 +116,82 @@ pub(crate) fn assess(
         .findings
         .extend(not_created.iter().map(|(key, why)| findings::pods_not_created_finding(key, why)));
     if let Some(scope) = &options.each {
-        for key in assessment.workloads_in(scope).iter().filter(|key| !taken.contains(key)) {
+        for key in workloads_in(&snapshot, scope, &mut assessment.gaps)
+            .iter()
+            .filter(|key| !taken.contains(key))
+        {
             assessment.add_group(Vec::from_iter(Rollout::restart(&snapshot, key)));
         }
     }
     assessment.into_document(unchanged.iter().map(workload_ref).collect(), summary)
 }
 
-impl Assessment<'_> {
-    fn workloads_in(&mut self, scope: &Scope) -> Vec<WorkloadKey> {
-        let mut keys = Vec::new();
-        for (kind, coverage) in workload_coverage(self.snapshot, scope) {
-            if let Err(missing) = coverage {
-                let what = format!("which {} there are", kind.info().plural);
-                self.gaps.insert(Gap::unread(what, &missing).decisive());
-            }
-            let in_scope =
-                |meta: &&Meta| !matches!(scope, Scope::Namespace(it) if *it != *meta.namespace);
-            keys.extend(self.snapshot.objects.metas(kind).filter(in_scope).map(|meta| {
-                WorkloadKey {
-                    kind: kind.info().kind.into(),
-                    namespace: meta.namespace.to_string(),
-                    name: meta.name.clone(),
-                }
-            }));
+/// Predicts the restart of each workload on its own, and returns the findings of each.
+pub(crate) fn assess_separately(
+    snapshot: &Snapshot,
+    keys: &[WorkloadKey],
+    options: &Options<'_>,
+) -> (Vec<Vec<Finding>>, Vec<NotAssessed>) {
+    let simulator = Simulator::new(Placement::new(snapshot));
+    let mut assessment = Assessment::new(snapshot, snapshot, &simulator, options);
+    let (mut results, mut not_assessed) = (Vec::new(), Vec::new());
+    for key in keys {
+        assessment.add_group(Vec::from_iter(Rollout::restart(snapshot, key)));
+        keep_worst_per_object(&mut assessment.findings, &options.request.accept);
+        let (findings, gaps) = (take(&mut assessment.findings), take(&mut assessment.gaps));
+        let conclusion =
+            results::finalize_findings(findings, &gaps, &workload_ref(key), options.request);
+        results.push(conclusion.findings);
+        not_assessed.extend(conclusion.not_assessed);
+    }
+    (results, not_assessed)
+}
+
+/// Returns all workloads that have rollouts, and the conclusion about those that were not read.
+pub(crate) fn all_workloads(
+    snapshot: &Snapshot,
+    request: &ViewOptions,
+) -> (Vec<WorkloadKey>, Conclusion) {
+    let mut gaps = BTreeSet::new();
+    let keys = workloads_in(snapshot, &Scope::Cluster, &mut gaps);
+    let about = object_ref("Cluster", "", "cluster");
+    (keys, results::finalize_findings(Vec::new(), &gaps, &about, request))
+}
+
+fn workloads_in(snapshot: &Snapshot, scope: &Scope, gaps: &mut BTreeSet<Gap>) -> Vec<WorkloadKey> {
+    let mut keys = Vec::new();
+    for (kind, coverage) in workload_coverage(snapshot, scope) {
+        if let Err(missing) = coverage {
+            let what = format!("which {} there are", kind.info().plural);
+            gaps.insert(Gap::unread(what, &missing).decisive());
         }
-        self.gaps.extend(missing_workloads_gap(self.snapshot, scope, &keys));
-        keys
+        let in_scope =
+            |meta: &&Meta| !matches!(scope, Scope::Namespace(it) if *it != *meta.namespace);
+        keys.extend(snapshot.objects.metas(kind).filter(in_scope).map(|meta| WorkloadKey {
+            kind: kind.info().kind.into(),
+            namespace: meta.namespace.to_string(),
+            name: meta.name.clone(),
+        }));
+    }
+    gaps.extend(missing_workloads_gap(snapshot, scope, &keys));
+    keys
+}
+
+impl<'a> Assessment<'a> {
+    fn new(
+        original: &'a Snapshot,
+        snapshot: &'a Snapshot,
+        simulator: &'a Simulator<'a>,
+        options: &'a Options<'a>,
+    ) -> Self {
+        let installs = match install::find(original, None, None) {
+            Installations::One(install) => vec![install],
+            Installations::Several(installs) => installs,
+            Installations::None | Installations::Unknown(_) => Vec::new(),
+        };
+        let (providers, (rows, findings, gaps)) =
+            (ProviderIndex::new(original), Default::default());
+        Self { original, snapshot, simulator, installs, providers, options, rows, findings, gaps }
     }
 
     fn startup_duration(&self, rollout: &Rollout) -> Option<DurationRange> {
@@ -257,6 +293,8 @@ impl Assessment<'_> {
 
     fn row(&self, rollout: &Rollout, predicted: &Predicted, fix: Option<&Fix>) -> RolloutRow {
         let key = rollout.key();
+        let is_owned =
+            operators::owning_resource_of(self.snapshot, rollout.workload.metadata()).is_some();
         let was_scaled =
             rollout.previous.as_ref().is_some_and(|it| it.replicas() > rollout.workload.replicas());
         let ends =
@@ -285,7 +323,7 @@ impl Assessment<'_> {
             keeps_old_pods: predicted.strategy == Strategy::OnDelete && rollout.previous.is_some(),
             startup_seconds: self.startup_duration(rollout),
             timeline: predicted.worst.timeline.iter().map(point).collect(),
-            fix: fix.map(|fix| RolloutFix {
+            fix: fix.filter(|_| !is_owned).map(|fix| RolloutFix {
                 command: PlanCommand::new(&self.options.request.kubectl, fix.action.clone()),
                 lowest: fix.result.lowest,
                 downtime_seconds: self

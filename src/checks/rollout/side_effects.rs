@@ -55,8 +55,10 @@ impl LoweredReplicas {
             message,
         )
         .with_consequence(match find_autoscaler(snapshot, key) {
-            Some(_) => "the other pods stop at once, and the autoscaler has to start them again",
-            None => "the other pods stop at once, and nothing starts them again",
+            Some(_) => {
+                "the other pods stop immediately, and the autoscaler has to start them again"
+            }
+            None => "the other pods stop immediately, and nothing starts them again",
         })
         .with_remedy(Remedy::new(remedy))
     }
@@ -105,7 +107,7 @@ impl<'a> Assessment<'a> {
                     key.name,
                     pluralize(ready, "Ready pod")
                 );
-                let consequence = "its pods stop at once. If it is renamed, nothing serves until a new pod is Ready";
+                let consequence = "its pods stop immediately. If it is renamed, nothing serves until a new pod is Ready";
                 let mut finding = deletion_finding(workload_ref(&key), &what, consequence);
                 finding.harm.class = HarmClass::Outage;
                 self.findings.extend((ready > 0).then_some(finding));

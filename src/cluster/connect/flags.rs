@@ -107,7 +107,7 @@ pub struct ConnectionFlags {
           value_name = "BOOL")]
     pub disable_compression: bool,
 
-    /// Taken as kubectl takes it; nothing is kept there
+    /// Accepted for compatibility with kubectl, and ignored
     #[arg(long, global = true, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     pub cache_dir: Option<PathBuf>,
 

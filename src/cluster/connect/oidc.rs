@@ -215,6 +215,6 @@ fn token_expiry(token: &str) -> Result<Timestamp, ConnectError> {
         .and_then(|claims| serde_json::from_slice::<Claims>(&claims).ok())
         .and_then(|claims| Timestamp::from_second(claims.exp as i64).ok())
         .ok_or_else(|| {
-            oidc_error("the ID token of the kubeconfig is no token of an issuer".to_owned())
+            oidc_error("the ID token in the kubeconfig is not a JWT with an expiry time".to_owned())
         })
 }

@@ -56,7 +56,7 @@ pub struct KubectlDrainFlags {
           hide_possible_values = true, value_name = "HOW")]
     pub dry_run: Option<String>,
 
-    /// Taken as kubectl has it, for its own list of the node's pods
+    /// Page size with which kubectl drain lists the node's pods
     #[arg(long, default_value_t = CHUNK_SIZE, allow_negative_numbers = true, hide_default_value = true, value_name = "COUNT")]
     pub chunk_size: i64,
 

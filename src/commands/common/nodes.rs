@@ -25,7 +25,7 @@ pub(crate) fn resolve(
         }
         Err(missing) => {
             return Err(Failure::unreadable(
-                format!("no nodes to drain: {missing}"),
+                format!("the nodes are not known: {missing}"),
                 match missing.reason {
                     NotReadReason::Forbidden => Some(
                         "permission to list nodes is needed: where a replacement fits is \

@@ -2,10 +2,9 @@
 //! `--with`, find the GPUStack installation, assess, and print.
 
 use std::path::Path;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use crate::checks::acceptance;
-use crate::checks::drain::outcome::BLOCKING_CODES;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
@@ -15,6 +14,7 @@ use crate::cluster::snapshot::{NotRead, NotReadReason, Snapshot};
 use crate::document::accepted::AcceptRule;
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::kubectl::CommandBuilder;
+use crate::document::outcome::BLOCKING_CODES;
 use crate::gpustack::install::{self, Installations};
 use crate::inference;
 use crate::render::changes::DocumentWithDiff;
@@ -22,9 +22,11 @@ use crate::render::page::{Page, Report};
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{DryRunMode, FailOn, OutputFlags, SourceFlags};
+use crate::commands::common::gate::Gated;
 use crate::commands::common::rbac::{self, Permissions};
 use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
+use crate::text::escape;
 use crate::what_if;
 
 /// Flags shared by all read-only commands.
@@ -84,6 +86,11 @@ pub trait ReadOnlyCommand {
     /// Returns the arguments after the subcommand name that repeat this invocation.
     fn repeat_args(&self) -> Vec<String> {
         Vec::new()
+    }
+
+    /// Returns the value of `--max-downtime`.
+    fn max_downtime(&self) -> Option<Duration> {
+        None
     }
 
     /// Returns whether the command fails without a GPUStack installation.
@@ -171,6 +178,7 @@ pub async fn run<C: ReadOnlyCommand>(
         metrics::deliver(&document, C::NAME, target).await?;
     }
     let mut exit = exit_code(command, &document, verdict);
+    let (fail_on, max_downtime) = (flags.fail_on, command.max_downtime());
     match flags.since {
         Some(file) => {
             let (changes, has_unknowns) =
@@ -182,9 +190,13 @@ pub async fn run<C: ReadOnlyCommand>(
                     (true, false) => 0,
                 };
             }
-            output::print(&DocumentWithDiff::new(&document, &changes), flags.output)?;
+            let document = &DocumentWithDiff::new(&document, &changes);
+            output::print(&Gated { document, verdict, exit, fail_on, max_downtime }, flags.output)?;
         }
-        None => output::print(&document, flags.output)?,
+        None => output::print(
+            &Gated { document: &document, verdict, exit, fail_on, max_downtime },
+            flags.output,
+        )?,
     }
     output::warn_unmatched_accepts(flags.accept, &document);
     Ok(exit)
@@ -277,6 +289,9 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
         }
         (false, _) => reading::from_incomplete_files(source)?,
     };
+    for warning in acceptance::misspelled_annotations(&snapshot) {
+        crate::tell!("warning: {}", escape(&warning, false));
+    }
     assess_with_changes(command, snapshot, with, connection, request, chosen)
 }
 

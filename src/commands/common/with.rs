@@ -84,7 +84,7 @@ pub(super) fn evaluate_with_changes<D>(
         {
             continue;
         }
-        let what = "the worst outcome that this may lead to".to_owned();
+        let what = "the worst placement of the new pods".to_owned();
         other.assumptions.push(Assumption {
             what,
             why: "follows from --with".to_owned(),

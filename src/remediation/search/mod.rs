@@ -21,11 +21,11 @@ use typed_arena::Arena;
 
 use crate::catalog::operators;
 use crate::checks::drain::one_by_one;
-use crate::checks::drain::outcome::BLOCKING_CODES;
 use crate::checks::drain::preflight::{self, DrainRequest, EvaluationOptions};
 use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
+use crate::document::outcome::BLOCKING_CODES;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction};
 use crate::gpustack::install::Installations;
 use crate::gpustack::models;

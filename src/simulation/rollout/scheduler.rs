@@ -9,12 +9,28 @@ use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
     self, Decision, Decisions, IncomingPod, NodeSet, Occupant, ScoringInputs,
 };
+use std::collections::BTreeMap;
 
 use super::model::PodRequest;
 use super::run::{GroupRun, Luck, Phase};
 
 /// Largest number of nodes on which preemption is tried.
 const MAX_PREEMPTION_NODES: usize = 16;
+
+/// The scoring inputs of one pass of the scheduler. They count a workload's pods, which would take
+/// quadratic time if it were done for each pod of a large one.
+struct ScoreCache {
+    /// For each rollout, the inputs and the nodes that its pods have got since.
+    inputs: BTreeMap<Option<usize>, (ScoringInputs, Vec<NodeId>)>,
+    /// The number of placed pods after which the inputs are computed again.
+    max_placed: usize,
+}
+
+impl ScoreCache {
+    fn new(pending_pods: usize) -> Self {
+        Self { inputs: BTreeMap::new(), max_placed: pending_pods / 8 }
+    }
+}
 
 impl<'a> GroupRun<'a> {
     /// Tries to schedule each Pending pod. Returns whether any got a node.
@@ -23,9 +39,9 @@ impl<'a> GroupRun<'a> {
         pods.retain(|pod| self.is_due(*pod, backs_off));
         self.rng.shuffle(&mut pods);
         pods.sort_by_key(|pod| Reverse(preemption::pod_priority(&self.model.pods[*pod].pod.spec)));
-        let mut any = false;
+        let (mut any, mut scores) = (false, ScoreCache::new(pods.len()));
         for index in pods {
-            match self.find_node(index) {
+            match self.find_node(index, &mut scores) {
                 Some(node) => self.bind(index, node),
                 None => self.refuse(index),
             }
@@ -46,7 +62,7 @@ impl<'a> GroupRun<'a> {
         self.set_phase(index, Phase::Starting);
     }
 
-    fn find_node(&mut self, index: usize) -> Option<NodeId> {
+    fn find_node(&mut self, index: usize, scores: &mut ScoreCache) -> Option<NodeId> {
         if self.unavailable_webhook(index, PodRequest::Bind).is_some() {
             return None;
         }
@@ -54,7 +70,7 @@ impl<'a> GroupRun<'a> {
         match nodes.len() {
             0 => self.preempt(index),
             1 => nodes.iter().next(),
-            _ => self.pick_node(index, &nodes),
+            _ => self.pick_node(index, &nodes, scores),
         }
     }
 
@@ -96,7 +112,12 @@ impl<'a> GroupRun<'a> {
         nodes
     }
 
-    fn pick_node(&mut self, index: usize, feasible: &NodeSet) -> Option<NodeId> {
+    fn pick_node(
+        &mut self,
+        index: usize,
+        feasible: &NodeSet,
+        cache: &mut ScoreCache,
+    ) -> Option<NodeId> {
         let mut nodes = Vec::from_iter(feasible.iter());
         let leeway = match self.luck {
             Luck::Scored(leeway) => leeway,
@@ -119,14 +140,23 @@ impl<'a> GroupRun<'a> {
             nodes.rotate_left(first);
             nodes.truncate(limit);
         }
-        let incoming = IncomingPod::from_pod(self.model.pods[index].pod);
-        let load = Load::for_pod(&incoming);
-        let scores =
-            ScoringInputs::new(&self.placement, &incoming, &load, &NodeSet::default(), true)
-                .score_nodes(&self.placement, &nodes, &[]);
+        let pod = &self.model.pods[index];
+        let key = pod.rollout.filter(|_| pod.updated);
+        cache.inputs.retain(|key, (_, placed)| key.is_some() && placed.len() < cache.max_placed);
+        let (inputs, placed) = cache.inputs.entry(key).or_insert_with(|| {
+            let incoming = IncomingPod::from_pod(pod.pod);
+            let load = Load::for_pod(&incoming);
+            (
+                ScoringInputs::new(&self.placement, &incoming, &load, &NodeSet::default(), true),
+                Vec::new(),
+            )
+        });
+        let scores = inputs.score_nodes(&self.placement, &nodes, placed);
         let best = scores.iter().copied().max().unwrap_or(0);
         let good = nodes.into_iter().zip(scores).filter(|(_, score)| score + leeway >= best);
-        self.rng.choice(Vec::from_iter(good)).map(|(node, _)| node)
+        let (node, _) = self.rng.choice(Vec::from_iter(good))?;
+        placed.push(node);
+        Some(node)
     }
 
     /// Returns the nodes of a rollout's new pods, if sharing one can do harm.

@@ -97,7 +97,7 @@ fn release_in_header(lines: &[&str]) -> Option<Release> {
     let field = |key| lines.iter().take(8).find_map(|it| Some(it.strip_prefix(key)?.trim()));
     Some(Release {
         name: name.trim().to_owned(),
-        namespace: field("NAMESPACE: ")?.to_owned(),
+        namespace: field("NAMESPACE: ").unwrap_or_default().to_owned(),
         is_install: field("REVISION: ")? == "1",
         ..Release::default()
     })

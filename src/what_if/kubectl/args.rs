@@ -24,7 +24,7 @@ impl KubectlCommand {
     pub(in crate::what_if) fn from_line(line: &str) -> Result<Self, String> {
         let words = shlex::split(line).ok_or("a quote is not closed")?;
         if words.first().is_none_or(|word| word != "kubectl") {
-            return Err("it is neither a file, a kubectl command nor `helm upgrade`".to_owned());
+            return Err("it is neither a file nor a kubectl command or `helm upgrade`".to_owned());
         }
         Self::from_args(words.into_iter().skip(1))
     }

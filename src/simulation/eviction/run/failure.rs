@@ -8,6 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use super::scheduler::MANY_PODS;
 use crate::cluster::ids::NodeId;
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::node_lifecycle::{
@@ -31,6 +32,9 @@ const SCHEDULER_RETRY: DurationRange = DurationRange { least: 0, most: 330 };
 /// The longest delay between two attempts of a controller to create a pod
 /// (`k8s.io/client-go/util/workqueue`, DefaultTypedControllerRateLimiter).
 const MAX_CREATION_BACKOFF: u32 = 1000;
+
+/// The number of waves in which the pods of a large failure are deleted.
+const MAX_WAVES: usize = 4;
 
 #[derive(Clone, Copy, Debug)]
 enum Event {
@@ -214,8 +218,10 @@ impl<'a> Run<'_, 'a, '_> {
         let one_after_another = self.eviction_pace_matters(&pods)
             && !self.all_replacements_fit_at_once(state, &pods)
             && self.chooser.pick_bool();
-        for pod in pods {
-            state.evict(self.model, pod);
+        // Each wave retries all Pending pods, so one for each pod would take quadratic time.
+        let wave = if pods.len() > MANY_PODS { pods.len().div_ceil(MAX_WAVES) } else { 1 };
+        for pods in pods.chunks(wave) {
+            pods.iter().for_each(|pod| state.evict(self.model, *pod));
             while one_after_another
                 && (state.create_replacements(self.model) | self.schedule(state))
             {}

@@ -11,11 +11,17 @@ use crate::simulation::eviction::state::{ReplacementStage, RetryState, RunState}
 
 use super::Run;
 
+/// With more pods than one node can hold, only some of their orders are simulated.
+pub(super) const MANY_PODS: usize = 250;
+
 impl<'a> Run<'_, 'a, '_> {
     /// Tries to schedule each Pending pod. Returns whether any was placed or started a preemption.
     pub(super) fn schedule(&mut self, state: &mut RunState<'a>) -> bool {
         let mut waiting: Vec<ReplacementId> =
             state.replacements.ids().filter(|index| self.is_schedulable(state, *index)).collect();
+        if waiting.len() > MANY_PODS {
+            return self.schedule_many(state, waiting);
+        }
         let mut any = false;
         while !waiting.is_empty() {
             let next = self.choose_next_pod(state, &waiting);
@@ -24,6 +30,34 @@ impl<'a> Run<'_, 'a, '_> {
             // this one is not retried.
             if self.is_schedulable(state, index) {
                 any |= self.place_pod(state, index);
+            }
+        }
+        any
+    }
+
+    /// Like [`Self::schedule`], in linear time. The order is chosen once, and a controller is not
+    /// tried again in this pass after one of its pods has found no node.
+    fn schedule_many(&mut self, state: &mut RunState<'a>, mut waiting: Vec<ReplacementId>) -> bool {
+        if !self.sampler.order_independent {
+            (1..waiting.len()).for_each(|at| waiting.swap(at, self.chooser.pick(at + 1)));
+        }
+        if let PlacementStrategy::WorstFor(last) | PlacementStrategy::WorstTieBreak(last) =
+            self.strategy
+        {
+            waiting.sort_by_key(|index| state.replacements[*index].controller == last);
+        }
+        let (mut any, mut refused) = (false, self.model.controllers.map(|_| false));
+        for index in waiting {
+            let replacement = &state.replacements[index];
+            // A pod that was already Pending has its own spec.
+            let controller = replacement.waiting.is_none().then_some(replacement.controller);
+            if controller.is_some_and(|it| refused[it]) || !self.is_schedulable(state, index) {
+                continue;
+            }
+            match (self.place_pod(state, index), controller) {
+                (true, _) => any = true,
+                (false, Some(controller)) => refused[controller] = true,
+                (false, None) => {}
             }
         }
         any

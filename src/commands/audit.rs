@@ -1,0 +1,179 @@
+//! `audit`: says how resilient a cluster is, and what to fix first.
+
+use std::time::Duration;
+
+use clap::{Args, FromArgMatches};
+
+use crate::checks::drain::preflight::DrainRequest;
+use crate::checks::results::ViewOptions;
+use crate::checks::workload_ref;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::accepted::AcceptRule;
+use crate::document::audit::Audit;
+use crate::document::drained_by::DrainedBy;
+use crate::document::finding::Verdict;
+use crate::gpustack::install::{Install, Installations};
+use crate::maintenance::audit::{self, AuditScope, Evaluator};
+
+use crate::commands::common::drain_flags::KubectlDrainFlags;
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{
+    self, DowntimeFlags, DryRunFlag, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags,
+};
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::common::{nodes, with};
+use crate::commands::reading::all_kinds;
+use crate::commands::rollout_preflight::resolve_workloads;
+
+/// Arguments of `audit`.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 unknown, or \
+        the cluster or a file cannot be read."
+)]
+pub struct AuditArgs {
+    /// Workloads to report on; all by default
+    ///
+    /// With -n, only the workloads of that namespace are reported.
+    #[arg(value_name = "KIND/NAME")]
+    pub workloads: Vec<String>,
+
+    /// Exit 1 on at-risk, unsafe or never
+    #[arg(long, value_parser = flags::view_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    pub fail_on: FailOn,
+
+    /// Ignore these findings in the verdict
+    ///
+    /// Separate several with commas.
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = flags::parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
+
+    /// The outages that are tolerated.
+    #[command(flatten)]
+    pub downtime: DowntimeFlags,
+
+    /// Where the objects come from.
+    #[command(flatten)]
+    pub source: SourceFlags,
+
+    /// The changes that are assumed.
+    #[command(flatten)]
+    pub with: WithFlags,
+
+    /// Whether the API server is asked about the changes.
+    #[command(flatten)]
+    pub dry_run: DryRunFlag,
+
+    /// The GPUStack installation.
+    #[command(flatten)]
+    pub install: InstallFlags,
+
+    /// How the answer is printed.
+    #[command(flatten)]
+    pub output: OutputFlags,
+}
+
+/// Returns an evaluator whose drains have the default flags of `drain-preflight`.
+pub(super) fn evaluator<'a>(
+    options: &'a ViewOptions,
+    install: Option<&'a Install<'a>>,
+    max_downtime: Option<Duration>,
+) -> Result<Evaluator<'a>, Failure> {
+    let matches = KubectlDrainFlags::augment_args(clap::Command::new("drain"))
+        .try_get_matches_from(["drain"]);
+    let defaults = matches.and_then(|it| KubectlDrainFlags::from_arg_matches(&it));
+    let defaults = defaults.map_err(|error| Failure::usage(error.to_string(), None))?;
+    let drain = DrainRequest {
+        nodes: Vec::new(),
+        flags: defaults.to_drain_flags()?,
+        flag_args: defaults.to_args(),
+        one_by_one: false,
+        later_nodes: Vec::new(),
+        drained_by: DrainedBy::KUBECTL,
+        accept: options.accept.clone(),
+        max_downtime,
+        kubectl: options.kubectl.clone(),
+        release: None,
+        namespace: None,
+    };
+    Ok(Evaluator { options, drain, install })
+}
+
+impl ReadOnlyCommand for AuditArgs {
+    type Document = Audit;
+
+    const NAME: &'static str = "audit";
+    const PREDICTS_DRAIN: bool = true;
+
+    fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags {
+            source: &self.source,
+            with: &self.with.with,
+            dry_run: self.dry_run.dry_run,
+            release: self.install.release.as_deref(),
+            output: &self.output,
+            accept: &self.accept,
+            fail_on: Some(self.fail_on),
+            watch: false,
+            since: None,
+            metrics_to: None,
+        }
+    }
+
+    fn max_downtime(&self) -> Option<Duration> {
+        self.downtime.max_downtime
+    }
+
+    fn permissions(&self) -> Permissions {
+        all_kinds::permissions()
+    }
+
+    fn repeat_args(&self) -> Vec<String> {
+        self.workloads.iter().cloned().chain(self.downtime.to_arg()).collect()
+    }
+
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        all_kinds::read(connection).await
+    }
+
+    /// `-n` selects the workloads to report on, so GPUStack may be in any namespace.
+    fn namespace(&self, _: &Snapshot, _: &ConnectionFlags) -> Option<String> {
+        None
+    }
+
+    fn assess(
+        &self,
+        snapshot: &Snapshot,
+        installations: &Installations<'_>,
+        options: &ViewOptions,
+    ) -> Result<(Audit, Verdict), Failure> {
+        let namespace = options.namespace.clone();
+        let connection =
+            ConnectionFlags { namespace: namespace.clone(), ..ConnectionFlags::default() };
+        let invocation = with::invocation(snapshot, &connection).with_default_command_namespace();
+        let named = resolve_workloads(
+            snapshot,
+            &self.workloads,
+            invocation.namespace(),
+            namespace.is_none(),
+        )?;
+        let scope = AuditScope { namespace, workloads: named.iter().map(workload_ref).collect() };
+        let evaluator = evaluator(options, installations.single(), self.downtime.max_downtime)?;
+        let document =
+            audit::assess(&evaluator, snapshot, &nodes::resolve(&[], None, snapshot)?, &scope);
+        if let Some(namespace) = scope
+            .namespace
+            .filter(|_| document.workloads.is_empty() && document.verdict == Verdict::Safe)
+        {
+            let hint = "name another with -n, or omit -n for the whole cluster".to_owned();
+            return Err(Failure::usage(
+                format!("namespace {namespace} has no workload"),
+                Some(hint),
+            ));
+        }
+        let verdict = document.verdict;
+        Ok((document, verdict))
+    }
+}

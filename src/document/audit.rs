@@ -1,0 +1,113 @@
+//! The result of `audit`.
+
+use serde::Serialize;
+
+use crate::document::action::PlanCommand;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::header::Header;
+
+/// What every drain, rollout and node failure does, and what to fix first.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Audit {
+    #[serde(flatten)]
+    pub header: Header,
+    /// The worst verdict of all events.
+    pub verdict: Verdict,
+    /// The changes that prevent the most harm, best first.
+    pub fixes: Vec<PermanentFix>,
+    /// The Helm values of all fixes for GPUStack, as YAML; absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub helm_values: Option<String>,
+    /// The problems that no listed fix prevents, worst first.
+    pub remaining: Vec<Problem>,
+    /// The outages that are by design.
+    pub unavoidable: Vec<Problem>,
+    /// Every workload, worst first.
+    pub workloads: Vec<WorkloadAudit>,
+    /// The findings of all events except those of severity `info`, worst first.
+    pub findings: Vec<Finding>,
+    /// Checks that could not be made.
+    pub not_assessed: Vec<NotAssessed>,
+    /// The problems of the worst event, worst first.
+    #[serde(skip)]
+    pub worst: Vec<Problem>,
+}
+
+/// The three things that can happen to a workload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub enum EventKind {
+    /// A node is drained.
+    Drain,
+    /// A workload is restarted.
+    Rollout,
+    /// A node fails.
+    NodeFailure,
+}
+
+/// A finding of one event.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Problem {
+    /// The kind of the event.
+    pub event: EventKind,
+    /// The node that is drained or fails; absent for a rollout.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node: Option<String>,
+    /// The code of the finding.
+    pub code: Code,
+    /// The object of the finding.
+    pub object: ObjectRef,
+    /// The message of the finding.
+    pub message: String,
+    /// The workload that it harms, or else the object.
+    #[serde(skip)]
+    pub subject: ObjectRef,
+    #[serde(skip)]
+    pub finding: Box<Finding>,
+}
+
+/// A change that was simulated against drains, rollouts and node failures.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct PermanentFix {
+    /// The change, in words.
+    pub text: String,
+    /// The commands, in order. Empty if it needs a new node, or if the workload may not scale.
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub commands: Vec<PlanCommand>,
+    /// The same change in GPUStack's Helm values, each as `KEY: VALUE`.
+    pub values: Vec<String>,
+    /// What to know before running the commands, one sentence each.
+    pub warnings: Vec<String>,
+    /// The problems that it prevents after the commands of the earlier fixes, worst first.
+    pub prevents: Vec<Problem>,
+}
+
+/// The worst verdict of a workload in each kind of event.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct WorkloadAudit {
+    /// Kind of the workload.
+    pub kind: String,
+    /// Namespace of the workload.
+    pub namespace: String,
+    /// Name of the workload.
+    pub name: String,
+    /// When any one node is drained.
+    pub drain: Verdict,
+    /// When it is restarted.
+    pub rollout: Verdict,
+    /// When any one node fails.
+    pub node_failure: Verdict,
+    /// The worst finding of each of the three.
+    #[serde(skip)]
+    pub worst: [Option<Box<Finding>>; 3],
+}

@@ -1,0 +1,192 @@
+//! Evaluates drains, rollouts and node failures, and weighs their problems.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::checks::failure::{self, FailureOptions};
+use crate::checks::results::ViewOptions;
+use crate::checks::rollout::{self};
+use crate::checks::workload_ref;
+use crate::cluster::objects::Pod;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::audit::{EventKind, Problem};
+use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Severity};
+use crate::document::harm::HarmClass;
+use crate::gpustack::install::{self, Install, Installations};
+use crate::kubernetes::selectors;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::maintenance::independent::evaluate_each;
+use crate::simulation::eviction::model::Effort;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Event {
+    Drain(String),
+    Rollout(WorkloadKey),
+    /// These nodes fail together.
+    Failure(Vec<String>),
+}
+
+impl Event {
+    pub(super) fn kind(&self) -> EventKind {
+        match self {
+            Self::Drain(_) => EventKind::Drain,
+            Self::Rollout(_) => EventKind::Rollout,
+            Self::Failure(_) => EventKind::NodeFailure,
+        }
+    }
+
+    pub(super) fn node(&self) -> Option<&String> {
+        match self {
+            Self::Drain(node) => Some(node),
+            Self::Failure(nodes) => nodes.first(),
+            Self::Rollout(_) => None,
+        }
+    }
+
+    /// Returns the drain and the failure of a node.
+    pub(super) fn of_node(node: &str) -> [Self; 2] {
+        [Self::Drain(node.to_owned()), Self::Failure(vec![node.to_owned()])]
+    }
+}
+
+/// The problems of each event that was evaluated.
+pub(super) type Outcomes = BTreeMap<Event, Vec<Problem>>;
+
+/// Evaluates events with the same options on any copy of a cluster.
+pub(crate) struct Evaluator<'a> {
+    pub options: &'a ViewOptions,
+    /// A drain without nodes, which has the flags.
+    pub drain: DrainRequest,
+    pub install: Option<&'a Install<'a>>,
+}
+
+impl Evaluator<'_> {
+    /// Returns the problems of some events, and what could not be checked. With `quick`, only a
+    /// few simulations are run.
+    pub(super) fn evaluate(
+        &self,
+        snapshot: &Snapshot,
+        events: &BTreeSet<Event>,
+        quick: bool,
+    ) -> (Outcomes, BTreeSet<NotAssessed>) {
+        let installations = self.install.map_or(Installations::None, |it| {
+            install::find(snapshot, Some(it.release), Some(it.namespace))
+        });
+        let effort = Effort { quick, ..Effort::default() };
+        let (options, max_downtime) = (self.options, self.drain.max_downtime);
+        let failure =
+            FailureOptions { options, install: installations.single(), max_downtime, effort };
+        let of_nodes = Vec::from_iter(events.iter().filter(|it| it.node().is_some()));
+        let results = evaluate_each(snapshot, &of_nodes, |baseline, event| match event {
+            Event::Failure(nodes) => {
+                let document = failure::assess(baseline, nodes, &failure);
+                (problems(snapshot, event, document.findings), document.not_assessed)
+            }
+            _ => {
+                let nodes = Vec::from_iter(event.node().cloned());
+                let request = DrainRequest { nodes, ..self.drain.clone() };
+                let summary =
+                    preflight::summarize_drain_with(baseline, &installations, &request, effort);
+                (problems(snapshot, event, summary.findings), summary.not_assessed)
+            }
+        });
+        let (mut outcomes, mut not_assessed) = (Outcomes::new(), BTreeSet::new());
+        for (event, (problems, gaps)) in of_nodes.into_iter().zip(results) {
+            outcomes.insert(event.clone(), problems);
+            not_assessed.extend(gaps);
+        }
+        let keys = events
+            .iter()
+            .filter_map(|it| if let Event::Rollout(key) = it { Some(key) } else { None });
+        let keys = Vec::from_iter(keys.cloned());
+        if !keys.is_empty() {
+            let options = rollout::Options { each: None, max_downtime, request: options };
+            let (by_workload, gaps) = rollout::assess_separately(snapshot, &keys, &options);
+            not_assessed.extend(gaps);
+            for (key, findings) in keys.into_iter().zip(by_workload) {
+                let event = Event::Rollout(key);
+                outcomes.insert(event.clone(), problems(snapshot, &event, findings));
+            }
+        }
+        (outcomes, not_assessed)
+    }
+}
+
+/// Keeps the findings above `info`, and names the workload that each harms.
+pub(super) fn problems(snapshot: &Snapshot, event: &Event, findings: Vec<Finding>) -> Vec<Problem> {
+    let findings = findings.into_iter().filter(|it| it.severity > Severity::Info);
+    let problem = |mut finding: Finding| {
+        finding.node = event.node().cloned();
+        let own = if let Event::Rollout(key) = event { Some(workload_ref(key)) } else { None };
+        let subject =
+            subject(snapshot, &finding).or(own.filter(|_| finding.object.namespace.is_none()));
+        Problem {
+            event: event.kind(),
+            node: finding.node.clone(),
+            code: finding.code,
+            object: finding.object.clone(),
+            message: finding.message.clone(),
+            subject: subject.unwrap_or_else(|| finding.object.clone()),
+            finding: Box::new(finding),
+        }
+    };
+    findings.map(problem).collect()
+}
+
+/// Returns the workload behind the pod, the PDB or the Service that a finding is about.
+fn subject(snapshot: &Snapshot, finding: &Finding) -> Option<ObjectRef> {
+    std::iter::once(&finding.object).chain(&finding.aliases).find_map(|object| {
+        let (namespace, name) = (object.namespace.as_deref()?, &object.name);
+        let find = |selects: &dyn Fn(&Pod) -> bool| {
+            snapshot.pods.loaded_in_namespace(namespace).find(|it| selects(it))
+        };
+        let pod = match object.kind.as_str() {
+            "Pod" => snapshot.pods.find(namespace, name),
+            "PodDisruptionBudget" => {
+                let selector = snapshot.budgets.find(namespace, name)?.spec.selector.as_ref()?;
+                find(&|pod| selectors::matches(selector, &pod.metadata.labels))
+            }
+            "Service" => {
+                let selector = &snapshot.services.find(namespace, name)?.spec.selector;
+                find(&|pod| {
+                    !selector.is_empty()
+                        && selector.iter().all(|(key, it)| pod.metadata.labels.get(key) == Some(it))
+                })
+            }
+            _ => return Some(object.clone()),
+        };
+        workloads::workload_key(snapshot, pod?).as_ref().map(workload_ref)
+    })
+}
+
+/// Returns whether an outage needs a person, or loses data that matters.
+pub(super) fn is_lasting(finding: &Finding) -> bool {
+    finding.harm.class >= HarmClass::NeedsAction
+}
+
+/// Rates the harm of a problem, so that the gains of fixes can be compared.
+pub(super) fn weight(Problem { finding, .. }: &Problem) -> i64 {
+    let harm = match finding.harm.class {
+        _ if !finding.affects_verdict() || finding.severity == Severity::Unknown => 0,
+        HarmClass::Degraded => 1,
+        HarmClass::Outage => 4,
+        HarmClass::Extension | HarmClass::MinorDataLoss => 8,
+        HarmClass::Dependency => 16,
+        HarmClass::Platform => 24,
+        HarmClass::NeedsAction => 40,
+        HarmClass::DataLoss => 60,
+        HarmClass::Cascade => 100,
+    };
+    let factors = [finding.severity == Severity::Unsafe, finding.certainty == Certainty::Certain];
+    factors.into_iter().fold(harm, |harm, applies| if applies { 2 * harm } else { harm })
+}
+
+/// Returns the harm of one event. A workload counts once, with its worst problem.
+pub(super) fn total_weight<'p>(problems: impl Iterator<Item = &'p Problem>) -> i64 {
+    let mut worst: BTreeMap<&ObjectRef, i64> = BTreeMap::new();
+    for problem in problems {
+        let known = worst.entry(&problem.subject).or_default();
+        *known = weight(problem).max(*known);
+    }
+    worst.into_values().sum()
+}

@@ -1,0 +1,145 @@
+//! Applies the fixes of `audit` in seeded clusters, and checks the gains that they promise.
+
+use std::path::Path;
+use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+use std::{env, fs, thread};
+
+use libtest_mimic::Trial;
+use serde_json::{Value, json};
+
+use crate::api::{has_condition, str_at};
+use crate::harness::{self, Harness, plugin_binary};
+
+/// Holds the seed for the process of a trial.
+pub const AUDIT_ENV_VAR: &str = "CONTROL_PLANE_AUDIT";
+
+/// Returns a trial for each seed of `AUDITS=FIRST..LAST`, or for two.
+pub fn trials() -> Vec<Trial> {
+    let range = env::var("AUDITS").unwrap_or_else(|_| "1..2".to_owned());
+    let (first, last) = range.split_once("..").expect("AUDITS=FIRST..LAST");
+    let seeds = first.parse::<u64>().expect("a seed")..=last.parse().expect("a seed");
+    let trial = |seed: u64| {
+        Trial::test(format!("audit-{seed}"), move || {
+            harness::run_isolated_trial(&[(AUDIT_ENV_VAR, Path::new(&seed.to_string()))])
+        })
+    };
+    seeds.map(trial).collect()
+}
+
+/// Returns a cluster whose three Deployments each have one of the faults that `audit` fixes.
+fn generate(seed: u64) -> String {
+    let mut rng = fastrand::Rng::with_seed(seed);
+    let nodes = Vec::from_iter((1..=rng.usize(3..=4)).map(|it| format!("n{it}")));
+    let (mut objects, mut place) = (Vec::new(), json!({}));
+    for name in ["a", "b", "c"] {
+        let (mut labels, selector) = (json!({"app": name}), json!({"matchLabels": {"app": name}}));
+        let mut spec = json!({"terminationGracePeriodSeconds": 1, "containers": [{"name": "main", "image": "example"}]});
+        let node = &nodes[rng.usize(..nodes.len())];
+        let on = match rng.usize(..4) {
+            0 => {
+                labels["app.kubernetes.io/name"] = "metrics-server".into();
+                vec![node]
+            }
+            1 => vec![node, node],
+            2 => {
+                objects.push(json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+                    "metadata": {"name": name, "namespace": "app"}, "spec": {"selector": selector, "minAvailable": 2}}));
+                nodes.iter().take(2).collect()
+            }
+            _ => {
+                let term =
+                    json!({"topologyKey": "kubernetes.io/hostname", "labelSelector": selector});
+                spec["affinity"] = json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}});
+                nodes.iter().take(3).collect()
+            }
+        };
+        objects.push(json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": "app"},
+            "spec": {"replicas": on.len(), "selector": selector, "template": {"metadata": {"labels": labels}, "spec": spec}}}));
+        place[format!("Deployment/app/{name}")] = json!(on);
+    }
+    let state = json!({"kind": "State", "title": "audit", "rule": "fixes prevent what they promise", "place": place,
+        "nodes": Vec::from_iter(nodes.iter().map(|it| json!({"name": it}))), "steps": [{"drain": {"nodes": ["n1"]}}]});
+    Vec::from_iter(std::iter::once(&state).chain(&objects).map(Value::to_string)).join("\n---\n")
+}
+
+fn kubectl(harness: &Harness, line: &str) -> bool {
+    harness.cluster.run_kubectl(&shlex::split(line).expect("a command")).status.success()
+}
+
+fn wait_for_rollouts(harness: &Harness) -> bool {
+    kubectl(harness, "rollout status deployment -n app --timeout=90s")
+}
+
+/// Returns the nodes of a workload's Ready pods.
+fn ready_nodes(harness: &Harness, name: &str) -> Vec<String> {
+    let pods = harness.api.list(&format!("/api/v1/namespaces/app/pods?labelSelector=app%3D{name}"));
+    let ready = pods
+        .iter()
+        .filter(|it| has_condition(it, "Ready") && it["metadata"]["deletionTimestamp"].is_null());
+    ready.map(|it| str_at(it, "/spec/nodeName").to_owned()).collect()
+}
+
+/// Returns whether the event finishes, and the workload has a Ready pod throughout.
+fn holds(harness: &Harness, problem: &Value) -> bool {
+    let (name, node) = (str_at(problem, "/object/name"), str_at(problem, "/node"));
+    let (is_over, mut stays_up) = (AtomicBool::new(false), true);
+    let finishes = thread::scope(|scope| {
+        let event = scope.spawn(|| {
+            let finishes = match str_at(problem, "/event") {
+                "drain" => {
+                    // Another workload's PDB may block the node, until its own fix.
+                    let drain = format!("drain {node} --pod-selector=app={name} --timeout=60s");
+                    kubectl(harness, &drain) & kubectl(harness, &format!("uncordon {node}"))
+                }
+                "rollout" => kubectl(harness, &format!("rollout restart deployment/{name} -n app")),
+                _ => ready_nodes(harness, name).iter().any(|it| it != node),
+            };
+            let finishes = finishes & wait_for_rollouts(harness);
+            is_over.store(true, Ordering::Relaxed);
+            finishes
+        });
+        while !is_over.load(Ordering::Relaxed) && !event.is_finished() {
+            stays_up &= !ready_nodes(harness, name).is_empty();
+            thread::sleep(Duration::from_millis(50));
+        }
+        event.join().expect("the event")
+    });
+    finishes && stays_up
+}
+
+pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
+    let state = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&state, generate(seed.to_string_lossy().parse().expect("a seed"))).unwrap();
+    Harness::run(state.path(), components, |harness| {
+        assert!(wait_for_rollouts(harness), "the cluster does not start");
+        let mut audit = Command::new(plugin_binary());
+        let output = audit
+            .args(["audit", "-o", "json"])
+            .env("KUBECONFIG", &harness.cluster.kubeconfig)
+            .output()
+            .unwrap();
+        let document: Value =
+            serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
+        let items = |list: &Value| list.as_array().cloned().unwrap_or_default();
+        let mut promised = Vec::new();
+        for fix in items(&document["fixes"]).iter().filter(|it| it["commands"] != json!([])) {
+            for command in items(&fix["commands"]) {
+                let line = command.as_str().unwrap().trim_start_matches("kubectl ");
+                assert!(kubectl(harness, line) && wait_for_rollouts(harness), "{command}");
+            }
+            promised.extend(items(&fix["prevents"]));
+        }
+        // The failures come first, because the other events move pods.
+        promised.sort_by_key(|it| it["event"] != "nodeFailure");
+        let broken = Vec::from_iter(
+            promised
+                .iter()
+                .filter(|it| !holds(harness, it))
+                .map(|it| format!("still happens: {it}")),
+        );
+        println!("{} of {} gains hold", promised.len() - broken.len(), promised.len());
+        broken
+    })
+}

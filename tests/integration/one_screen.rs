@@ -1,0 +1,79 @@
+//! Checks that long answers are shortened, and that gates explain themselves.
+
+use serde_json::{Value, json};
+use tempfile::NamedTempFile;
+
+use std::process::Command;
+
+/// Writes a cluster in which 30 workloads go down with `n1`.
+fn crowded_cluster(annotation: &str) -> NamedTempFile {
+    let ready = json!([{"type": "Ready", "status": "True"}]);
+    let mut items = Vec::from_iter(["n1", "n2"].map(|name| {
+        json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
+            "status": {"allocatable": {"cpu": "8", "pods": "110"}, "conditions": ready}})
+    }));
+    for name in (0..30).map(|index| format!("application-{index}")) {
+        let (labels, containers) = (json!({"app": name}), json!([{"name": "main"}]));
+        items.push(json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
+            "metadata": {"name": name, "namespace": "app", "uid": name, "annotations": {"gpustack-ha/accept": annotation}},
+            "spec": {"replicas": 1, "selector": {"matchLabels": labels},
+                "template": {"metadata": {"labels": labels}, "spec": {"containers": containers}}}}));
+        items.push(json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": format!("{name}-0"), "namespace": "app", "labels": labels, "ownerReferences":
+                [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": name, "controller": true}]},
+            "spec": {"nodeName": "n1", "containers": containers}, "status": {"phase": "Running", "conditions": ready}}));
+    }
+    let file = NamedTempFile::new().unwrap();
+    serde_json::to_writer(
+        &file,
+        &json!({"apiVersion": "v1", "kind": "List", "items": Value::from(items)}),
+    )
+    .unwrap();
+    file
+}
+
+/// Returns the standard output and the standard error of a command at 80 columns.
+fn run(arguments: &str, cluster: &NamedTempFile) -> [String; 2] {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    command.args(arguments.split(' ')).args(["--complete", "-f"]).arg(cluster.path());
+    let output = command.env("COLUMNS", "80").env("KUBERC", "off").output().unwrap();
+    [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap())
+}
+
+#[test]
+fn answers_with_many_problems_fit_on_one_screen() {
+    let cluster = crowded_cluster("");
+    for arguments in ["audit", "drain-preflight n1", "rollout-preflight -A", "node-failure n1"] {
+        let [page, _] = run(arguments, &cluster);
+        let is_command = |it: &&str| it.trim_start().starts_with("kubectl ");
+        assert!(page.lines().filter(|it| !is_command(it)).count() <= 23, "{page}");
+        assert!(page.lines().take_while(|it| !it.is_empty()).count() <= 5, "{page}");
+        assert_eq!(page.matches("-o wide").count(), 1, "{page}");
+        assert!(run(&format!("{arguments} -o wide"), &cluster)[0].contains("application-29"));
+    }
+}
+
+#[test]
+fn a_gate_says_why_it_passes() {
+    let cluster = crowded_cluster("");
+    assert!(run("node-failure n1 --fail-on never", &cluster)[0].contains("The gate passes"));
+    assert!(!run("node-failure n1", &cluster)[0].contains("The gate passes"));
+    assert!(!run("node-failure n1 --fail-on never -o github", &cluster)[0].contains("::error"));
+    assert!(run("node-failure n1 -o github", &cluster)[0].contains("::error"));
+}
+
+#[test]
+fn max_downtime_says_what_it_does_not_cover() {
+    let [page, _] = run("node-failure n1 --max-downtime 1h", &crowded_cluster(""));
+    let words = Vec::from_iter(page.split_whitespace()).join(" ");
+    assert!(
+        words.contains("may not end by itself. --accept failure-stays-down=application-0"),
+        "{page}"
+    );
+}
+
+#[test]
+fn a_misspelled_annotation_gets_a_warning() {
+    let [_, errors] = run("drain-preflight n1", &crowded_cluster("single-replicas"));
+    assert_eq!(errors.matches("did you mean single-replica?").count(), 1, "{errors}");
+}
