@@ -35,6 +35,19 @@ fn tip_for_flag(error: &mut Error, words: &[OsString]) -> Option<String> {
     if clap_tip.is_some_and(|tip| tip.contains(&format!("-- {flag}"))) {
         error.remove(ContextKind::Suggested);
     }
+    let has = |command: &str| words.iter().any(|word| word == command);
+    match flag.as_str() {
+        "-A" | "--all" if has("verify") || has("audit") => {
+            return Some("'kubectl gpustack-ha audit' checks all namespaces by default".to_owned());
+        }
+        "-A" | "--all" if has("drain-preflight") || has("node-failure") => {
+            return Some("all namespaces are always checked; --each checks every node".to_owned());
+        }
+        "-f" | "--filename" if words.get(1).is_some_and(|word| *word == *flag) => {
+            return Some(format!("put {flag} after the command"));
+        }
+        _ => {}
+    }
     let changes_a_cluster = words.iter().any(|word| word == "drain" || word == "failover-drill");
     (changes_a_cluster && FILE_FLAGS.contains(&flag.as_str())).then(|| {
         format!(

@@ -292,7 +292,7 @@ pub type FindingKey = (Code, ObjectRef);
 impl Finding {
     /// Completes a headline about the finding with its condition and its effect.
     pub(crate) fn qualify(&self, text: &str) -> String {
-        let condition = self.condition.iter().map(|it| format!(", {it}"));
+        let condition = self.condition.iter().map(|it| format!(". That holds {it}"));
         let effect = self.effect.iter().map(|it| format!(". During that time, {it}"));
         std::iter::once(text.trim_end_matches('.').to_owned())
             .chain(condition)

@@ -105,6 +105,7 @@ impl Table {
     pub(super) fn shorten(&mut self, least: usize) -> bool {
         let is_removed = !self.is_essential && self.rows.len() > least && self.rows.pop().is_some();
         self.rows.last_mut().into_iter().for_each(|last| last.shares_notes_with_next = false);
+        self.drop_empty_columns();
         is_removed
     }
 

@@ -215,10 +215,8 @@ impl Manifests {
         omitted: OmittedFields,
     ) -> Result<Applied, String> {
         let answer = |object| snapshot.change_lookups.answers.get(&ObjectId::of(object));
-        let mut results: BTreeMap<
-            (Kind, &str, &str),
-            (WorkloadKey, Result<ObjectEdit, Rejection>),
-        > = BTreeMap::new();
+        let mut results: BTreeMap<_, (WorkloadKey, Result<ObjectEdit, Rejection>)> =
+            BTreeMap::new();
         for manifest in &self.objects {
             let Some(document) = &manifest.object else { continue };
             let key = (manifest.kind, manifest.namespace.as_str(), manifest.name.as_str());

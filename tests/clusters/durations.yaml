@@ -110,7 +110,7 @@ cases:
       /losses/0/name: x-dns
       /losses/1/name: model
       /losses/2/name: admin
-      /headline/text: Draining mixed finishes, but x-dns (~10s), model (~11m) and admin (~10s) have no Ready pod until a replacement is Ready.
+      /headline/text: Draining mixed finishes, but x-dns (~10s), model (~11m) and admin (~10s) have no Ready pod until a replacement is Ready. During that time, cluster DNS is down, so no pod can resolve a name.
   the advice changes nothing for a tolerated outage:
     ask: [mixed, --max-downtime, 1m]
     verdict: at-risk

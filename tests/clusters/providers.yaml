@@ -22,7 +22,7 @@ cases:
   the drain of one of three monitors is safe:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0}
   the drain of two of three monitors is unsafe:
-    {ask: [n1, n2], verdict: unsafe, outcome: finishes, exit: 1, shows: [no quorum]}
+    {ask: [n1, n2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], shows: [no quorum]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: nfs, namespace: storage}, spec: {selector: {app: nfs}, ports: [{port: 2049}]}}
 ---

@@ -2,7 +2,6 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use std::{env, fs, thread};
 
@@ -10,6 +9,7 @@ use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{has_condition, str_at};
+use crate::cluster::Cluster;
 use crate::harness::{self, Harness, plugin_binary};
 
 /// Holds the seed for the process of a trial.
@@ -64,12 +64,12 @@ fn generate(seed: u64) -> String {
     Vec::from_iter(std::iter::once(&state).chain(&objects).map(Value::to_string)).join("\n---\n")
 }
 
-fn kubectl(harness: &Harness, line: &str) -> bool {
-    harness.cluster.run_kubectl(&shlex::split(line).expect("a command")).status.success()
+fn kubectl(cluster: &Cluster, line: &str) -> bool {
+    cluster.run_kubectl(&shlex::split(line).expect("a command")).status.success()
 }
 
-fn wait_for_rollouts(harness: &Harness) -> bool {
-    kubectl(harness, "rollout status deployment -n app --timeout=90s")
+fn wait_for_rollouts(cluster: &Cluster) -> bool {
+    kubectl(cluster, "rollout status deployment -n app --timeout=90s")
 }
 
 /// Returns the nodes of a workload's Ready pods.
@@ -84,23 +84,22 @@ fn ready_nodes(harness: &Harness, name: &str) -> Vec<String> {
 /// Returns whether the event finishes, and the workload has a Ready pod throughout.
 fn holds(harness: &Harness, problem: &Value) -> bool {
     let (name, node) = (str_at(problem, "/object/name"), str_at(problem, "/node"));
-    let (is_over, mut stays_up) = (AtomicBool::new(false), true);
+    let runs_elsewhere = ready_nodes(harness, name).iter().any(|it| it != node);
+    let (cluster, mut stays_up) = (&harness.cluster, true);
     let finishes = thread::scope(|scope| {
         let event = scope.spawn(|| {
             let finishes = match str_at(problem, "/event") {
                 "drain" => {
                     // Another workload's PDB may block the node, until its own fix.
                     let drain = format!("drain {node} --pod-selector=app={name} --timeout=60s");
-                    kubectl(harness, &drain) & kubectl(harness, &format!("uncordon {node}"))
+                    kubectl(cluster, &drain) & kubectl(cluster, &format!("uncordon {node}"))
                 }
-                "rollout" => kubectl(harness, &format!("rollout restart deployment/{name} -n app")),
-                _ => ready_nodes(harness, name).iter().any(|it| it != node),
+                "rollout" => kubectl(cluster, &format!("rollout restart deployment/{name} -n app")),
+                _ => runs_elsewhere,
             };
-            let finishes = finishes & wait_for_rollouts(harness);
-            is_over.store(true, Ordering::Relaxed);
-            finishes
+            finishes & wait_for_rollouts(cluster)
         });
-        while !is_over.load(Ordering::Relaxed) && !event.is_finished() {
+        while !event.is_finished() {
             stays_up &= !ready_nodes(harness, name).is_empty();
             thread::sleep(Duration::from_millis(50));
         }
@@ -113,7 +112,7 @@ pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
     let state = tempfile::NamedTempFile::new().unwrap();
     fs::write(&state, generate(seed.to_string_lossy().parse().expect("a seed"))).unwrap();
     Harness::run(state.path(), components, |harness| {
-        assert!(wait_for_rollouts(harness), "the cluster does not start");
+        assert!(wait_for_rollouts(&harness.cluster), "the cluster does not start");
         let mut audit = Command::new(plugin_binary());
         let output = audit
             .args(["audit", "-o", "json"])
@@ -127,7 +126,10 @@ pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
         for fix in items(&document["fixes"]).iter().filter(|it| it["commands"] != json!([])) {
             for command in items(&fix["commands"]) {
                 let line = command.as_str().unwrap().trim_start_matches("kubectl ");
-                assert!(kubectl(harness, line) && wait_for_rollouts(harness), "{command}");
+                assert!(
+                    kubectl(&harness.cluster, line) && wait_for_rollouts(&harness.cluster),
+                    "{command}"
+                );
             }
             promised.extend(items(&fix["prevents"]));
         }

@@ -242,7 +242,7 @@ impl<'a> Assessment<'a> {
         deployment.metadata.namespace = key.namespace.clone().into();
         deployment.metadata.name = format!("{}-hook", key.name);
         deployment.spec.template = template.clone();
-        let rollout = Rollout::update(None, Workload::Deployment(deployment.into()));
+        let rollout = Rollout::update(None, Workload::Deployment(deployment));
         let simulator = Simulator::new(Placement::new(cluster));
         let prediction = simulator.predict(slice::from_ref(&rollout));
         self.gaps.extend(prediction.gaps);
