@@ -57,8 +57,12 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
             provided.describe_conditions()
         ))));
     }
-    let to_do = accepted_reminder(&doc.findings).or_else(|| to_do_text(doc));
-    notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
+    let reminder = accepted_reminder(&doc.findings);
+    let takes_source_args = reminder.is_none() && unread_data_finding(doc).is_none();
+    let to_do = reminder.or_else(|| to_do_text(doc));
+    notes.extend(
+        to_do.map(|text| Prose { takes_source_args, ..Prose::labelled(TO_DO_LABEL, text) }),
+    );
     if let Some(by) = &doc.by {
         notes.push(Prose::text(format!("Each node as if {} drained it alone.", by.title)));
     }
@@ -170,9 +174,10 @@ fn to_do_text(doc: &PerNodePreflights) -> Option<String> {
     }
     // Nodes are sorted worst first, so the least disruptive one is last.
     let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe);
+    let by = doc.by.as_ref().map(|it| format!(" --by {}", it.name)).unwrap_or_default();
     let safe = safe.map(|row| format!(" You can start with {}, which is safe.", row.node));
     Some(format!(
-        "run `drain-preflight {}` for the fix of the worst node.{}",
+        "run `drain-preflight {}{by}` for the fix of the worst node.{}",
         worst.node,
         safe.unwrap_or_default()
     ))

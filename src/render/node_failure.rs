@@ -411,10 +411,13 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
             }
             _ => first.nodes.join(" "),
         };
-        notes.push(Prose::labelled(
-            TO_DO_LABEL,
-            format!("see the details with `kubectl gpustack-ha node-failure {nodes}`."),
-        ));
+        notes.push(
+            Prose::labelled(
+                TO_DO_LABEL,
+                format!("see the details with `kubectl gpustack-ha node-failure {nodes}`."),
+            )
+            .with_source_args(),
+        );
     }
     notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
     Headline {

@@ -185,6 +185,8 @@ pub struct Prose {
     pub text: String,
     /// Whether it is the first thing to go when the page is shortened.
     pub is_aside: bool,
+    /// Whether its first command in backticks gets the flags that select the cluster.
+    pub takes_source_args: bool,
 }
 
 /// The displayed form of a finding, or of a group of similar findings.
@@ -245,7 +247,18 @@ impl FindingItem {
 impl Prose {
     /// Creates a paragraph with a label.
     pub(crate) fn labelled(label: impl Into<String>, text: impl Into<String>) -> Self {
-        Self { depth: 0, label: label.into(), text: text.into(), is_aside: false }
+        Self {
+            depth: 0,
+            label: label.into(),
+            text: text.into(),
+            is_aside: false,
+            takes_source_args: false,
+        }
+    }
+
+    /// Marks a paragraph that suggests another command for the same cluster.
+    pub(crate) fn with_source_args(self) -> Self {
+        Self { takes_source_args: true, ..self }
     }
 
     /// Creates a paragraph that a shortened page omits, such as a pointer to `-o wide`.
@@ -297,6 +310,19 @@ impl Page {
     /// Lets the terminal's default output omit details, so that it fits on one screen.
     pub(crate) fn for_one_screen(self) -> Self {
         Self { is_for_one_screen: true, ..self }
+    }
+
+    /// Adds flags to the commands that the headline suggests.
+    pub(crate) fn add_source_args(&mut self, args: &[String]) {
+        let args = String::from_iter(args.iter().map(|it| format!(" {it}")));
+        for block in self.sections.iter_mut().flat_map(|section| &mut section.blocks) {
+            let Block::Headline(headline) = block else { continue };
+            for note in headline.notes.iter_mut().filter(|it| it.takes_source_args) {
+                if let Some((end, _)) = note.text.match_indices('`').nth(1) {
+                    note.text.insert_str(end, &args);
+                }
+            }
+        }
     }
 
     /// Adds a line below the verdict.

@@ -473,6 +473,7 @@ fn summarize_daemon_sets(doc: &PlacementStatus) -> Option<Block> {
     let sets: Vec<String> = doc
         .daemon_sets
         .iter()
+        .filter(|set| set.desired > 0 || set.ready > 0)
         .map(|set| format!("{} {}/{}", set.name, set.ready, set.desired))
         .collect();
     (!sets.is_empty()).then(|| {

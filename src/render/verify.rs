@@ -53,13 +53,35 @@ fn describe_unmet(check: &VerifyCheck) -> String {
     problem.to_owned()
 }
 
+impl Verification {
+    /// Returns the findings from which the to-do is taken. If the headline names a component that
+    /// stays down, those are its own, unless others are more severe.
+    fn findings_to_fix_first(&self) -> Vec<Finding> {
+        let stays_down = self.components.iter().find(|component| {
+            component.loss_of_node.iter().any(|it| it.outage.is_some_and(|it| it.may_stay_down()))
+        });
+        let worst = view::most_urgent_finding(&self.findings).map(|it| it.severity);
+        let own = self.findings.iter().filter(|it| {
+            it.affects_verdict()
+                && Some(it.severity) == worst
+                && stays_down.is_some_and(|own| own.name == it.object.name)
+        });
+        let own = Vec::from_iter(own.cloned());
+        if own.is_empty() || self.survives_any_node != Some(false) {
+            self.findings.clone()
+        } else {
+            own
+        }
+    }
+}
+
 impl Report for Verification {
     fn page(&self, wide: bool) -> Page {
         let conditional = self.header.provided.is_some();
         let healthy_text =
             if conditional { "Nothing that was read fails" } else { self.survives.as_str() };
-        let mut headline =
-            view::headline(&self.header, self.verdict, &self.findings, healthy_text, wide);
+        let urgent = self.findings_to_fix_first();
+        let mut headline = view::headline(&self.header, self.verdict, &urgent, healthy_text, wide);
         // The statement about surviving a node loss already implies these findings.
         let implied = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
         headline.text = match view::most_urgent_finding(&self.findings) {
@@ -81,8 +103,8 @@ impl Report for Verification {
             _ => with_period(&self.survives),
         };
         if self.survives_any_node == Some(false) {
-            let text = "For all workloads, and what to fix first: kubectl gpustack-ha audit";
-            headline.notes.push(Prose::text(text));
+            let text = "For all workloads, run `kubectl gpustack-ha audit`.";
+            headline.notes.push(Prose::text(text).with_source_args());
         }
         let headline_text = headline.text.clone();
         let mut page = Page::new("Verification");

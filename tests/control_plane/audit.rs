@@ -74,7 +74,8 @@ fn wait_for_rollouts(cluster: &Cluster) -> bool {
 
 /// Returns the nodes of a workload's Ready pods.
 fn ready_nodes(harness: &Harness, name: &str) -> Vec<String> {
-    let pods = harness.api.list(&format!("/api/v1/namespaces/app/pods?labelSelector=app%3D{name}"));
+    let mut pods = harness.api.list("/api/v1/namespaces/app/pods");
+    pods.retain(|it| it["metadata"]["labels"]["app"] == name);
     let ready = pods
         .iter()
         .filter(|it| has_condition(it, "Ready") && it["metadata"]["deletionTimestamp"].is_null());

@@ -57,7 +57,7 @@ pub(crate) fn add_outlooks(
 
 /// Returns the nodes that run all Ready replicas of a workload, those with the most such workloads
 /// first.
-pub(crate) fn nodes_by_outages(components: &[ComponentPlacement]) -> Vec<String> {
+fn nodes_by_outages(components: &[ComponentPlacement]) -> Vec<String> {
     let mut outages: BTreeMap<&str, usize> = BTreeMap::new();
     for loss in components.iter().filter_map(ComponentPlacement::node_loss_causing_outage) {
         *outages.entry(&loss.node).or_default() += 1;

@@ -14,14 +14,12 @@ use crate::document::finding::{Finding, ObjectRef, Verdict};
 use crate::document::header::Header;
 use crate::document::leases::LeaseStatus;
 use crate::document::phrasing::pluralize;
-use crate::document::placement::ComponentPlacement;
 use crate::document::placement::PlacementStatus;
 use crate::document::verify::{Verification, VerifyCheck};
 use crate::gpustack::install::Install;
 use crate::gpustack::serving;
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::pdb_analysis::BestCase;
-use std::cmp::Reverse;
 
 use super::results::{
     ViewOptions, build_header, finalize_findings, install_not_found, sort_findings,
@@ -136,7 +134,7 @@ pub(crate) fn assess(
 ) -> Verification {
     let request = &scoped_request(install, request);
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
-    let Views { mut placement, budgets, leases, mut findings } = Views::assess(&facts, request);
+    let Views { mut placement, budgets, leases, findings } = Views::assess(&facts, request);
     if simulates_failures {
         outlook::add_outlooks(&mut placement.rows.components, snapshot, install, request);
     }
@@ -166,9 +164,6 @@ pub(crate) fn assess(
         true => (None, survival::summarize_workloads(&placement, is_fully_read)),
         false => survival::summarize_install(&facts, &placement, is_fully_read),
     };
-    if survives_any_node == Some(false) {
-        put_worst_node_first(&mut findings, &placement.components);
-    }
     let parts = [&placement.header, &budgets.header, &leases.header];
     let open =
         ConditionalResult::combine(parts.into_iter().filter_map(|header| header.provided.as_ref()));
@@ -183,16 +178,6 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
-}
-
-/// Orders the findings of each severity so that the to-do is about the node that takes down most.
-fn put_worst_node_first(findings: &mut [Finding], components: &[ComponentPlacement]) {
-    let nodes = outlook::nodes_by_outages(components);
-    findings.sort_by_cached_key(|Finding { severity, object, .. }| {
-        let own = components.iter().find(|it| it.name == object.name);
-        let loss = own.and_then(ComponentPlacement::node_loss_causing_outage);
-        (Reverse(*severity), loss.is_none_or(|it| Some(&it.node) != nodes.first()))
-    });
 }
 
 /// Returns the findings for the control plane and for autoscalers in the workloads' namespaces.

@@ -1,4 +1,5 @@
-//! Explains how `--fail-on` and `--max-downtime` lead to the exit code.
+//! Explains how `--fail-on` and `--max-downtime` lead to the exit code, and keeps the user's flags in
+//! suggested commands.
 
 use std::time::Duration;
 
@@ -31,6 +32,8 @@ pub(super) struct Gated<'a, D> {
     pub exit: u8,
     pub fail_on: Option<FailOn>,
     pub max_downtime: Option<Duration>,
+    /// The flags that select the cluster and its changes, quoted for a shell.
+    pub source_args: &'a [String],
 }
 
 impl<D: Report> Gated<'_, D> {
@@ -77,6 +80,7 @@ impl<D: Serialize> Serialize for Gated<'_, D> {
 impl<D: Report> Report for Gated<'_, D> {
     fn page(&self, wide: bool) -> Page {
         let mut page = self.document.page(wide);
+        page.add_source_args(self.source_args);
         let passed = self.why_passed().map(|why| format!("The gate passes, because {why}."));
         page.gate = match self.fail_on {
             _ if passed.is_some() => Gate::Passed,

@@ -27,6 +27,7 @@ use crate::commands::common::rbac::{self, Permissions};
 use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
 use crate::text::escape;
+use crate::text::shell::shell_quote;
 use crate::what_if;
 
 /// Flags shared by all read-only commands.
@@ -179,6 +180,7 @@ pub async fn run<C: ReadOnlyCommand>(
     }
     let mut exit = exit_code(command, &document, verdict);
     let (fail_on, max_downtime) = (flags.fail_on, command.max_downtime());
+    let source_args = &source_args(&flags, connection);
     match flags.since {
         Some(file) => {
             let (changes, has_unknowns) =
@@ -191,15 +193,28 @@ pub async fn run<C: ReadOnlyCommand>(
                 };
             }
             let document = &DocumentWithDiff::new(&document, &changes);
-            output::print(&Gated { document, verdict, exit, fail_on, max_downtime }, flags.output)?;
+            output::print(
+                &Gated { document, verdict, exit, fail_on, max_downtime, source_args },
+                flags.output,
+            )?;
         }
         None => output::print(
-            &Gated { document: &document, verdict, exit, fail_on, max_downtime },
+            &Gated { document: &document, verdict, exit, fail_on, max_downtime, source_args },
             flags.output,
         )?,
     }
     output::warn_unmatched_accepts(flags.accept, &document);
     Ok(exit)
+}
+
+/// Returns the flags with which another command sees the same cluster.
+fn source_args(flags: &CommonFlags<'_>, connection: &ConnectionFlags) -> Vec<String> {
+    let files =
+        flags.source.filename.iter().map(|it| format!("-f {}", shell_quote(&it.to_string_lossy())));
+    let changes =
+        flags.with.iter().map(|it| format!("--with {}", shell_quote(&what_if::redact(it))));
+    let complete = flags.source.complete.then(|| "--complete".to_owned());
+    files.chain(complete).chain(changes).chain(connection.to_shell_args()).collect()
 }
 
 /// Builds the request for the checks, including the connection flags for suggested commands.
