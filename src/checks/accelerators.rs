@@ -233,27 +233,27 @@ fn describe_rejection_despite_room(
     (pod, row): (&Pod, &EvictionRow),
     requested: &BTreeMap<String, i64>,
 ) -> Option<String> {
-    row.replacement.reasons.iter().find_map(|reason| {
-        let mut others = reason.nodes.iter().filter(|name| **name != row.node);
-        let name =
-            others.find(|name| rejects_despite_room(&baseline.placement, name, pod, requested))?;
-        Some(format!("{name}, but the scheduler rejects it: {}", reason.reason))
+    let nodes = row.replacement.reasons.iter().flat_map(|reason| &reason.nodes);
+    nodes.filter(|name| **name != row.node).find_map(|name| {
+        let why = rejection_despite_room(&baseline.placement, name, pod, requested)?;
+        Some(format!("{name}, but the scheduler rejects it: {why}"))
     })
 }
 
-/// Returns whether the node has the accelerators free, but rejects the pod even before any other
-/// replacement is placed.
-fn rejects_despite_room(
+/// Returns why a node that has the accelerators free rejects the pod before any other replacement
+/// is placed. The drain's own reason may be that another replacement took them.
+fn rejection_despite_room(
     placement: &Placement<'_>,
     node: &str,
     pod: &Pod,
     requested: &BTreeMap<String, i64>,
-) -> bool {
-    let Some(id) = placement.node_id(node) else { return false };
-    let node = placement.node(id);
-    matches!(decide_on_node(placement, &IncomingPod::from_pod(pod), id), Decision::Refused(_))
-        && !requested.is_empty()
-        && has_free_accelerators(node, requested)
+) -> Option<String> {
+    let id = placement.node_id(node)?;
+    let has_room = !requested.is_empty() && has_free_accelerators(placement.node(id), requested);
+    match decide_on_node(placement, &IncomingPod::from_pod(pod), id) {
+        Decision::Refused(rejection) if has_room => Some(rejection.message),
+        _ => None,
+    }
 }
 
 fn has_free_accelerators(node: &NodeState<'_>, requested: &BTreeMap<String, i64>) -> bool {
