@@ -168,6 +168,9 @@ impl<'a> Event<'a> {
             because: format!("Ceph has no quorum with {left} of {total} monitors"),
             remedy: "run three monitors on different nodes, and stop only one at a time",
         };
+        for finding in self.own_findings(lost, findings) {
+            finding.effect = Some("Ceph has no quorum");
+        }
         self.report_ceph(lost, &cause, findings)
     }
 
