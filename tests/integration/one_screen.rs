@@ -45,7 +45,8 @@ fn answers_with_many_problems_fit_on_one_screen() {
     let cluster = crowded_cluster("");
     for arguments in ["audit", "drain-preflight n1", "rollout-preflight -A", "node-failure n1"] {
         let [page, _] = run(arguments, &cluster);
-        let is_command = |it: &&str| it.trim_start().starts_with("kubectl ");
+        let is_command =
+            |it: &&str| it.trim_start().starts_with("kubectl ") || it.contains(": kubectl ");
         assert!(page.lines().filter(|it| !is_command(it)).count() <= 23, "{page}");
         assert!(page.lines().take_while(|it| !it.is_empty()).count() <= 5, "{page}");
         assert_eq!(page.matches("-o wide").count(), 1, "{page}");

@@ -128,7 +128,9 @@ fn assert_round_trip(
             "\"source\": \"files\"",
             1,
         );
-        let read = comparable_output(&command, &[&kubeconfig, "-f", &file]);
+        // Suggested commands repeat the source.
+        let read = comparable_output(&command, &[&kubeconfig, "-f", &file])
+            .replace(&format!(" -f {file}"), "");
         if live != read {
             let pairs = live.lines().zip(read.lines()).filter(|(live, read)| live != read);
             let lines: Vec<String> = pairs
