@@ -172,6 +172,11 @@ pub(crate) fn wrap_command(command: &str, columns: usize) -> Vec<String> {
     if width(command) <= columns {
         return vec![command.to_owned()];
     }
+    // A backslash does not continue a comment, so the shell would run the next line.
+    if let Some(comment) = command.strip_prefix("# ") {
+        let lines = wrap(comment, columns.saturating_sub(2));
+        return lines.iter().map(|line| format!("# {line}")).collect();
+    }
     let mut lines: Vec<String> = Vec::new();
     let room = columns.saturating_sub(INDENT.len() + 2);
     for argument in unbreakable_parts(command, room) {
@@ -316,6 +321,14 @@ mod tests {
         assert_eq!(
             wrap_command(command, 40),
             [r#"kubectl --context "a b" patch pdb x \"#, r#"  -p '{"spec": {"minAvailable": 1}}'"#]
+        );
+    }
+
+    #[test]
+    fn every_line_of_a_wrapped_comment_is_a_comment() {
+        assert_eq!(
+            wrap_command("# the data in /data is deleted", 16),
+            ["# the data in", "# /data is", "# deleted"]
         );
     }
 
