@@ -7,7 +7,7 @@ use crate::cluster::objects::{PersistentVolume, Pod, Service};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::autoscaling::{self, NodeAutoscaler};
 
-/// What a pod provides.
+/// The service that a pod provides to other workloads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Provider {
     Dns,

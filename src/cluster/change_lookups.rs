@@ -1,5 +1,5 @@
-//! What Helm and the API server said about the changes of `--with`. It is fetched after the
-//! snapshot, so that the simulation needs no connection. It is never saved.
+//! Responses of Helm and the API server to the changes of `--with`. They are fetched after the
+//! snapshot, so that the simulation needs no connection. They are never saved.
 
 use std::collections::BTreeMap;
 
@@ -39,7 +39,7 @@ impl ObjectId {
 /// The dry run of a `helm upgrade`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct HelmUpgrade {
-    /// What the dry run printed.
+    /// The output of the dry run.
     pub output: String,
     /// The manifest that the upgrade replaces. It is empty for an installation.
     pub previous_manifest: String,

@@ -100,7 +100,7 @@ pub struct Snapshot {
     pub admission_assumed: bool,
     /// Results of server-side dry runs.
     pub dry_runs: Arc<DryRunResults>,
-    /// What Helm and the API server said about the changes of `--with`.
+    /// Responses of Helm and the API server to the changes of `--with`.
     pub change_lookups: Arc<ChangeLookups>,
 }
 

@@ -7,7 +7,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
 
-/// What every drain, rollout and node failure does, and what to fix first.
+/// The effects of every drain, rollout and node failure, and the fixes in order of priority.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -82,9 +82,9 @@ pub struct PermanentFix {
     /// The commands, in order. Empty if it needs a new node, or if the workload may not scale.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub commands: Vec<PlanCommand>,
-    /// The same change in GPUStack's Helm values, each as `KEY: VALUE`.
+    /// The fix as GPUStack's Helm values, each written as `KEY: VALUE`.
     pub values: Vec<String>,
-    /// What to know before running the commands, one sentence each.
+    /// Warnings about the commands, one sentence each.
     pub warnings: Vec<String>,
     /// The problems that it prevents after the commands of the earlier fixes, worst first.
     pub prevents: Vec<Problem>,

@@ -22,10 +22,10 @@ use super::backend::Criticality;
 /// The smallest number of members whose majority survives the loss of one.
 const MIN_VOTERS: i64 = 3;
 
-/// What a workload does for the cluster.
+/// The role of a workload in the cluster.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Role {
-    /// What stops with it. A workload outside GPUStack is assumed to serve requests.
+    /// The impact of its outage. A workload outside GPUStack is assumed to serve requests.
     pub loss: LossImpact,
     pub serving: Option<ServingComponent>,
     /// The number of members, if it may need a quorum.
@@ -110,7 +110,7 @@ pub(crate) struct Unavoidable {
     pub one_left: bool,
 }
 
-/// What an event does to a workload. Counts are of Ready pods.
+/// The effect of an event on a workload. Counts are of Ready pods.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct WorkloadImpact {
     pub role: Role,
