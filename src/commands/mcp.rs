@@ -24,7 +24,7 @@ use crate::commands::common::flags::{SourceFlags, parse_code};
 use crate::commands::common::{output, rbac};
 use crate::commands::{ReadOnlySubcommand, reading};
 
-use arguments::{Parameter, ParameterType};
+use arguments::{Arguments, Parameter, ParameterType};
 use protocol::{InputFrame, RpcError, RpcMessage, RpcRequest};
 
 /// Word limit of a tool response.
@@ -56,6 +56,18 @@ struct Tool {
 const NODES_PARAMETER: Parameter =
     Parameter { name: "nodes", description: "Names of nodes", form: ParameterType::Names };
 
+const WORKLOADS_PARAMETER: Parameter = Parameter {
+    name: "workloads",
+    description: "Workloads as KIND/NAME, such as deployment/web.",
+    form: ParameterType::Names,
+};
+
+const NAMESPACE_PARAMETER: Parameter = Parameter {
+    name: "namespace",
+    description: "The only namespace to report on. All by default.",
+    form: ParameterType::Namespace,
+};
+
 const CODE_PARAMETER: Parameter =
     Parameter { name: "code", description: "Code of a finding", form: ParameterType::Name };
 
@@ -83,11 +95,7 @@ const TOOLS: &[Tool] = &[
         name: "audit",
         description: "The worst that any one drain, rollout or node failure does, and which changes \
             prevent the most harm. Without workloads, for the whole cluster.",
-        parameters: &[Parameter {
-            name: "workloads",
-            description: "Workloads as KIND/NAME, such as deployment/web, in any namespace.",
-            form: ParameterType::Names,
-        }],
+        parameters: &[WORKLOADS_PARAMETER, NAMESPACE_PARAMETER],
         default_args: &["audit"],
         args_with_names: &["audit"],
     },
@@ -95,11 +103,7 @@ const TOOLS: &[Tool] = &[
         name: "rollout_preflight",
         description: "Whether a restart or a new image of these workloads would finish or stall, and what \
             goes down. Without workloads, each one of the cluster on its own.",
-        parameters: &[Parameter {
-            name: "workloads",
-            description: "Workloads as KIND/NAME, such as deployment/web, in any namespace.",
-            form: ParameterType::Names,
-        }],
+        parameters: &[WORKLOADS_PARAMETER, NAMESPACE_PARAMETER],
         default_args: &["rollout-preflight", "-A"],
         args_with_names: &["rollout-preflight", "-A"],
     },
@@ -121,14 +125,14 @@ const TOOLS: &[Tool] = &[
     Tool {
         name: "pdb",
         description: "What each PodDisruptionBudget guards, and what it allows.",
-        parameters: &[],
+        parameters: &[NAMESPACE_PARAMETER],
         default_args: &["pdb", "-A"],
         args_with_names: &[],
     },
     Tool {
         name: "placement",
         description: "On which nodes the replicas of each workload are, and what a lost node takes.",
-        parameters: &[],
+        parameters: &[NAMESPACE_PARAMETER],
         default_args: &["placement", "-A"],
         args_with_names: &[],
     },
@@ -266,12 +270,20 @@ impl McpServer<'_> {
     }
 
     async fn call_tool(&self, tool: &Tool, arguments: &Value) -> Result<String, Failure> {
-        let names = arguments::validate(tool.parameters, arguments)?;
+        let Arguments { names, namespace } = arguments::validate(tool.parameters, arguments)?;
         if tool.name == EXPLAIN_TOOL {
             let code = parse_code(&names.concat()).map_err(|error| Failure::usage(error, None))?;
             return Ok(explain_code(code));
         }
         let command = if names.is_empty() { tool.default_args } else { tool.args_with_names };
+        let command = Vec::from_iter(
+            command.iter().copied().filter(|word| *word != "-A" || namespace.is_none()),
+        );
+        let scope = namespace.iter().flat_map(|namespace| ["-n", namespace]);
+        let connection = ConnectionFlags {
+            namespace: namespace.clone().or_else(|| self.connection.namespace.clone()),
+            ..self.connection.clone()
+        };
         let files =
             self.source.filename.iter().flat_map(|file| ["-f".into(), OsString::from(file)]);
         let source: Vec<OsString> =
@@ -284,10 +296,10 @@ impl McpServer<'_> {
             .chain(names.iter().map(OsString::from));
         let line = ToolCommandLine::try_parse_from(words)
             .map_err(|error| Failure::usage(error.to_string(), None))?;
-        let page = line.subcommand.run_to_page(self.connection).await?;
+        let page = line.subcommand.run_to_page(&connection).await?;
         let repeat_command = ["kubectl", "gpustack-ha"].into_iter().chain(command.iter().copied());
         let repeat_command =
-            repeat_command.chain(names.iter().map(String::as_str)).map(shell_quote);
+            repeat_command.chain(names.iter().map(String::as_str)).chain(scope).map(shell_quote);
         let source = source.iter().map(|word| shell_quote(&word.to_string_lossy()));
         let repeat_command: Vec<String> =
             repeat_command.chain(source).chain(self.connection.to_shell_args()).collect();

@@ -90,6 +90,20 @@ fn drain_preflight_returns_the_verdict_and_the_fix() {
 }
 
 #[test]
+fn a_namespace_limits_the_answer() {
+    let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
+    for tool in ["audit", "rollout_preflight", "pdb", "placement"] {
+        let (text, failed) = client.call_tool(tool, &json!({"namespace": "gpustack-system"}));
+        assert!(!failed && text.contains("kueue"), "{tool}: {text}");
+        let (text, failed) = client.call_tool(tool, &json!({"namespace": "absent"}));
+        assert!(failed && text.contains("absent"), "{tool}: {text}");
+    }
+    let (text, failed) = client.call_tool("audit", &json!({"namespace": "../nodes"}));
+    assert!(failed && text.contains("needs the name of one namespace"), "{text}");
+    client.close();
+}
+
+#[test]
 fn every_tool_answers_briefly_and_only_reads() {
     let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let listed = client.request("tools/list", &json!({}));

@@ -22,6 +22,22 @@ pub(super) enum ParameterType {
     Names,
     /// A required string, passed as a positional argument.
     Name,
+    /// An optional namespace, passed as `-n`.
+    Namespace,
+}
+
+/// The validated arguments of a call.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Arguments {
+    pub names: Vec<String>,
+    pub namespace: Option<String>,
+}
+
+fn is_namespace_name(text: &str) -> bool {
+    (1..=63).contains(&text.len())
+        && text
+            .bytes()
+            .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
 }
 
 /// Returns the JSON schema of a tool's arguments.
@@ -32,7 +48,9 @@ pub(super) fn input_schema(parameters: &[Parameter]) -> Value {
             ParameterType::Names => {
                 json!({"type": "array", "items": {"type": "string"}, "description": description})
             }
-            ParameterType::Name => json!({"type": "string", "description": description}),
+            ParameterType::Name | ParameterType::Namespace => {
+                json!({"type": "string", "description": description})
+            }
         };
         properties.insert((*name).to_owned(), property);
     }
@@ -41,24 +59,28 @@ pub(super) fn input_schema(parameters: &[Parameter]) -> Value {
     json!({"type": "object", "properties": properties, "required": required, "additionalProperties": false})
 }
 
-/// Validates the arguments of a call, and returns them as positional arguments.
+/// Validates the arguments of a call.
 ///
 /// An unknown argument is an error: ignoring `node` would answer for all nodes instead.
-pub(super) fn validate(
-    parameters: &[Parameter],
-    arguments: &Value,
-) -> Result<Vec<String>, Failure> {
+pub(super) fn validate(parameters: &[Parameter], arguments: &Value) -> Result<Arguments, Failure> {
     let mut given = arguments.as_object().into_iter().flat_map(Map::keys);
     if let Some(key) = given.find(|key| !parameters.iter().any(|known| known.name == *key)) {
         let key: String = key.chars().take(MAX_ECHOED_CHARS).collect();
         let problem = format!("there is no argument `{}`", escape(&key, false));
         return Err(invalid_arguments_error(parameters, problem));
     }
-    let mut words = Vec::new();
+    let (mut words, mut namespace) = (Vec::new(), None);
     for Parameter { name, form, .. } in parameters {
         match (form, &arguments[name]) {
             // Models often send null for an optional argument, and a string for a list of one.
-            (ParameterType::Names, Value::Null) => {}
+            (ParameterType::Names | ParameterType::Namespace, Value::Null) => {}
+            (ParameterType::Namespace, Value::String(word)) if is_namespace_name(word) => {
+                namespace = Some(word.clone())
+            }
+            (ParameterType::Namespace, _) => {
+                let problem = format!("`{name}` needs the name of one namespace");
+                return Err(invalid_arguments_error(parameters, problem));
+            }
             (ParameterType::Names | ParameterType::Name, Value::String(word)) => {
                 words.push(word.clone())
             }
@@ -79,14 +101,16 @@ pub(super) fn validate(
             }
         }
     }
-    Ok(words)
+    Ok(Arguments { names: words, namespace })
 }
 
 /// Builds an error whose hint shows the form of a valid call.
 fn invalid_arguments_error(parameters: &[Parameter], problem: String) -> Failure {
     let example = parameters.iter().map(|Parameter { name, form, .. }| match form {
         ParameterType::Names => format!("\"{name}\": [\"NAME\"]"),
-        ParameterType::Name => format!("\"{name}\": \"{}\"", name.to_uppercase()),
+        ParameterType::Name | ParameterType::Namespace => {
+            format!("\"{name}\": \"{}\"", name.to_uppercase())
+        }
     });
     let hint = format!("call this tool with {{{}}}", example.collect::<Vec<_>>().join(", "));
     Failure::usage(problem, Some(hint))
