@@ -41,11 +41,21 @@ impl<'a> TerminalLine<'a> {
         if ERROR_PREFIXES.iter().any(|prefix| line.starts_with(prefix)) {
             return Some(Self::Error(line));
         }
-        if NOTICE_PREFIXES.iter().any(|prefix| line.starts_with(prefix)) || is_klog(line) {
+        if NOTICE_PREFIXES.iter().any(|prefix| line.starts_with(prefix))
+            || is_klog(line)
+            || is_ssh_farewell(line)
+        {
             return Some(Self::Notice);
         }
         is_prompt(line).then_some(Self::Prompt(line))
     }
+}
+
+/// Returns whether a line is what `ssh -t` prints when the command has ended. A broken connection
+/// has another message.
+fn is_ssh_farewell(line: &str) -> bool {
+    ["Connection to ", "Shared connection to "].iter().any(|start| line.starts_with(start))
+        && line.ends_with(" closed.")
 }
 
 /// Returns whether a line has klog's header, such as `W0102 15:04:05.000000`.

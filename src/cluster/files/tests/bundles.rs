@@ -233,6 +233,7 @@ fn prompts_and_warnings_are_skipped() {
         "➜  ~ kubectl get pdb -A -o yaml",
         "PS C:\\Users\\dev> kubectl get pdb -A -o yaml",
         "C:\\Users\\dev>kubectl get pdb -A -o yaml",
+        "Connection to bastion.example closed.",
         "Warning: v1 Endpoints is deprecated in v1.33+; use: discovery.k8s.io/v1 EndpointSlice",
         "W0102 15:04:05.000000    1234 gcp.go:120] WARNING: the gcp auth plugin is deprecated",
     ] {
