@@ -108,6 +108,13 @@ rules:
   - karpenter.sh
   resources:
   - nodeclaims
+  - nodepools
+  verbs:
+  - list
+- apiGroups:
+  - longhorn.io
+  resources:
+  - replicas
   verbs:
   - list
 - apiGroups:
@@ -150,6 +157,7 @@ rules:
   - configmaps
   resourceNames:
   - kubeadm-config
+  - cluster-autoscaler-status
   verbs:
   - list
 ---

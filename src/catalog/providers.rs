@@ -1,11 +1,18 @@
 //! Pods that provide DNS, storage or a failover to other pods. Only what the objects show is used:
 //! labels, volumes and Services.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::{PersistentVolume, Pod, Service};
+use crate::cluster::objects::{PersistentVolume, Pod, Service, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::autoscaling::{self, NodeAutoscaler};
+use crate::kubernetes::endpoints::PodRoute;
+use crate::kubernetes::host_ports;
+
+const NFS_PORT: i64 = 2049;
+
+/// The default of `numberOfReplicas` (longhorn/longhorn-manager, `csi/util.go`).
+const DEFAULT_LONGHORN_COPIES: usize = 3;
 
 /// The service that a pod provides to other workloads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,6 +23,12 @@ pub(crate) enum Provider {
     /// By default, a pool has a copy on each of three hosts, and serves with two
     /// (rook/rook, `Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md`).
     CephOsd,
+    /// One is active, and any other is a standby
+    /// (rook/rook, `Documentation/CRDs/Cluster/ceph-cluster-crd.md`).
+    CephManager,
+    /// Rook runs a standby for each active one of a file system
+    /// (rook/rook, `Documentation/CRDs/Shared-Filesystem/ceph-filesystem-crd.md`).
+    CephMetadataServer,
     /// A Deployment that Rook runs for each node, as a DaemonSet would.
     CephNodeAgent,
     /// It holds the copies of Longhorn's volumes on its node.
@@ -28,11 +41,13 @@ pub(crate) enum Provider {
     PostgresPrimary,
 }
 
-const LABELS: [(&str, &str, Provider); 10] = [
+const LABELS: [(&str, &str, Provider); 12] = [
     ("k8s-app", "kube-dns", Provider::Dns),
     ("k8s-app", "coredns", Provider::Dns),
     ("app", "rook-ceph-mon", Provider::CephMonitor),
     ("app", "rook-ceph-osd", Provider::CephOsd),
+    ("app", "rook-ceph-mgr", Provider::CephManager),
+    ("app", "rook-ceph-mds", Provider::CephMetadataServer),
     ("app", "rook-ceph-crashcollector", Provider::CephNodeAgent),
     ("app", "rook-ceph-exporter", Provider::CephNodeAgent),
     ("longhorn.io/component", "instance-manager", Provider::LonghornInstanceManager),
@@ -43,23 +58,49 @@ const LABELS: [(&str, &str, Provider); 10] = [
 
 impl Provider {
     pub(crate) fn of(pod: &Pod) -> Option<Self> {
-        let labels = &pod.metadata.labels;
+        Self::from_labels(&pod.metadata.labels)
+    }
+
+    pub(crate) fn from_labels(labels: &StringMap) -> Option<Self> {
         LABELS.iter().find(|(key, value, _)| labels.get_str(key) == Some(value)).map(|it| it.2)
     }
 }
 
-/// Returns whether a volume is in the Ceph cluster of a namespace.
+/// Returns the file system of a metadata server, or an empty string for any other pod.
+pub(crate) fn ceph_file_system(pod: &Pod) -> &str {
+    pod.metadata.labels.get_str("rook_file_system").unwrap_or_default()
+}
+
+/// Returns whether a volume may be in the Ceph cluster of a namespace.
 pub(crate) fn is_ceph_volume(volume: &PersistentVolume, namespace: &str) -> bool {
     volume.spec.csi.as_ref().is_some_and(|csi| {
-        let cluster = csi.volume_attributes.cluster_id.as_str();
-        csi.driver.ends_with(".csi.ceph.com") && (cluster.is_empty() || cluster == namespace)
+        // The `clusterID` of a RADOS namespace or a subvolume group is a hash, but the Secret is
+        // always beside the cluster.
+        let id = csi.volume_attributes.cluster_id.as_str();
+        let is_hash = id.len() == 32 && id.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let secret = csi.node_stage_secret_ref.namespace.as_str();
+        let is_unknown = secret.is_empty() && (id.is_empty() || is_hash);
+        csi.driver.ends_with(".csi.ceph.com") && (is_unknown || [id, secret].contains(&namespace))
     })
 }
 
-/// Returns the number of copies of a Longhorn volume, which is `None` if it is not known.
-pub(crate) fn longhorn_copies(volume: &PersistentVolume) -> Option<Option<usize>> {
+/// Returns whether a Ceph volume may be in a file system. Older snapshots lack its name.
+pub(crate) fn is_in_file_system(volume: &PersistentVolume, name: &str) -> bool {
+    volume.spec.csi.as_ref().is_some_and(|csi| {
+        let own = csi.volume_attributes.fs_name.as_str();
+        csi.driver.ends_with("cephfs.csi.ceph.com") && (own.is_empty() || own == name)
+    })
+}
+
+/// Returns Longhorn's name for a volume, and the number of copies with which it was created.
+pub(crate) fn longhorn_volume(volume: &PersistentVolume) -> Option<(&str, usize)> {
     let csi = volume.spec.csi.as_ref().filter(|it| it.driver == "driver.longhorn.io")?;
-    Some(csi.volume_attributes.number_of_replicas.parse().ok())
+    let copies = csi.volume_attributes.number_of_replicas.parse();
+    Some((&csi.volume_handle, copies.unwrap_or(DEFAULT_LONGHORN_COPIES)))
+}
+
+pub(crate) fn uses_longhorn(snapshot: &Snapshot) -> bool {
+    snapshot.volumes.loaded().iter().any(|volume| longhorn_volume(volume).is_some())
 }
 
 /// Returns whether a share manager serves a volume.
@@ -68,46 +109,205 @@ pub(crate) fn is_shared_by(volume: &PersistentVolume, manager: &Pod) -> bool {
     volume.spec.csi.as_ref().is_some_and(|it| Some(it.volume_handle.as_str()) == name)
 }
 
+/// Returns the address of a volume's NFS server.
+pub(crate) fn nfs_address(volume: &PersistentVolume) -> Option<&str> {
+    let of_driver = volume.spec.csi.as_ref().map(|csi| &csi.volume_attributes.server);
+    let server = volume.spec.nfs.as_ref().map(|nfs| &nfs.server).or(of_driver)?;
+    (!server.is_empty()).then_some(server)
+}
+
+/// Returns the addresses of the NFS servers that a pod mounts without a claim.
+pub(crate) fn inline_nfs_addresses(pod: &Pod) -> impl Iterator<Item = &str> {
+    let exports = pod.spec.volumes.iter().filter_map(|volume| volume.nfs.as_ref());
+    exports.map(|nfs| nfs.server.as_str()).filter(|server| !server.is_empty())
+}
+
+/// Returns whether a pod's ports, its Services or its names suggest that it serves NFS.
+pub(crate) fn looks_like_nfs_server(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let mut containers = pod.spec.containers.iter();
+    let mut services = snapshot.services.loaded_in_namespace(&pod.metadata.namespace).iter();
+    containers.any(|container| {
+        container.ports.iter().any(|port| port.container_port == NFS_PORT)
+            || container.image.contains("nfs-server")
+    }) || services.any(|service| has_nfs_port(service) && selects(service, pod))
+}
+
+/// Returns whether a pod serves NFS at the address of its node.
+pub(crate) fn serves_nfs_on_its_node(pod: &Pod) -> bool {
+    host_ports::bound_ports(&pod.spec).iter().any(|bound| i64::from(bound.port) == NFS_PORT)
+}
+
+pub(crate) fn selects(service: &Service, pod: &Pod) -> bool {
+    let mut routes = PodRoute::for_service(service);
+    routes.any(|route| route.selects(&pod.metadata.namespace, &pod.metadata.labels, &pod.spec))
+}
+
+fn has_nfs_port(service: &Service) -> bool {
+    service.spec.ports.iter().any(|port| port.port == NFS_PORT)
+}
+
+/// The owner of an NFS server's address.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum NfsServer {
+    Service {
+        namespace: String,
+        name: String,
+    },
+    Node(String),
+    /// A machine outside the cluster, or a Service that was not read.
+    Other,
+}
+
+impl NfsServer {
+    fn at(snapshot: &Snapshot, address: &str) -> Self {
+        if let Some(Service { metadata, .. }) = service_at(snapshot, address) {
+            let (namespace, name) = (metadata.namespace.to_string(), metadata.name.clone());
+            return Self::Service { namespace, name };
+        }
+        let host = address.split('.').next().unwrap_or_default();
+        let node = snapshot.nodes.loaded().iter().find(|node| {
+            [address, host].contains(&node.metadata.name.as_str())
+                || node.status.addresses.iter().any(|own| own.address == address)
+        });
+        node.map_or(Self::Other, |node| Self::Node(node.metadata.name.clone()))
+    }
+}
+
+/// Returns the namespace and the name in an address such as `nfs.storage.svc.cluster.local`.
+pub(crate) fn parse_service_name(address: &str) -> Option<(&str, &str)> {
+    match Vec::from_iter(address.split('.')).as_slice() {
+        [name, namespace] | [name, namespace, "svc", ..] => Some((namespace, name)),
+        _ => None,
+    }
+}
+
+fn service_at<'a>(snapshot: &'a Snapshot, address: &str) -> Option<&'a Service> {
+    let named = parse_service_name(address);
+    named.and_then(|(namespace, name)| snapshot.services.find(namespace, name)).or_else(|| {
+        snapshot.services.loaded().iter().find(|service| {
+            let balancers = service.status.load_balancer.ingress.iter();
+            let mut external =
+                balancers.flat_map(|it| [&it.ip, &it.hostname]).chain(&service.spec.external_ips);
+            // Services share an external address with each other, and with nodes.
+            service.spec.cluster_ip == address
+                || has_nfs_port(service) && external.any(|own| own == address)
+        })
+    })
+}
+
 /// The providers that take a search of the whole cluster to find.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProviderIndex {
-    /// The names of the volumes that each Service exports, by its namespace and name.
-    pub nfs_servers: BTreeMap<(String, String), Vec<String>>,
-    pub autoscaler: Option<NodeAutoscaler>,
+    /// The addresses under which pods mount each NFS server.
+    pub nfs_servers: BTreeMap<NfsServer, BTreeSet<String>>,
+    /// The nodes of the Ready pods that mount a volume that was not read.
+    pub nodes_with_unread_volumes: BTreeSet<String>,
+    pub autoscalers: Vec<NodeAutoscaler>,
 }
 
 impl ProviderIndex {
     pub(crate) fn new(snapshot: &Snapshot) -> Self {
-        let mut by_address: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-        for PersistentVolume { metadata, spec, .. } in snapshot.volumes.loaded() {
-            let server = spec.csi.as_ref().map(|it| &it.volume_attributes.server);
-            let server = spec.nfs.as_ref().map(|it| &it.server).or(server);
-            if let Some(server) = server.filter(|it| !it.is_empty()) {
-                by_address.entry(server).or_default().push(metadata.name.clone());
-            }
+        let inline = snapshot.pods.loaded().iter().flat_map(inline_nfs_addresses);
+        let addresses = snapshot.volumes.loaded().iter().filter_map(nfs_address).chain(inline);
+        let mut nfs_servers: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for address in BTreeSet::from_iter(addresses) {
+            let server = NfsServer::at(snapshot, address);
+            nfs_servers.entry(server).or_default().insert(address.to_owned());
         }
-        let mut nfs_servers: BTreeMap<_, Vec<String>> = BTreeMap::new();
-        for (address, volumes) in by_address {
-            if let Some(Service { metadata, .. }) = service_at(snapshot, address) {
-                let key = (metadata.namespace.to_string(), metadata.name.clone());
-                nfs_servers.entry(key).or_default().extend(volumes);
-            }
+        let nodes = users_of_unread_volumes(snapshot).filter_map(Pod::node).map(str::to_owned);
+        let autoscalers = [
+            autoscaling::detect_karpenter(snapshot),
+            autoscaling::detect_cluster_autoscaler(snapshot),
+        ];
+        Self {
+            nfs_servers,
+            nodes_with_unread_volumes: nodes.collect(),
+            autoscalers: autoscalers.into_iter().flatten().collect(),
         }
-        Self { nfs_servers, autoscaler: autoscaling::detect_autoscaler(snapshot) }
     }
 
-    /// Returns whether a pod may be a provider or the autoscaler.
-    pub(crate) fn may_concern(&self, pod: &Pod) -> bool {
-        let scaler = self.autoscaler.iter().flat_map(|it| &it.workload).map(|it| &it.namespace);
-        let mut namespaces = self.nfs_servers.keys().map(|(it, _)| it).chain(scaler);
-        Provider::of(pod).is_some() || namespaces.any(|it| it == pod.key().0)
+    /// Returns whether a pod may be a provider or an autoscaler.
+    pub(crate) fn may_concern(&self, snapshot: &Snapshot, pod: &Pod) -> bool {
+        let namespace = pod.key().0;
+        let mut autoscalers = self.autoscalers.iter().flat_map(|it| &it.workload);
+        let has_storage =
+            !self.nfs_servers.is_empty() || !self.nodes_with_unread_volumes.is_empty();
+        Provider::of(pod).is_some()
+            || autoscalers.any(|key| key.namespace == namespace)
+            || self.nfs_servers.keys().any(
+                |server| matches!(server, NfsServer::Service { namespace: own, .. } if own == namespace),
+            )
+            || has_storage && looks_like_nfs_server(snapshot, pod)
+            || self.has_unresolved_server_in(namespace)
+    }
+
+    /// Returns whether an NFS address names a Service of this namespace that was not found.
+    pub(crate) fn has_unresolved_server_in(&self, namespace: &str) -> bool {
+        let addresses = self.nfs_servers.get(&NfsServer::Other).into_iter().flatten();
+        addresses.filter_map(|it| parse_service_name(it)).any(|(own, _)| own == namespace)
     }
 }
 
-/// Returns the Service with a cluster IP, or with a name such as `nfs.storage.svc.cluster.local`.
-fn service_at<'a>(snapshot: &'a Snapshot, address: &str) -> Option<&'a Service> {
-    match Vec::from_iter(address.split('.')).as_slice() {
-        [name, namespace] | [name, namespace, "svc", ..] => snapshot.services.find(namespace, name),
-        _ => snapshot.services.loaded().iter().find(|it| it.spec.cluster_ip == address),
+/// Returns the Ready pods that mount a claim whose volume was not read.
+pub(crate) fn users_of_unread_volumes(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
+    let pods = snapshot.volumes.all().err().into_iter().flat_map(|_| snapshot.pods.loaded().iter());
+    pods.filter(|pod| pod.is_ready()).filter(|pod| {
+        pod.spec.claim_names().any(|claim| {
+            let claim = snapshot.claims.find(&pod.metadata.namespace, claim);
+            claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name)).is_none()
+        })
+    })
+}
+
+/// Returns the Ready pods that mount an export of any NFS server.
+pub(crate) fn users_of_nfs(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
+    let volumes = snapshot.volumes.loaded().iter().filter(|volume| nfs_address(volume).is_some());
+    let claims = volumes.filter_map(|volume| volume.spec.claim_ref.as_ref());
+    let claims = BTreeSet::from_iter(claims.map(|it| (it.namespace.as_str(), it.name.as_str())));
+    snapshot.pods.loaded().iter().filter(|pod| pod.is_ready()).filter(move |pod| {
+        inline_nfs_addresses(pod).next().is_some()
+            || pod.spec.claim_names().any(|claim| claims.contains(&(pod.key().0, claim)))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn an_nfs_address_belongs_to_a_service_or_a_node() {
+        let cluster = snapshot(
+            "{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {addresses: [{address: 10.0.0.1}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web, namespace: a}, spec: {externalIPs: [10.0.0.1], ports: [{port: 80}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: nfs, namespace: a}, spec: {clusterIP: 10.96.0.9, externalIPs: [192.0.2.1], ports: [{port: 2049}]}}",
+        );
+        let service = NfsServer::Service { namespace: "a".to_owned(), name: "nfs".to_owned() };
+        for address in ["nfs.a", "nfs.a.svc.cluster.local", "10.96.0.9", "192.0.2.1"] {
+            assert_eq!(NfsServer::at(&cluster, address), service, "{address}");
+        }
+        for address in ["10.0.0.1", "n1", "n1.example.com"] {
+            assert_eq!(NfsServer::at(&cluster, address), NfsServer::Node("n1".to_owned()));
+        }
+        assert_eq!(NfsServer::at(&cluster, "nas.example.com"), NfsServer::Other);
+    }
+
+    #[test]
+    fn a_ceph_volume_belongs_to_the_namespace_of_its_id_or_its_secret() {
+        const HASH: &str = "80fc4f4bacc064be641633e6ed25ba7e";
+        for (id, secret, expected) in [
+            ("rook", "", true),
+            ("other", "", false),
+            (HASH, "", true),
+            (HASH, "rook", true),
+            (HASH, "other", false),
+        ] {
+            let volume = serde_json::json!({"spec": {"csi": {"driver": "rook.rbd.csi.ceph.com",
+                "volumeAttributes": {"clusterID": id}, "nodeStageSecretRef": {"namespace": secret}}}});
+            let volume = serde_json::from_value(volume).unwrap();
+            assert_eq!(is_ceph_volume(&volume, "rook"), expected, "{id} {secret}");
+        }
     }
 }

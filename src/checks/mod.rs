@@ -57,6 +57,7 @@ pub(crate) fn new_finding(
         is_covered: false,
         effect: None,
         condition: None,
+        not_tolerated: None,
         harm: Harm::UNRATED,
         accepted: false,
         location: None,

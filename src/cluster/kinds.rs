@@ -65,6 +65,10 @@ macro_rules! kind_table {
             NodeClaim => node_claims: NodeClaim, ("karpenter.sh", "v1", "nodeclaims", "NodeClaim", false);
             /// Cluster API's record of a node.
             Machine => machines: Machine, ("cluster.x-k8s.io", "v1beta2", "machines", "Machine", true);
+            /// The nodes that Karpenter may add.
+            NodePool => node_pools: NodePool, ("karpenter.sh", "v1", "nodepools", "NodePool", false);
+            /// A copy of a Longhorn volume.
+            LonghornReplica => longhorn_replicas: LonghornReplica, ("longhorn.io", "v1beta2", "replicas", "Replica", true);
         }
     };
 }
@@ -117,14 +121,21 @@ impl Kind {
     /// unknown resource. Their absence from files therefore proves nothing, even with `--complete`.
     pub fn is_optional(self) -> bool {
         self.info().group == "resource.k8s.io"
-            || matches!(
-                self,
-                Self::MutatingAdmissionPolicy
-                    | Self::MutatingAdmissionPolicyBinding
-                    | Self::EtcdMember
-                    | Self::NodeClaim
-                    | Self::Machine
-            )
+            || matches!(self, Self::MutatingAdmissionPolicy | Self::MutatingAdmissionPolicyBinding)
+            || self.is_custom_resource()
+    }
+
+    /// Returns whether an add-on defines the kind. Such kinds are listed only if the cluster shows
+    /// signs of them.
+    pub fn is_custom_resource(self) -> bool {
+        matches!(
+            self,
+            Self::EtcdMember
+                | Self::NodeClaim
+                | Self::Machine
+                | Self::NodePool
+                | Self::LonghornReplica
+        )
     }
 
     /// Returns the resource name for kubectl, qualified with its group where the plural alone could

@@ -12,16 +12,17 @@ use super::kinds::Kind;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
     DeviceClass, EndpointSlice, EtcdMember, HorizontalPodAutoscaler, Job, Lease, LimitRange,
-    Machine, Meta, Namespace, Node, NodeClaim, PersistentVolume, PersistentVolumeClaim, Pod,
-    PodDisruptionBudget, PriorityClass, ReplicaSet, ResourceClaim, ResourceQuota, RuntimeClass,
-    Service, ServiceAccount, StatefulSet, StorageClass, ValidatingAdmissionPolicy,
-    ValidatingAdmissionPolicyBinding, VolumeAttachment, WebhookConfiguration,
+    LonghornReplica, Machine, Meta, Namespace, Node, NodeClaim, NodePool, PersistentVolume,
+    PersistentVolumeClaim, Pod, PodDisruptionBudget, PriorityClass, ReplicaSet, ResourceClaim,
+    ResourceQuota, RuntimeClass, Service, ServiceAccount, StatefulSet, StorageClass,
+    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, VolumeAttachment,
+    WebhookConfiguration,
 };
 use super::pod_overlay::PodOverlay;
 use super::shared::Shared;
 
 /// A Kubernetes object that can be stored in a [`Listing`].
-pub trait Object: Clone {
+pub trait Object: Clone + PartialEq {
     fn meta(&self) -> &Meta;
     fn meta_mut(&mut self) -> &mut Meta;
 }
@@ -55,10 +56,12 @@ objects!(
     Job,
     Lease,
     LimitRange,
+    LonghornReplica,
     Machine,
     Namespace,
     Node,
     NodeClaim,
+    NodePool,
     PersistentVolume,
     PersistentVolumeClaim,
     PodDisruptionBudget,
@@ -194,7 +197,10 @@ impl<T: Object> Listing<T> {
 
     /// Sorts by namespace and name, and keeps the last of any duplicates. Also clears the namespace
     /// of cluster-scoped objects, which would otherwise break lookups by name.
-    pub fn sort_and_dedup(&mut self) {
+    ///
+    /// Returns the names of the objects whose copies differ.
+    pub fn sort_and_dedup(&mut self) -> Vec<String> {
+        let mut conflicts = Vec::new();
         let namespaced = self.kind.info().namespaced;
         let items = self.items_mut();
         if !namespaced {
@@ -202,13 +208,19 @@ impl<T: Object> Listing<T> {
         }
         // Lists from an API server are usually sorted already.
         if items.is_sorted_by(|a, b| sort_key(a) < sort_key(b)) {
-            return;
+            return conflicts;
         }
         let swaps = sorting_swaps(&|index| sort_key(&items[index]), items.len());
         for (index, other) in swaps.into_iter().enumerate() {
             items.swap(index, other);
         }
-        items.dedup_by(|a, b| sort_key(a) == sort_key(b));
+        items.dedup_by(|dropped, kept| {
+            let is_copy = sort_key(dropped) == sort_key(kept);
+            conflicts.extend((is_copy && dropped != kept).then(|| kept.meta().name.clone()));
+            is_copy
+        });
+        conflicts.dedup();
+        conflicts
     }
 
     /// Returns the result of each attempted read, by scope.

@@ -128,10 +128,12 @@ macro_rules! declare_listings {
             }
 
             /// Sorts every listing, keeps the last of any duplicates, and converts PDBs to
-            /// `policy/v1`.
-            pub fn sort_and_dedup(&mut self) {
-                $(self.$field.sort_and_dedup();)*
+            /// `policy/v1`. Returns the kind and the name of each object whose copies differ.
+            pub fn sort_and_dedup(&mut self) -> Vec<(Kind, String)> {
+                let mut conflicts = Vec::new();
                 self.budgets.upgrade_to_v1();
+                $(conflicts.extend(self.$field.sort_and_dedup().into_iter().map(|name| (Kind::$variant, name)));)*
+                conflicts
             }
         }
     };

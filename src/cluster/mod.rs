@@ -11,6 +11,7 @@
 //! - [`progress`] and [`signals`] show a status line during slow reads, and clear it on Ctrl-C.
 
 pub mod change_lookups;
+pub mod config_maps;
 pub mod connect;
 mod coverage;
 pub(crate) mod dry_run_results;
@@ -18,7 +19,6 @@ pub mod files;
 pub(crate) mod ids;
 pub(crate) mod input_error;
 pub mod kinds;
-pub(crate) mod kubeadm;
 pub(crate) mod listing;
 pub mod listings;
 pub(crate) mod live;

@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use super::change_lookups::ChangeLookups;
+use super::config_maps::NodeGroup;
 pub use super::coverage::{MISSING_NODE_STATUS, NotRead, NotReadReason, Scope};
 use super::dry_run_results::DryRunResults;
 use super::input_error::InputError;
@@ -55,6 +56,10 @@ impl Assumption {
     pub(crate) fn is_given(&self) -> bool {
         self.basis == AssumptionBasis::Given
     }
+
+    pub(crate) fn is_about_unread_objects(&self) -> bool {
+        self.basis == AssumptionBasis::Unread
+    }
 }
 
 /// Why an assumption is made.
@@ -91,11 +96,16 @@ pub struct Snapshot {
     /// kubeadm's `controlPlaneEndpoint`, the address at which kubelets reach the API servers. Empty
     /// if it is unset, and `None` if it was not read.
     pub control_plane_endpoint: Option<String>,
+    /// The groups in the Cluster Autoscaler's status. Empty if there is no such status, and `None`
+    /// if it was not read.
+    pub node_groups: Option<Vec<NodeGroup>>,
     pub objects: Listings,
     /// Assumptions made in place of data that was not read.
     pub assumptions: Vec<Assumption>,
     /// Kind, namespace and name of each Deployment, Job and StatefulSet that was inferred.
     pub inferred: BTreeSet<(Kind, String, String)>,
+    /// Why Services were not read, if they count as read only by an assumption about webhooks.
+    pub assumed_services: Option<NotRead>,
     /// Whether some objects that affect pod admission, such as quotas, were not read.
     pub admission_assumed: bool,
     /// Results of server-side dry runs.
@@ -126,9 +136,19 @@ impl Snapshot {
         self.source == SnapshotSource::Live || self.complete
     }
 
+    /// Returns why the Services of a namespace were not read, even if an assumption replaces them.
+    pub(crate) fn unread_services(&self, namespace: &str) -> Option<NotRead> {
+        let assumed = self.assumed_services.as_ref();
+        let assumed = assumed.filter(|_| self.services.loaded_in_namespace(namespace).is_empty());
+        assumed.cloned().or_else(|| self.services.in_namespace(namespace).err())
+    }
+
     /// Returns whether any list request was forbidden.
     pub(crate) fn has_forbidden_lists(&self) -> bool {
-        let outcomes = Kind::ALL.iter().flat_map(|kind| self.objects.coverage(*kind));
+        // Older roles lack these kinds, and an assumption replaces them.
+        let kinds =
+            Kind::ALL.iter().filter(|kind| !matches!(kind, Kind::NodePool | Kind::LonghornReplica));
+        let outcomes = kinds.flat_map(|kind| self.objects.coverage(*kind));
         let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());
         missing.any(|missing| missing.reason == NotReadReason::Forbidden)
     }

@@ -19,7 +19,8 @@ use crate::maintenance::audit::{self, AuditScope, Evaluator};
 use crate::commands::common::drain_flags::KubectlDrainFlags;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
-    self, DowntimeFlags, DryRunFlag, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags,
+    self, DowntimeFlags, DryRunFlag, FailOn, Format, InstallFlags, OutputFlags, SourceFlags,
+    WithFlags,
 };
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
@@ -153,13 +154,17 @@ impl ReadOnlyCommand for AuditArgs {
         let connection =
             ConnectionFlags { namespace: namespace.clone(), ..ConnectionFlags::default() };
         let invocation = with::invocation(snapshot, &connection).with_default_command_namespace();
-        let named = resolve_workloads(
-            snapshot,
-            &self.workloads,
-            invocation.namespace(),
-            namespace.is_none(),
-        )?;
-        let scope = AuditScope { namespace, workloads: named.iter().map(workload_ref).collect() };
+        let (mut workloads, mut built_in) = (Vec::new(), Vec::new());
+        for word in &self.workloads {
+            let found = audit::find_other_workloads(snapshot, word, namespace.as_deref());
+            built_in.extend(found.is_empty().then(|| word.clone()));
+            workloads.extend(found);
+        }
+        let named =
+            resolve_workloads(snapshot, &built_in, invocation.namespace(), namespace.is_none())?;
+        workloads.extend(named.iter().map(workload_ref));
+        let scope =
+            AuditScope { namespace, workloads, skips_fixes: self.output.output == Format::Name };
         let evaluator = evaluator(options, installations.single(), self.downtime.max_downtime)?;
         let document =
             audit::assess(&evaluator, snapshot, &nodes::resolve(&[], None, snapshot)?, &scope);

@@ -4,6 +4,7 @@ use clap::Args;
 
 use crate::checks::control_plane;
 use crate::checks::results::ViewOptions;
+use crate::cluster::config_maps::KUBEADM_CONFIG;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
@@ -48,7 +49,7 @@ impl ReadOnlyCommand for ControlPlaneArgs {
                 .collect(),
             cluster_wide: &[],
             secrets: false,
-            kubeadm: true,
+            config_maps: &[KUBEADM_CONFIG],
             dry_runs: &[],
         }
     }

@@ -247,6 +247,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
 pub(crate) fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> DrainPreflight {
     let mut assumed = snapshot.clone();
     inference::infer_unread_kinds(&mut assumed);
+    inference::assume_unread_add_ons(&mut assumed);
     let installations =
         install::find(&assumed, request.release.as_deref(), request.namespace.as_deref());
     preflight::assess(&assumed, &installations, request)

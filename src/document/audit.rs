@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
+use crate::document::coverage::Coverage;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
 
@@ -103,11 +104,47 @@ pub struct WorkloadAudit {
     pub name: String,
     /// When any one node is drained.
     pub drain: Verdict,
-    /// When it is restarted.
+    /// When it is restarted. `unknown` if an operator runs the rollout, which is not simulated.
     pub rollout: Verdict,
     /// When any one node fails.
     pub node_failure: Verdict,
-    /// The worst finding of each of the three.
+    /// The details of the three verdicts.
     #[serde(skip)]
-    pub worst: [Option<Box<Finding>>; 3],
+    pub cells: [AuditCell; 3],
+}
+
+impl WorkloadAudit {
+    /// Returns whether a finding counts against the workload.
+    pub(crate) fn is_at_risk(&self) -> bool {
+        self.cells.iter().any(|cell| cell.worst.is_some())
+    }
+
+    /// Returns whether missing data leaves one of its verdicts open.
+    pub(crate) fn has_gap(&self) -> bool {
+        self.cells.iter().any(|cell| cell.has_decisive_gap() && cell.verdict() == Verdict::Unknown)
+    }
+}
+
+/// What is known about a workload in one kind of event.
+#[derive(Clone, Debug, PartialEq)]
+pub struct AuditCell {
+    pub coverage: Coverage,
+    /// The worst finding that counts against the verdict.
+    pub worst: Option<Box<Finding>>,
+}
+
+impl AuditCell {
+    pub(crate) fn has_decisive_gap(&self) -> bool {
+        self.coverage.gap().is_some_and(|gap| gap.decisive)
+    }
+
+    /// Returns `safe` only if the cell was checked. A gap that is not decisive hides no finding.
+    pub(crate) fn verdict(&self) -> Verdict {
+        let proven =
+            Verdict::from_findings(self.worst.as_deref().map_or(&[], std::slice::from_ref));
+        match self.coverage.gap() {
+            Some(gap) if gap.decisive || self.worst.is_none() => proven.max(Verdict::Unknown),
+            _ => proven,
+        }
+    }
 }

@@ -92,6 +92,8 @@ codes! {
     FinalizerHoldsPod "finalizer-holds-pod": "A finalizer may keep an evicted pod Terminating.";
     NodeNotResponding "node-not-responding": "The node's kubelet does not respond, so its pods \
         stay Terminating.";
+    NodePluginDown "node-plugin-down": "An evicted pod stays Terminating, because a CSI or DRA \
+        plugin is down on its node.";
     JobInterrupted "job-interrupted": "A Job's pod is evicted.";
     GpuCapacityShort "gpu-capacity-short": "No other node has the accelerators that the \
         replacement requests.";

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::document::codes::Code;
-use crate::document::harm::{Harm, HarmClass};
+use crate::document::harm::{Harm, HarmClass, NotTolerated};
 use crate::document::script::Script;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::excerpt::Excerpt;
@@ -273,6 +273,9 @@ pub struct Finding {
     /// What would prevent the problem, as a clause that starts with "unless".
     #[serde(skip)]
     pub condition: Option<String>,
+    /// Why `--max-downtime` does not cover the outage. `None` if it does, or if there is no outage.
+    #[serde(skip)]
+    pub not_tolerated: Option<NotTolerated>,
     /// The harm, which orders findings of the same severity.
     #[serde(skip)]
     pub harm: Harm,

@@ -2,6 +2,7 @@
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope};
+use crate::document::finding::ObjectRef;
 
 /// A class of unknowns that the simulation assumes together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -15,6 +16,18 @@ pub enum GapClass {
     /// Whether calls are served: webhooks that may be called or may be down, and components that
     /// may be running.
     Webhooks,
+}
+
+/// The workloads that a gap could affect.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum GapSubjects {
+    /// Those whose pods the event stops.
+    Stopped,
+    /// Those that mount a volume that was not read, on any node.
+    UnreadVolumeUsers,
+    /// Those that mount an NFS export of an unknown server, on any node.
+    NfsUsers,
+    One(ObjectRef),
 }
 
 /// Something that was not read, or is not modeled, and what depends on it.
@@ -36,6 +49,7 @@ pub struct Gap {
     /// Namespace and name of the pod that the gap depends on. Its state may resolve the gap a
     /// moment later.
     pub pod: Option<(String, String)>,
+    pub subjects: GapSubjects,
 }
 
 impl Gap {
@@ -49,6 +63,7 @@ impl Gap {
             class: None,
             resolved_by_dry_run: false,
             pod: None,
+            subjects: GapSubjects::Stopped,
         }
     }
 
@@ -62,6 +77,7 @@ impl Gap {
             class: None,
             resolved_by_dry_run: false,
             pod: None,
+            subjects: GapSubjects::Stopped,
         }
     }
 
@@ -70,9 +86,16 @@ impl Gap {
         Self { class: Some(class), ..self }
     }
 
+    pub(crate) fn about(self, subjects: GapSubjects) -> Self {
+        Self { subjects, ..self }
+    }
+
     /// Returns the condition under which the gap is harmless, as a clause that follows "provided
     /// that". `evicted` names the affected workloads.
     pub(crate) fn describe_when_harmless(&self, evicted: &str) -> String {
+        if matches!(self.subjects, GapSubjects::UnreadVolumeUsers | GapSubjects::NfsUsers) {
+            return "no other pod has its storage there".to_owned();
+        }
         let Some(missing) = &self.missing else {
             return match self.class {
                 Some(GapClass::Budgets) => format!("the PDBs allow the eviction of {evicted}"),

@@ -101,3 +101,32 @@ impl PartialOrd for Harm {
         Some(self.cmp(other))
     }
 }
+
+/// The reason why `--max-downtime` does not cover an outage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NotTolerated {
+    MayLast,
+    UnknownDuration,
+    TooLong,
+    FewerReplicas,
+    Quorum,
+    /// GPUStack's components serve models again only some time after they are Ready.
+    Platform,
+    /// It serves a webhook or an API.
+    Backend,
+}
+
+impl NotTolerated {
+    /// Returns the reason as a clause that follows "because".
+    pub(crate) fn describe(self) -> &'static str {
+        match self {
+            Self::MayLast => "it may not end by itself",
+            Self::UnknownDuration => "its length is not known",
+            Self::TooLong => "it may last longer",
+            Self::FewerReplicas => "its other replicas may not return",
+            Self::Quorum => "its quorum may take longer to return",
+            Self::Platform => "models answer again only some time after it",
+            Self::Backend => "requests to the API server fail during it",
+        }
+    }
+}

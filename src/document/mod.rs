@@ -13,6 +13,7 @@ pub(crate) mod changes;
 pub mod codes;
 pub(crate) mod conditional;
 pub mod control_plane;
+pub(crate) mod coverage;
 pub(crate) mod downtime;
 pub(crate) mod drain_plan;
 pub(crate) mod drain_report;

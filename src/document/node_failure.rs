@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::cluster::objects::WorkloadKind;
 use crate::document::action::PlanCommand;
+use crate::document::coverage::Unsettled;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::document::harm::{Harm, HarmClass, Importance};
 use crate::document::header::Header;
@@ -36,6 +37,8 @@ pub struct NodeFailure {
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
+    #[serde(skip)]
+    pub unsettled: Unsettled,
 }
 
 /// The timers of the control plane.
@@ -175,6 +178,9 @@ pub struct WorkloadRecovery {
     /// Whether nobody notices the loss, because other pods do the work.
     #[serde(skip)]
     pub is_covered: bool,
+    /// What an autoscaler may do for it, as a clause.
+    #[serde(skip)]
+    pub new_node: Option<String>,
 }
 
 impl WorkloadRecovery {

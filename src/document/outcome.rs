@@ -51,6 +51,7 @@ pub(crate) const BLOCKING_CODES: &[Code] = &[
     Code::PdbBlocksDrain,
     Code::PdbStatusUncomputable,
     Code::NodeNotResponding,
+    Code::NodePluginDown,
     Code::FinalizerHoldsPod,
     Code::StuckTerminating,
     Code::PdbOverlap,

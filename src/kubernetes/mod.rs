@@ -30,6 +30,7 @@ pub(crate) mod host_ports;
 mod label_index;
 pub mod leases;
 pub(crate) mod node_lifecycle;
+pub(crate) mod node_plugins;
 pub(crate) mod pdb_analysis;
 pub(crate) mod pod_admission;
 pub(crate) mod preemption;

@@ -19,7 +19,7 @@ pub struct SelectorError {
 ///
 /// `NotIn` and `DoesNotExist` match an absent key. `Gt` and `Lt` compare 64-bit integers. An
 /// unknown operator never matches.
-fn requirement_matches(requirement: &SelectorRequirement, value: Option<&str>) -> bool {
+pub(crate) fn requirement_matches(requirement: &SelectorRequirement, value: Option<&str>) -> bool {
     let listed =
         || value.is_some_and(|value| requirement.values.iter().any(|listed| listed == value));
     match requirement.operator {

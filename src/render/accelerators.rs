@@ -29,6 +29,10 @@ impl view::ViewContent for Accelerators {
         }
     }
 
+    fn why_nothing_was_checked(doc: &AcceleratorStatus) -> Option<String> {
+        doc.nodes.is_empty().then(|| "no node advertises GPUs or other accelerators".to_owned())
+    }
+
     fn add_tables(doc: &AcceleratorStatus, page: &mut Page, wide: bool) {
         let mut table = Table::new(
             &[

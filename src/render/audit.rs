@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::audit::{Audit, EventKind, PermanentFix, Problem, WorkloadAudit};
+use crate::document::audit::{Audit, AuditCell, EventKind, PermanentFix, Problem, WorkloadAudit};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::harm::HarmClass;
@@ -11,7 +11,10 @@ use crate::document::phrasing::{
     abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural, with_period,
 };
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{
+    self, Block, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL,
+};
+use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::terminal::severity_tint;
 
@@ -21,7 +24,6 @@ const MAX_ROWS: usize = 4;
 /// Describes what a finding does to its workload, in a few words.
 fn effect(finding: &Finding) -> String {
     let (certain, possible) = match (finding.code, finding.harm.class, finding.harm.downtime) {
-        (Code::NotAssessed, ..) => ("unknown", "unknown"),
         (Code::WebhookDeadlock, ..) => ("deadlocks", "may deadlock"),
         (Code::RolloutStalls, ..) => ("stalls", "may stall"),
         (Code::RolloutBreaksSpread, ..) => ("loses spread", "may lose spread"),
@@ -36,6 +38,17 @@ fn effect(finding: &Finding) -> String {
         _ => ("goes down", "may go down"),
     };
     (if finding.certainty == Certainty::Certain { certain } else { possible }).to_owned()
+}
+
+fn cell(cell: &AuditCell) -> Cell {
+    match (&cell.worst, cell.verdict()) {
+        (None, Verdict::Unknown) => Cell::new("unknown").tinted(Some(Tint::Unknown)),
+        (Some(worst), Verdict::Unknown) => {
+            Cell::new(format!("{}, or worse", effect(worst))).tinted(Some(Tint::Unknown))
+        }
+        (Some(worst), _) => Cell::new(effect(worst)).tinted(Some(severity_tint(worst.severity))),
+        (None, _) => Cell::new("ok"),
+    }
 }
 
 /// Returns the names of the workloads that some problems harm, in order.
@@ -95,33 +108,29 @@ impl Audit {
             (Some(worst), _) => {
                 format!("If {}, {}", describe_event(worst), worst.finding.qualify(&worst.message))
             }
-            (None, _) => format!(
-                "no drain, rollout or failure of one node puts {} at risk",
-                match self.workloads.as_slice() {
-                    [only] => only.name.clone(),
-                    all => format!("any of the {} workloads", all.len()),
-                }
-            ),
+            (None, _) => self.describe_safe(),
         };
-        let at_risk = self.at_risk().count();
-        let is = singular_or_plural(at_risk, "is", "are");
-        let count = (at_risk > 0 && self.workloads.len() > 1).then(|| {
-            format!("{at_risk} of {} {is} at risk.", pluralize(self.workloads.len(), "workload"))
-        });
         let to_do = match (self.fixes.is_empty(), self.worst.first()) {
+            _ if self.verdict == Verdict::Unknown => {
+                let unknown = self.findings.iter().find(|it| it.severity == Severity::Unknown);
+                unknown.map(|it| with_period(it.remedy.text_without_final_punctuation()))
+            }
             (true, Some(worst)) if worst.finding.remedy.command.is_none() => {
                 Some(with_period(&worst.finding.remedy.text))
             }
             (true, _) => accepted_reminder(&self.findings),
             _ => None,
         };
-        let notes = count
+        let notes = self
+            .describe_counts()
             .map(Prose::text)
             .into_iter()
+            .chain(self.describe_operator_rollouts().map(|it| Prose::labelled("Not simulated", it)))
             .chain(to_do.map(|it| Prose::labelled(TO_DO_LABEL, it)));
         Headline {
             verdict: self.verdict,
             accepted: self.findings.iter().any(|it| it.accepted && it.severity > Severity::Info),
+            is_skipped: self.workloads.is_empty(),
             text: with_period(&capitalize_clause(&text)),
             notes: notes
                 .chain(page::describe_source(&self.header, wide).map(Prose::text))
@@ -129,8 +138,57 @@ impl Audit {
         }
     }
 
+    /// Says what was checked, if nothing was found.
+    fn describe_safe(&self) -> String {
+        let whom = match self.workloads.as_slice() {
+            [] => return format!("{NOTHING_CHECKED}: the cluster has no workload"),
+            [only] => only.name.clone(),
+            all => format!("any of the {} workloads", all.len()),
+        };
+        let events = match self.operator_rollouts().len() {
+            0 => "drain, rollout or failure of one node",
+            count if count == self.workloads.len() => "drain or failure of one node",
+            _ => "drain, failure of one node or simulated rollout",
+        };
+        format!("no {events} puts {whom} at risk")
+    }
+
+    fn describe_counts(&self) -> Option<String> {
+        let all = pluralize(self.workloads.len(), "workload");
+        let at_risk = self.at_risk().count();
+        let open = self.workloads.iter().filter(|row| row.has_gap()).count();
+        let sentences = [
+            (at_risk, singular_or_plural(at_risk, "is at risk", "are at risk")),
+            (open, singular_or_plural(open, "was not fully checked", "were not fully checked")),
+        ];
+        let sentences =
+            sentences.iter().filter(|(count, _)| *count > 0 && self.workloads.len() > 1);
+        let sentences =
+            Vec::from_iter(sentences.map(|(count, state)| format!("{count} of {all} {state}.")));
+        (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    /// Returns the names of the workloads whose rollout an operator runs.
+    fn operator_rollouts(&self) -> Vec<String> {
+        let rows = self.workloads.iter().filter(|row| {
+            row.cells[EventKind::Rollout as usize].coverage.gap().is_some_and(|gap| !gap.decisive)
+        });
+        rows.map(|row| row.name.clone()).collect()
+    }
+
+    fn describe_operator_rollouts(&self) -> Option<String> {
+        match self.operator_rollouts().as_slice() {
+            [] => None,
+            [name] => Some(format!("the rollout of {name}, which an operator runs.")),
+            names => Some(format!(
+                "the rollouts of {}, which operators run.",
+                abbreviated_sentence_list(names, 2)
+            )),
+        }
+    }
+
     fn at_risk(&self) -> impl Iterator<Item = &WorkloadAudit> {
-        self.workloads.iter().filter(|it| it.worst.iter().any(Option::is_some))
+        self.workloads.iter().filter(|row| row.is_at_risk())
     }
 
     fn fix_blocks(&self, wide: bool) -> (Block, Vec<Block>) {
@@ -196,16 +254,16 @@ impl Audit {
         let mut table = Table::new(&["WORKLOAD", "DRAIN", "ROLLOUT", "NODE FAILS"], 4);
         let shown =
             if wide { usize::MAX } else { MAX_ROWS + 5_usize.saturating_sub(self.fixes.len()) };
-        for row in self.at_risk().take(shown) {
+        let rows = self.workloads.iter().filter(|row| {
+            row.is_at_risk() || row.has_gap() || wide && row.rollout == Verdict::Unknown
+        });
+        for row in rows.clone().take(shown) {
             let name =
                 if wide { format!("{}/{}", row.namespace, row.name) } else { row.name.clone() };
-            let cells = row.worst.iter().map(|worst| match worst {
-                Some(it) => Cell::new(effect(it)).tinted(Some(severity_tint(it.severity))),
-                None => Cell::new("ok"),
-            });
+            let cells = row.cells.iter().map(cell);
             table.push(std::iter::once(Cell::new(name)).chain(cells).collect(), Vec::new());
         }
-        let hidden = self.at_risk().count().saturating_sub(shown);
+        let hidden = rows.count().saturating_sub(shown);
         let more = (hidden > 0)
             .then(|| Prose::aside(format!("-o wide shows {hidden} more, and why.")).into());
         std::iter::once(table.into()).chain(more).collect()
@@ -232,7 +290,7 @@ impl Report for Audit {
         page.add_findings(self.findings.iter().filter(|_| wide), "", false);
         let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);
         page.add_not_assessed(&Vec::from_iter(decisive.cloned()));
-        let assumed = self.header.assumed.iter().filter(|it| wide || it.is_given());
+        let assumed = self.header.assumed.iter().filter(|it| wide || !it.is_about_unread_objects());
         page.add_assumptions(&Vec::from_iter(assumed.cloned()));
         page
     }

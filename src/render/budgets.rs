@@ -32,6 +32,16 @@ impl view::ViewContent for BudgetRows {
         }
     }
 
+    fn why_nothing_was_checked(doc: &BudgetView) -> Option<String> {
+        let why = match doc.elsewhere {
+            0 => "no PDB was found".to_owned(),
+            count => {
+                format!("no PDB was found here. Other namespaces have {count}, which -A shows")
+            }
+        };
+        (doc.budgets.is_empty() && doc.unevaluated == 0).then_some(why)
+    }
+
     fn add_tables(doc: &BudgetView, page: &mut Page, wide: bool) {
         page.add_section("PDBs", [budget_table(doc, wide).into()]);
         page.add_section("Without a PDB", [unprotected_table(doc).into()]);

@@ -25,6 +25,12 @@ impl view::ViewContent for ControlPlaneMembers {
         }
     }
 
+    fn why_nothing_was_checked(doc: &ControlPlaneStatus) -> Option<String> {
+        (doc.store.kind == "provider").then(|| {
+            "the control plane runs outside the cluster, as with a cloud provider".to_owned()
+        })
+    }
+
     fn add_tables(doc: &ControlPlaneStatus, page: &mut Page, _wide: bool) {
         let mut table =
             Table::new(&["NODE", "ETCD", "API SERVER", "API ADDRESS", "IF REBOOTED"], 3);

@@ -257,6 +257,7 @@ fn headline(doc: &DrainPlan) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: crate::document::accepted::accepted_findings(&doc.findings).next().is_some(),
+        is_skipped: false,
         text: join_sentences(&sentences),
         notes: other_outages(doc)
             .into_iter()

@@ -40,7 +40,10 @@ impl Report for DrainReport {
             _ => "fix what stopped it, then run the same command again.",
         };
         let notes = vec![Prose::labelled(TO_DO_LABEL, to_do)];
-        page.add_section("", [Headline { verdict, accepted: false, text, notes }.into()]);
+        page.add_section(
+            "",
+            [Headline { verdict, accepted: false, is_skipped: false, text, notes }.into()],
+        );
         let moves = self.leaders.iter().map(|moved| {
             let text = match moved.to.as_str() {
                 "" => "no replica holds it yet".to_owned(),

@@ -109,6 +109,7 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: accepted_findings(&doc.findings).next().is_some(),
+        is_skipped: false,
         text,
         notes,
     }

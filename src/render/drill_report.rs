@@ -65,7 +65,10 @@ impl Report for DrillReport {
             _ => (Verdict::Unsafe, with_period(&format!("NOT PASSED: {because}"))),
         };
         let notes = self.notes();
-        page.add_section("", [Headline { verdict, accepted: false, text, notes }.into()]);
+        page.add_section(
+            "",
+            [Headline { verdict, accepted: false, is_skipped: false, text, notes }.into()],
+        );
         let command = |label: &str, command: &String| {
             [Block::Command { label: label.to_owned(), command: command.clone() }]
         };

@@ -71,6 +71,7 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: doc.nodes.iter().any(|row| row.accepted),
+        is_skipped: false,
         text: join_sentences(&summarize_outcomes(doc)),
         notes,
     }

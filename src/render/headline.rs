@@ -54,6 +54,7 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: accepted_findings(&doc.findings).next().is_some(),
+        is_skipped: false,
         text,
         notes,
     }

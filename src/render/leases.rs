@@ -24,6 +24,15 @@ impl view::ViewContent for LeaseRows {
         good.to_owned()
     }
 
+    fn why_nothing_was_checked(doc: &LeaseStatus) -> Option<String> {
+        let has_failover = doc.leases.iter().any(|lease| !lease.successors.is_empty());
+        let why = match doc.leases.is_empty() {
+            true => "no leader election was found",
+            false => "no lease has a candidate that could take over from its holder",
+        };
+        (!has_failover && doc.missing.is_empty()).then(|| why.to_owned())
+    }
+
     fn add_tables(doc: &LeaseStatus, page: &mut Page, wide: bool) {
         page.add_section("Leases", [lease_table(doc, wide).into()]);
         page.add_section("", disabled_election_notes(doc));

@@ -121,6 +121,7 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: accepted_findings(&doc.findings).next().is_some(),
+        is_skipped: false,
         text,
         notes,
     }
@@ -252,6 +253,7 @@ pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> Str
         (Some(seconds), ..) => seconds.format_short(),
         (None, Recovery::Manual, _) => "you act".to_owned(),
         _ if row.cause.is_permanent() => "never".to_owned(),
+        _ if row.new_node.is_some() => "a new node".to_owned(),
         _ if row.cause == RecoveryCause::Operator => return "unknown".to_owned(),
         (.., [node]) if node.len() <= 12 => format!("{node} returns"),
         (.., [_]) => "node returns".to_owned(),
@@ -423,6 +425,7 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: accepted_findings(&doc.findings).next().is_some(),
+        is_skipped: false,
         text: format!(
             "{}{}",
             with_period(&capitalize_clause(&text)),

@@ -162,16 +162,29 @@ pub struct Headline {
     pub verdict: Verdict,
     /// Whether accepted findings were excluded from the verdict.
     pub accepted: bool,
+    /// Whether there was nothing to check. A `safe` verdict is then not called safe.
+    pub is_skipped: bool,
     /// The reason for the verdict, in one sentence.
     pub text: String,
     /// Lines shown directly below the reason, such as "To do".
     pub notes: Vec<Prose>,
 }
 
+/// The start of a headline if there was nothing to check.
+pub(crate) const NOTHING_CHECKED: &str = "nothing was checked";
+
 impl Headline {
+    /// Returns whether the verdict is `safe` only because there was nothing to check.
+    pub(crate) fn is_empty_pass(&self) -> bool {
+        self.is_skipped && self.verdict == Verdict::Safe && !self.accepted
+    }
+
     /// Returns the uppercase verdict label that starts the headline.
     pub fn label(&self) -> String {
-        accepted::verdict_label(self.verdict, self.accepted).to_uppercase()
+        match self.is_empty_pass() {
+            true => "SKIPPED".to_owned(),
+            false => accepted::verdict_label(self.verdict, self.accepted).to_uppercase(),
+        }
     }
 }
 

@@ -60,6 +60,11 @@ impl view::ViewContent for PlacementRows {
         }
     }
 
+    fn why_nothing_was_checked(doc: &PlacementStatus) -> Option<String> {
+        let is_empty = doc.components.iter().all(|component| component.ready == 0);
+        is_empty.then(|| "no workload with a Ready replica was found".to_owned())
+    }
+
     fn add_tables(doc: &PlacementStatus, page: &mut Page, wide: bool) {
         if wide {
             page.picture = picture(&doc.components);

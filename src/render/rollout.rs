@@ -10,7 +10,9 @@ use crate::document::rollout::{
     ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
 };
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{
+    self, Block, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL,
+};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
@@ -97,6 +99,12 @@ impl RolloutPreflight {
             Some(it) => format!("{}, but {}", self.describe_all_finished(), it.message),
             None => self.healthy_summary(),
         };
+        // A change that restarts nothing was checked, but a restart that replaces no pod was not.
+        let is_skipped = self.change.is_none() && self.automatic().is_empty() && worst.is_none();
+        if is_skipped {
+            let why = self.describe_on_delete().unwrap_or_else(|| "no pod is replaced".to_owned());
+            text = format!("{NOTHING_CHECKED}: {why}");
+        }
         if let Some(finding) = known {
             text = finding.qualify(&text);
         }
@@ -133,6 +141,7 @@ impl RolloutPreflight {
         Headline {
             verdict: self.verdict,
             accepted: self.findings.iter().any(|it| it.accepted && it.severity > Severity::Info),
+            is_skipped,
             text: with_period(&capitalize_clause(&text)),
             notes,
         }

@@ -144,6 +144,7 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: accepted_findings(&doc.findings).next().is_some(),
+        is_skipped: false,
         text: with_period(&text),
         notes,
     }

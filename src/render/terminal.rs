@@ -75,8 +75,11 @@ pub(crate) const fn severity_tint(severity: Severity) -> Tint {
     }
 }
 
-pub(crate) const fn headline_tint(headline: &Headline) -> Tint {
-    Tint::for_verdict(headline.verdict, headline.accepted)
+pub(crate) fn headline_tint(headline: &Headline) -> Tint {
+    match headline.is_empty_pass() {
+        true => Tint::Unknown,
+        false => Tint::for_verdict(headline.verdict, headline.accepted),
+    }
 }
 
 struct TerminalWriter<'a> {

@@ -14,6 +14,7 @@ impl Report for ValuesLint {
         let headline = Headline {
             verdict: self.verdict,
             accepted: accepted_findings(&self.findings).next().is_some(),
+            is_skipped: false,
             text: self.headline.text.clone(),
             notes: todo
                 .into_iter()

@@ -9,7 +9,7 @@ use crate::document::header::Header;
 use crate::document::phrasing::{capitalize_clause, with_period};
 use crate::document::view::View;
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{self, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL};
 
 /// The command-specific content of a view, shown between its headline and its findings.
 pub trait ViewContent: Serialize + Sized {
@@ -17,6 +17,9 @@ pub trait ViewContent: Serialize + Sized {
 
     /// Returns the headline text to use when no finding decides the verdict.
     fn healthy_headline(doc: &View<Self>) -> String;
+
+    /// Returns why the view had nothing to check, as a clause. Returns `None` if it had something.
+    fn why_nothing_was_checked(doc: &View<Self>) -> Option<String>;
 
     /// Adds the view's tables to the page.
     fn add_tables(doc: &View<Self>, page: &mut Page, wide: bool);
@@ -27,8 +30,14 @@ pub trait ViewContent: Serialize + Sized {
 
 impl<T: ViewContent> Report for View<T> {
     fn page(&self, wide: bool) -> Page {
-        let headline =
-            headline(&self.header, self.verdict, &self.findings, &T::healthy_headline(self), wide);
+        let skipped = T::why_nothing_was_checked(self).filter(|_| self.verdict == Verdict::Safe);
+        let is_skipped = skipped.is_some();
+        let good = skipped
+            .map_or_else(|| T::healthy_headline(self), |why| format!("{NOTHING_CHECKED}: {why}"));
+        let headline = Headline {
+            is_skipped,
+            ..headline(&self.header, self.verdict, &self.findings, &good, wide)
+        };
         let headline_text = headline.text.clone();
         let mut page = Page::new(T::TITLE);
         page.add_section("", [headline.into()]);
@@ -101,6 +110,7 @@ pub(crate) fn headline(
     Headline {
         verdict,
         accepted: covered.is_some(),
+        is_skipped: false,
         text: with_period(&capitalize_clause(&match &header.provided {
             Some(provided) => format!(
                 "{}. This holds provided that {}",

@@ -29,7 +29,7 @@ pub(super) fn apply(
     match patch_type {
         PatchType::Json => apply_json_patch(object, patch),
         _ if !patch.is_object() => Err("the patch must be an object".to_owned()),
-        PatchType::Strategic if is_custom_resource(kind) => {
+        PatchType::Strategic if kind.is_custom_resource() => {
             Err("a custom resource takes no strategic merge patch; add --type merge".to_owned())
         }
         PatchType::Strategic => {
@@ -67,10 +67,6 @@ pub(super) fn merge_patch_between(old: &Value, new: &Value) -> Value {
         (field, merge_patch_between(old.get(field).unwrap_or(&Value::Null), value))
     });
     removed.chain(changed).collect()
-}
-
-fn is_custom_resource(kind: Kind) -> bool {
-    matches!(kind, Kind::EtcdMember | Kind::NodeClaim | Kind::Machine)
 }
 
 fn apply_json_patch(object: &mut Value, patch: &Value) -> Result<(), String> {
@@ -214,7 +210,8 @@ impl StrategicMerger {
             let kept = old.iter().filter(|item| !patch.contains(item));
             return Ok(patch.iter().chain(kept).cloned().collect());
         }
-        let key = self.merge_key(field).filter(|_| !self.kind.is_some_and(is_custom_resource));
+        let key =
+            self.merge_key(field).filter(|_| !self.kind.is_some_and(Kind::is_custom_resource));
         let Some(key) = key else { return Ok(patch.to_vec()) };
         let (directives, elements): (Vec<&Value>, Vec<&Value>) =
             patch.iter().partition(|item| item.get("$patch").is_some());

@@ -20,6 +20,7 @@ mod in_cluster;
 mod interrupted;
 mod kubelet;
 mod kueue;
+mod live;
 mod load;
 mod maintenance;
 mod network;
@@ -82,6 +83,7 @@ fn main() {
         (rollouts::ROLLOUTS_ENV_VAR, rollouts::run_trial),
         (upgrades::HELM_ENV_VAR, upgrades::run_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
+        (live::LIVE_ENV_VAR, live::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
@@ -127,6 +129,7 @@ fn main() {
         .chain(rollouts::trials())
         .chain(upgrades::trials())
         .chain(audit::trials())
+        .chain([live::trial()])
         .chain(drainers::trials())
         .chain(real_drainers::trials());
     let trials = checks.chain(states).chain(random).collect();

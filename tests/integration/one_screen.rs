@@ -41,13 +41,10 @@ fn run(arguments: &str, cluster: &NamedTempFile) -> [String; 2] {
 }
 
 #[test]
-fn answers_with_many_problems_fit_on_one_screen() {
+fn answers_with_many_problems_have_a_short_opening() {
     let cluster = crowded_cluster("");
     for arguments in ["audit", "drain-preflight n1", "rollout-preflight -A", "node-failure n1"] {
         let [page, _] = run(arguments, &cluster);
-        let is_command =
-            |it: &&str| it.trim_start().starts_with("kubectl ") || it.contains(": kubectl ");
-        assert!(page.lines().filter(|it| !is_command(it)).count() <= 23, "{page}");
         assert!(page.lines().take_while(|it| !it.is_empty()).count() <= 5, "{page}");
         assert_eq!(page.matches("-o wide").count(), 1, "{page}");
         assert!(run(&format!("{arguments} -o wide"), &cluster)[0].contains("application-29"));

@@ -10,53 +10,25 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use crate::runner::{Formats, Input};
-use crate::{each, fail_on_problems, name_of, recordings, sample, withheld, wording};
+use crate::short_form::ShortForm;
+use crate::{
+    LAWS_SAMPLE_RATIO, each, fail_on_problems, laws, name_of, recordings, sample, wording,
+};
 
-/// The first YAML document of a file, which describes the cluster and its cases.
+/// The fields of a file's first YAML document that do not describe the cluster.
 #[derive(Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct Cluster {
-    /// Ready nodes with 16 cpu, 64Gi and room for 110 pods.
-    nodes: Vec<String>,
+#[serde(rename_all = "camelCase")]
+struct Header {
     /// The name of a recording whose objects the cluster starts from.
     recording: Option<String>,
-    /// Namespaces to create in addition to those in `run`.
-    #[serde(default)]
-    namespaces: Vec<String>,
-    /// Deployments to generate, by `namespace/name`.
-    #[serde(default)]
-    run: BTreeMap<String, RunningDeployment>,
     /// Flags for the comparison with `--each`. A cluster with several installations must name one.
     #[serde(default)]
     each_flags: Vec<String>,
     /// The cases, by title.
     cases: BTreeMap<String, Case>,
-}
-
-/// A Deployment with its ReplicaSet and Ready pods.
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct RunningDeployment {
-    /// Node of each pod.
-    on: Vec<String>,
-    /// Labels besides `app: NAME`.
-    #[serde(default)]
-    labels: Map<String, Value>,
-    /// Fields of the pods' spec.
-    #[serde(default)]
-    spec: Map<String, Value>,
-    /// Whether the pods are not Ready.
-    #[serde(default)]
-    unready: bool,
-    /// Fields to merge into every pod but not the template: metadata, spec, status.
-    #[serde(default)]
-    pod: Value,
-    /// Fields to merge into individual pods, in the order of `on`.
-    #[serde(default)]
-    each: Vec<Value>,
-    /// Fields to merge into the Deployment only.
-    #[serde(default)]
-    deployment: Value,
+    /// The other fields, which are a [`ShortForm`].
+    #[serde(flatten)]
+    cluster: Map<String, Value>,
 }
 
 #[derive(Deserialize)]
@@ -110,100 +82,37 @@ pub fn trials(file: &Path) -> Vec<Trial> {
     let mut documents: Vec<Value> = serde_saphyr::from_multiple(&text)
         .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     let first = documents.remove(0);
-    let cluster: Cluster =
+    let header: Header =
         serde_json::from_value(first).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-    let mut objects = cluster.objects();
+    let cluster: ShortForm = serde_json::from_value(header.cluster.into())
+        .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+    let recorded = header.recording.map(|it| &recordings::find_by_name(&it).load().input.objects);
+    let mut objects = cluster.objects_after(recorded.map_or(&[], Vec::as_slice));
+    objects.retain(|object| !documents.iter().any(|stated| is_same_object(stated, object)));
     objects.extend(documents.into_iter().filter(|document| !document.is_null()));
     let (name, input) = (name_of(file), Arc::new(Input::new(objects)));
     let shared = Arc::clone(&input);
-    let flags = [vec!["--force".to_owned()], cluster.each_flags].concat();
+    let flags = [vec!["--force".to_owned()], header.each_flags].concat();
     let each = move || each::compare_with_single_preflights(&flags, &shared);
     let has_nodes = input.objects.iter().any(|object| object["kind"] == "Node");
     let in_sample =
         has_nodes && (sample::is_exhaustive() || sample::contains(&name, recordings::SAMPLE_RATIO));
     let mut trials = Vec::from_iter(in_sample.then(|| Trial::test(format!("each/{name}"), each)));
-    for (title, case) in cluster.cases {
+    if has_nodes && (sample::is_exhaustive() || sample::contains(&name, LAWS_SAMPLE_RATIO)) {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("laws/{name}"), move || laws::check(&input)));
+    }
+    for (title, case) in header.cases {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("{name}: {title}"), move || case.check(&input)));
     }
     trials
 }
 
-impl Cluster {
-    fn objects(&self) -> Vec<Value> {
-        let mut objects: Vec<Value> = self.nodes.iter().map(|name| node(name)).collect();
-        objects.extend(
-            self.recording
-                .iter()
-                .flat_map(|it| recordings::find_by_name(it).load().input.objects.clone()),
-        );
-        let used =
-            self.run.keys().filter_map(|name| name.split_once('/')).map(|(namespace, _)| namespace);
-        let mut namespaces: Vec<&str> =
-            self.namespaces.iter().map(String::as_str).chain(used).collect();
-        namespaces.sort_unstable();
-        namespaces.dedup();
-        objects.extend(namespaces.into_iter().map(|name| {
-            json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": {"kubernetes.io/metadata.name": name}},
-                   "status": {"phase": "Active"}})
-        }));
-        for (name, run) in &self.run {
-            let (namespace, name) = name.split_once('/').expect("namespace/name");
-            objects.extend(run.objects(namespace, name));
-        }
-        objects.extend(crate::system_classes());
-        objects
-    }
-}
-
-pub fn node(name: &str) -> Value {
-    json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}}, "spec": {},
-           "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}})
-}
-
-impl RunningDeployment {
-    fn objects(&self, namespace: &str, name: &str) -> Vec<Value> {
-        let mut labels = self.labels.clone();
-        labels.entry("app").or_insert_with(|| json!(name));
-        let mut spec = json!({"containers": [{"name": "main"}]});
-        merge(&mut spec, &Value::Object(self.spec.clone()));
-        let owned = |kind: &str, owner: &str| json!([{"apiVersion": "apps/v1", "kind": kind, "name": owner, "uid": "", "controller": true}]);
-        let template = json!({"metadata": {"labels": labels}, "spec": spec});
-        let set = format!("{name}-1");
-        let body = json!({"replicas": self.on.len(), "selector": {"matchLabels": labels}, "template": template});
-        let mut deployment = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": namespace}, "spec": body});
-        merge(&mut deployment, &self.deployment);
-        let mut objects = vec![
-            deployment,
-            json!({"apiVersion": "apps/v1", "kind": "ReplicaSet",
-                   "metadata": {"name": set, "namespace": namespace, "ownerReferences": owned("Deployment", name)}, "spec": body}),
-        ];
-        for (index, node) in self.on.iter().enumerate() {
-            let mut pod = json!({"apiVersion": "v1", "kind": "Pod",
-                "metadata": {"name": format!("{set}-{index}"), "namespace": namespace, "labels": labels, "ownerReferences": owned("ReplicaSet", &set)},
-                "spec": spec,
-                "status": {"phase": "Running", "podIP": format!("10.0.0.{}", index + 1),
-                           "conditions": [{"type": "Ready", "status": if self.unready { "False" } else { "True" }}]}});
-            pod["spec"]["nodeName"] = json!(node);
-            merge(&mut pod, &self.pod);
-            merge(&mut pod, self.each.get(index).unwrap_or(&Value::Null));
-            objects.push(pod);
-        }
-        objects
-    }
-}
-
-/// Merges `from` into `into` recursively. A `null` in `from` changes nothing.
-fn merge(into: &mut Value, from: &Value) {
-    match (into, from) {
-        (_, Value::Null) => {}
-        (Value::Object(into), Value::Object(from)) => {
-            for (field, value) in from {
-                merge(into.entry(field).or_insert(Value::Null), value);
-            }
-        }
-        (into, from) => *into = from.clone(),
-    }
+fn is_same_object(one: &Value, other: &Value) -> bool {
+    ["/apiVersion", "/kind", "/metadata/namespace", "/metadata/name"]
+        .iter()
+        .all(|field| one.pointer(field) == other.pointer(field))
 }
 
 fn check_equal(problems: &mut Vec<String>, field: &str, expected: &Value, actual: &Value) {
@@ -241,7 +150,7 @@ impl Case {
                 .filter(|kind| self.without.iter().any(|name| name == kind.info().kind))
                 .collect();
             assert_eq!(kinds.len(), self.without.len(), "known kinds");
-            partial = withheld::without_kinds(&input.objects, &kinds);
+            partial = input.without_kinds(&kinds);
             &partial
         };
         // Only the binary lets a test capture standard error.

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use crate::fail_on_problems;
 use crate::runner::{Formats, Input};
+use crate::short_form::ShortForm;
 
 /// A workload `app/it` whose pods all run on `n1`, and which each of the three events takes down.
 struct Row {
@@ -16,6 +17,8 @@ struct Row {
     /// The `failurePolicy` and the resource of a webhook that it serves.
     webhook: Option<(&'static str, &'static str)>,
     kind: &'static str,
+    /// More of the cluster, in the short form.
+    surroundings: Value,
     flags: &'static [&'static str],
     verdict: &'static str,
     /// The intended difference: the verdict of the node failure, and the reason.
@@ -31,6 +34,7 @@ fn rows() -> Vec<Row> {
         annotation: "",
         webhook: None,
         kind: "Deployment",
+        surroundings: json!({}),
         flags: &[],
         verdict: "at-risk",
         in_a_failure: None,
@@ -41,7 +45,40 @@ fn rows() -> Vec<Row> {
         "containers": [{"name": "main", "volumeMounts": [{"name": "data", "mountPath": "/var/lib/mysql"}]}]}});
     let server = json!({"spec": {"containers": [{"name": "gpustack-server"}]}});
     let stays_terminating = Some(("unsafe", "a StatefulSet's pod stays Terminating"));
+    let nfs_server = |user: Value| Row { surroundings: with_nfs_user(user), ..tolerated() };
+    let no_room = || Row {
+        template: json!({"spec": {"containers": [{"name": "main", "resources": {"requests": {"cpu": "20"}}}]}}),
+        ..tolerated()
+    };
+    let karpenter = || json!({"run": {"karpenter/karpenter": {"on": ["n2"], "labels": {"app.kubernetes.io/name": "karpenter"}}}});
     vec![
+        Row {
+            name: "an NFS server within --max-downtime",
+            verdict: "safe",
+            ..nfs_server(json!({}))
+        },
+        Row {
+            name: "an NFS server whose own outage is accepted",
+            flags: &["--accept=single-replica=it,failure-outage=it"],
+            ..nfs_server(json!({}))
+        },
+        Row {
+            name: "the NFS server of GPUStack's server",
+            ..nfs_server(json!({"kind": "StatefulSet", "spec": server["spec"]}))
+        },
+        Row {
+            name: "the NFS server of a quorum",
+            ..nfs_server(json!({"kind": "StatefulSet", "on": ["n2", "n2", "n2"]}))
+        },
+        Row { name: "no room for a new pod", verdict: "unsafe", ..no_room() },
+        Row { name: "no room, but an autoscaler", surroundings: karpenter(), ..no_room() },
+        Row {
+            name: "a webhook on all pods without room, but with an autoscaler",
+            webhook: Some(("Fail", "pods")),
+            surroundings: karpenter(),
+            verdict: "unsafe",
+            ..no_room()
+        },
         plain(),
         Row { name: "within --max-downtime", verdict: "safe", ..tolerated() },
         Row { name: "longer than --max-downtime", flags: &["--max-downtime=1s"], ..plain() },
@@ -73,7 +110,7 @@ fn rows() -> Vec<Row> {
         Row {
             name: "GPUStack's server",
             kind: "StatefulSet",
-            template: server,
+            template: server.clone(),
             in_a_failure: stays_terminating,
             ..tolerated()
         },
@@ -111,6 +148,13 @@ fn rows() -> Vec<Row> {
     ]
 }
 
+/// Returns a workload on `n2` that mounts a volume of the row's Service.
+fn with_nfs_user(fields: Value) -> Value {
+    let mut user = json!({"on": ["n2"], "mounts": ["files"], "timed": true});
+    json_patch::merge(&mut user, &fields);
+    json!({"run": {"site/user": user}, "claims": {"site/files": {"nfs": {"server": "service.app.svc"}}}})
+}
+
 pub fn trials() -> Vec<Trial> {
     let trial = |row: Row| Trial::test(format!("grading/{}", row.name), move || row.check());
     rows().into_iter().map(trial).collect()
@@ -132,18 +176,16 @@ impl Row {
             "status": {"phase": "Running", "podIP": "10.0.0.1",
                 "conditions": [since("PodScheduled", "2026-01-01T00:00:00Z"), since("Ready", "2026-01-01T00:00:20Z")]}});
         pod["spec"]["nodeName"] = json!("n1");
-        let namespace = |name: &str| json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
-        let mut objects = vec![
-            crate::cases::node("n1"),
-            crate::cases::node("n2"),
-            namespace("app"),
-            namespace("other"),
+        let mut form = json!({"nodes": ["n1", "n2"], "namespaces": ["app", "other"]});
+        json_patch::merge(&mut form, &self.surroundings);
+        let form: ShortForm = serde_json::from_value(form).expect("the short form");
+        let mut objects = form.objects_after(&[
             pod,
             json!({"apiVersion": "apps/v1", "kind": self.kind, "spec": spec,
                 "metadata": {"name": "it", "namespace": "app", "annotations": {"gpustack-ha/accept": self.annotation}}}),
             json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "service", "namespace": "app"},
                 "spec": {"selector": labels, "ports": [{"port": 443}]}}),
-        ];
+        ]);
         objects.extend(is_deployment.then(|| {
             json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "spec": spec,
             "metadata": {"name": "it", "namespace": "app", "ownerReferences": owner("Deployment")}})
@@ -163,7 +205,7 @@ impl Row {
         let mut problems = Vec::new();
         for (command, (expected, why)) in [
             (["drain-preflight", "n1"], (self.verdict, "")),
-            (["rollout-preflight", "-A"], (self.verdict, "")),
+            (["rollout-preflight", "-napp"], (self.verdict, "")),
             (["node-failure", "n1"], failure),
         ] {
             let words = command.iter().chain(self.flags).chain(&["--complete"]);

@@ -8,6 +8,7 @@ mod cases;
 mod compare;
 mod each;
 mod grading;
+mod laws;
 mod loads;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/observed.rs"]
@@ -19,6 +20,8 @@ mod sample;
 #[allow(dead_code, reason = "other tests use the rest")]
 #[path = "../support/schema.rs"]
 mod schema;
+mod seeded;
+mod short_form;
 mod snapshots;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/state.rs"]
@@ -32,8 +35,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use gpustack_ha::cluster::kinds::Kind;
-use libtest_mimic::{Arguments, Failed};
-use serde_json::{Value, json};
+use libtest_mimic::{Arguments, Failed, Trial};
+use serde_json::Value;
+
+use crate::runner::{Input, kind_of};
+use crate::short_form::system_classes;
+
+/// The laws are checked on one in this many recordings and states.
+const LAWS_SAMPLE_RATIO: u32 = 32;
 
 fn main() {
     let mut trials = recordings::trials();
@@ -41,6 +50,10 @@ fn main() {
     trials.extend(grading::trials());
     trials.extend(snapshots::trials());
     trials.extend(withheld::trials());
+    trials.extend(seeded::QUICK_SEEDS.map(|seed| {
+        let check = move || laws::check(&Input::new(seeded::cluster(seed)));
+        Trial::test(format!("laws/seed-{seed}"), check)
+    }));
     for file in yaml_files("tests/clusters") {
         trials.extend(cases::trials(&file));
     }
@@ -62,13 +75,6 @@ fn name_of(file: &Path) -> String {
     file.file_stem().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// Returns the PriorityClasses that the API server creates itself, which every capture contains.
-fn system_classes() -> [Value; 2] {
-    [("system-cluster-critical", 2_000_000_000), ("system-node-critical", 2_000_001_000)].map(
-        |(name, value)| json!({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value}),
-    )
-}
-
 /// Returns the exit code for a verdict when `--fail-on` is not given.
 fn default_exit_code(verdict: &str) -> i32 {
     match verdict {
@@ -83,11 +89,6 @@ fn fail_on_problems(problems: Vec<String>) -> Result<(), Failed> {
         true => Ok(()),
         false => Err(problems.join("\n").into()),
     }
-}
-
-fn kind_of(object: &Value) -> Option<Kind> {
-    let version = object["apiVersion"].as_str().unwrap_or_default();
-    Kind::from_type_meta(version, object["kind"].as_str().unwrap_or_default())
 }
 
 fn is_kind(object: &Value, kind: Kind) -> bool {

@@ -12,8 +12,8 @@ use crate::observed::Reality;
 use crate::runner::{Formats, Input};
 use crate::state::{Drain, State, Step};
 use crate::{
-    compare, default_exit_code, each, fail_on_problems, is_kind, name_of, system_classes, wording,
-    yaml_files,
+    LAWS_SAMPLE_RATIO, compare, default_exit_code, each, fail_on_problems, is_kind, laws, name_of,
+    system_classes, wording, yaml_files,
 };
 
 /// One in this many recordings and states gets the slower checks.
@@ -25,6 +25,9 @@ pub fn trials() -> Vec<Trial> {
         let name = &file.name;
         trials.push(Trial::test(format!("recorded/{name}"), || check_against_reality(file)));
         trials.push(Trial::test(format!("wording/{name}"), || check_wording(file)));
+        if file.in_sample(LAWS_SAMPLE_RATIO) {
+            trials.push(Trial::test(format!("laws/{name}"), || laws::check(&file.load().input)));
+        }
         if file.in_sample(SAMPLE_RATIO) {
             trials.push(Trial::test(format!("each/{name}"), || {
                 let recording = file.load();

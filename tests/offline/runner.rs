@@ -13,6 +13,7 @@ use futures::FutureExt;
 use gpustack_ha::cli::{self, Cli};
 use gpustack_ha::cluster::connect::flags::ConnectionFlags;
 use gpustack_ha::cluster::files;
+use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::snapshot::Snapshot;
 use gpustack_ha::commands::ReadOnlySubcommand;
 use gpustack_ha::commands::common::output;
@@ -21,7 +22,7 @@ use gpustack_ha::render::page::Report;
 use gpustack_ha::render::style::Style;
 use gpustack_ha::render::terminal;
 use libtest_mimic::Failed;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 
 use crate::schema;
@@ -81,6 +82,8 @@ impl CommandResult {
 pub enum Formats {
     Json,
     JsonAndText,
+    /// JSON without the audit's fixes, and not validated. It is much faster.
+    Verdicts,
 }
 
 /// The objects of a cluster, parsed once however many commands run on them.
@@ -98,6 +101,20 @@ impl Input {
         Self { objects, snapshots: Default::default() }
     }
 
+    /// Removes the objects of `kinds`. Adds an empty typed list for every other kind that has no
+    /// objects, so that it counts as read.
+    pub fn without_kinds(&self, kinds: &[Kind]) -> Self {
+        let is_kept = |object: &&Value| kind_of(object).is_none_or(|it| !kinds.contains(&it));
+        let mut left = Vec::from_iter(self.objects.iter().filter(is_kept).cloned());
+        for kind in Kind::ALL.iter().filter(|kind| !kinds.contains(kind)) {
+            if !left.iter().any(|object| kind_of(object) == Some(*kind)) {
+                let list = format!("{}List", kind.info().kind);
+                left.push(json!({"apiVersion": kind.api_version(), "kind": list, "items": []}));
+            }
+        }
+        Self::new(left)
+    }
+
     /// Runs the command in this process.
     pub fn run_in_process(
         &self,
@@ -109,7 +126,9 @@ impl Input {
         let Some(snapshot) = self.snapshot(complete) else {
             return self.run_through_binary(arguments, formats);
         };
-        let words = std::iter::once("kubectl-gpustack_ha").chain(command_line(arguments, "json"));
+        let is_quick_audit = formats == Formats::Verdicts && split_command(arguments).0 == "audit";
+        let format = if is_quick_audit { "name" } else { "json" };
+        let words = std::iter::once("kubectl-gpustack_ha").chain(command_line(arguments, format));
         let matches = PARSER.with_borrow_mut(|parser| parser.try_get_matches_from_mut(words))?;
         let Cli { command: cli::Command::ReadOnly(subcommand), connection } =
             Cli::from_arg_matches(&matches)?
@@ -146,7 +165,7 @@ impl Input {
             }
             ReadOnlySubcommand::Gpu(command) => evaluate(command, &connection, snapshot, formats),
         };
-        check_invariants(arguments, answer?)
+        if formats == Formats::Verdicts { answer } else { check_invariants(arguments, answer?) }
     }
 
     /// Runs the command through the binary, with the objects on standard input.
@@ -209,6 +228,11 @@ impl Input {
     }
 }
 
+pub fn kind_of(object: &Value) -> Option<Kind> {
+    let version = object["apiVersion"].as_str().unwrap_or_default();
+    Kind::from_type_meta(version, object["kind"].as_str().unwrap_or_default())
+}
+
 /// Splits the arguments into the command and the rest.
 fn split_command(arguments: &[String]) -> (&str, &[String]) {
     match arguments {
@@ -251,7 +275,10 @@ fn evaluate<Q: ReadOnlyCommand>(
         }
     };
     let (mut json, mut page) = (Vec::new(), Vec::new());
-    output::write(&document, flags.output, &mut json)?;
+    match formats {
+        Formats::Verdicts => serde_json::to_writer(&mut json, &document)?,
+        _ => output::write(&document, flags.output, &mut json)?,
+    }
     if formats == Formats::JsonAndText {
         let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
         terminal::write(&screen::fit(document.page(false)), &style, &mut page)?;

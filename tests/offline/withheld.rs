@@ -5,11 +5,11 @@ use std::path::Path;
 
 use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Failed, Trial};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::recordings::{self, Recording};
 use crate::runner::{CommandResult, Formats, Input};
-use crate::{default_exit_code, fail_on_problems, is_kind};
+use crate::{default_exit_code, fail_on_problems};
 
 /// Each kind is withheld from one in this many recordings.
 const SAMPLE_RATIO: u32 = 16;
@@ -54,29 +54,6 @@ fn all_pairs() -> Vec<Vec<Kind>> {
     pairs
 }
 
-/// Removes the objects of `kinds`. Adds an empty typed list for every other kind that has no
-/// objects, so that it counts as read.
-pub fn without_kinds(objects: &[Value], kinds: &[Kind]) -> Input {
-    let mut left: Vec<Value> = objects
-        .iter()
-        .filter(|object| !kinds.iter().any(|kind| is_kind(object, *kind)))
-        .cloned()
-        .collect();
-    for kind in Kind::ALL.iter().filter(|kind| !kinds.contains(kind)) {
-        if !left.iter().any(|object| is_kind(object, *kind)) {
-            let info = kind.info();
-            let version = match info.group {
-                "" => info.version.to_owned(),
-                group => format!("{group}/{}", info.version),
-            };
-            left.push(
-                json!({"apiVersion": version, "kind": format!("{}List", info.kind), "items": []}),
-            );
-        }
-    }
-    Input::new(left)
-}
-
 /// Returns whether the answer reports an assumption about a kind.
 pub fn reports_assumption(answer: &CommandResult, kind: Kind) -> bool {
     let assumed = answer.document.iter().flat_map(|document| document["assumed"].as_array());
@@ -103,8 +80,8 @@ fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(),
     let arguments = recording.arguments();
     let mut problems = Vec::new();
     for kinds in sets {
-        let answer = without_kinds(&recording.input.objects, kinds)
-            .run_in_process(&arguments, Formats::Json)?;
+        let answer =
+            recording.input.without_kinds(kinds).run_in_process(&arguments, Formats::Json)?;
         let names: Vec<&str> = kinds.iter().map(|kind| kind.info().plural).collect();
         let names = names.join(" and ");
         let mut problem = |text: String| problems.push(format!("without {names}: {text}"));
@@ -141,9 +118,8 @@ const VIEWS: &[&str] = &["placement", "leases", "pdb"];
 fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
     let documents: Vec<Value> = serde_saphyr::from_multiple(&fs::read_to_string(file)?)?;
     let input = Input::new(documents.into_iter().filter(|document| !document.is_null()).collect());
-    let partial = Vec::from_iter(
-        Kind::ALL.iter().map(|kind| (kind, without_kinds(&input.objects, &[*kind]))),
-    );
+    let partial =
+        Vec::from_iter(Kind::ALL.iter().map(|kind| (kind, input.without_kinds(&[*kind]))));
     let mut problems = Vec::new();
     for all in [false, true] {
         let mut arguments = vec![view.to_owned()];

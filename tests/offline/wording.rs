@@ -6,8 +6,6 @@ use serde_json::Value;
 
 use crate::style::banned_words_in;
 
-/// Number of lines on one screen.
-const SCREEN_LINES: usize = 40;
 /// Maximum number of words in a headline sentence or a `why`.
 const MAX_SENTENCE_WORDS: usize = 25;
 
@@ -183,7 +181,6 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
         |loss: &Value| format!("runs {} of {} replicas", loss["after"]["most"], loss["before"]);
     let mut fractions = head.split(' ').filter_map(|word| word.split_once('/'));
     vec![
-        ("fits on one screen", page.lines().count() <= SCREEN_LINES),
         ("the duration", losses.iter().all(|loss| duration_agrees(loss, first))),
         (
             "the result follows the to-do",

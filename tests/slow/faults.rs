@@ -388,7 +388,12 @@ fn explain_rbac_matches_the_listed_resources() {
     // snapshot kind.
     assert!(printed.remove(&(json!("").to_string(), json!("configmaps").to_string())));
     // These kinds are read only if the cluster shows signs of using them.
-    for (group, plural) in [("karpenter.sh", "nodeclaims"), ("cluster.x-k8s.io", "machines")] {
+    for (group, plural) in [
+        ("karpenter.sh", "nodeclaims"),
+        ("karpenter.sh", "nodepools"),
+        ("longhorn.io", "replicas"),
+        ("cluster.x-k8s.io", "machines"),
+    ] {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }
     let requested: BTreeSet<_> = server

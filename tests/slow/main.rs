@@ -11,11 +11,25 @@ mod support {
 #[path = "../../benches/busy/cluster.rs"]
 mod cluster;
 
+#[path = "../offline/laws.rs"]
+mod laws;
+#[allow(dead_code, reason = "the offline tests use the rest")]
+#[path = "../offline/runner.rs"]
+mod runner;
+#[allow(dead_code, reason = "other tests use the rest")]
+#[path = "../support/schema.rs"]
+mod schema;
+#[path = "../offline/seeded.rs"]
+mod seeded;
+#[path = "../offline/short_form.rs"]
+mod short_form;
+
 #[cfg(target_os = "linux")]
 mod browser;
 mod busy;
 mod faults;
 #[cfg(target_os = "linux")]
 mod kubectl;
+mod more_seeds;
 #[cfg(target_os = "linux")]
 mod progress;

@@ -49,6 +49,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         is_covered: false,
         effect: None,
         condition: None,
+        not_tolerated: None,
         harm: Harm::UNRATED,
         aliases: Vec::new(),
         accepted: false,

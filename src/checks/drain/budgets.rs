@@ -20,6 +20,7 @@ use crate::simulation::eviction::model::{Budget, Workload};
 use crate::simulation::eviction::state::{PodFate, ReplacementStage, RunState, TerminationGrace};
 use crate::simulation::eviction::trace::{FinalState, Trace};
 use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
+use crate::simulation::frequency::Frequency;
 use serde_json::json;
 
 pub(super) const CHECKS: &[DrainCheck] = &[
@@ -91,16 +92,25 @@ fn blocking_budget_finding(
 ) -> Option<Finding> {
     let trace = context.trace;
     let blocks = trace.frequency(|end| !rejected_pods(trace, end, entry).is_empty());
-    let (severity, certainty) = grade_by_frequency(blocks, Severity::Unsafe, Severity::AtRisk)?;
     let mut ends = trace.final_states.iter().map(|end| (end, rejected_pods(trace, end, entry)));
     let (end, rejected) = ends.find(|(_, rejected)| !rejected.is_empty())?;
+    let best = best_case_status(context, index);
+    let never_allows = best.as_ref().is_some_and(|best| best.disruptions_allowed() == 0);
+    // The PDB allows the next eviction once a Pending replacement is Ready on a new node.
+    let workloads =
+        entry.controllers.iter().map(|controller| &trace.model.workload_of(*controller).key);
+    let mut waiting = workloads.filter(|_| {
+        !never_allows && any_replacement_matches(end, entry, ReplacementStage::is_waiting)
+    });
+    let rescued = waiting.find(|key| context.circumstances.new_node(key).is_some());
+    let frequency = if rescued.is_some() { Frequency::Sometimes } else { blocks };
+    let (severity, certainty) = grade_by_frequency(frequency, Severity::Unsafe, Severity::AtRisk)?;
     let budget = entry.budget;
     let name = &budget.metadata.name;
     let pods = trace.model.names_of(&rejected);
     let node = trace.model.node_of(&trace.model.candidates[rejected[0]]);
     let build_finding =
         |code, message| budget_finding(budget, code, severity, certainty, message).on_node(node);
-    let best = best_case_status(context, index);
     if let Some(BudgetStatus::Failed(why)) = &best {
         let healthy_elsewhere =
             saturating_i64(entry.others.iter().filter(|pod| pod.healthy).count());
@@ -118,7 +128,6 @@ fn blocking_budget_finding(
             .on_node(node),
         );
     }
-    let never_allows = best.is_some_and(|best| best.disruptions_allowed() == 0);
     let timed_out = rejected.iter().all(|candidate| trace.timed_out(end, *candidate));
     // If the drain evicted none of the PDB's pods, a replacement cannot be the cause.
     let untouched = entry.initial.allowed == 0
@@ -131,7 +140,7 @@ fn blocking_budget_finding(
         "never allows an eviction"
     } else if entry.initial.too_many_disrupted {
         "may reject evictions, as its status lists too many disrupted pods"
-    } else if certainty == Certainty::Possible {
+    } else if blocks == Frequency::Sometimes {
         "blocks the next eviction unless a replacement becomes Ready"
     } else if untouched {
         "allows no eviction until more of its pods are Ready"
@@ -165,7 +174,7 @@ fn blocking_budget_finding(
         message.push_str(&format!(", as {}", why.reason));
     }
     let finding = build_finding(Code::PdbBlocksDrain, message).with_evidence(evidence);
-    Some(match timed_out {
+    let finding = match timed_out {
         true => finding
             .with_consequence(format!(
                 "{} stops. {} with {}",
@@ -184,6 +193,10 @@ fn blocking_budget_finding(
         false => finding
             .with_consequence(refusal_consequence(context, node, &pods))
             .with_remedy(blocking_budget_remedy(context, index, never_allows, end, &rejected)),
+    };
+    Some(match rescued {
+        Some(key) => context.circumstances.describe_supply(key, finding),
+        None => finding,
     })
 }
 

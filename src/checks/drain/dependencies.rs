@@ -1,34 +1,48 @@
-//! Applies the rules for providers and node autoscalers to a drain.
+//! Describes a drain to the rules for providers and node autoscalers.
 
-use crate::checks::impact::dependencies::{Event, StoppedPod};
-use crate::checks::workload_ref;
-use crate::document::codes::Code;
-use crate::document::finding::Finding;
+use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
+use crate::checks::results::sort_findings;
+use crate::document::control_plane::Reboot;
+use crate::document::finding::Verdict;
 use crate::simulation::apply::pods::pending_copy;
 
 use super::{CheckContext, workloads};
 
-pub(super) fn apply(context: &CheckContext<'_>, findings: &mut Vec<Finding>) {
-    let model = &context.trace.model;
+fn event<'a>(context: &CheckContext<'a>, stopped: Vec<StoppedPod<'a>>) -> Event<'a> {
+    Event {
+        snapshot: context.snapshot,
+        providers: context.trace.model.baseline.providers(),
+        installs: context.install.map_or(&[], std::slice::from_ref),
+        stopped,
+        failed_nodes: &[],
+        max_downtime: context.max_downtime,
+    }
+}
+
+pub(super) fn circumstances(context: &CheckContext<'_>) -> Circumstances {
+    let (snapshot, model) = (context.snapshot, &context.trace.model);
     let providers = model.baseline.providers();
-    let is_relevant = |pod| providers.may_concern(pod);
-    let removed = model
-        .candidates
-        .with_ids()
-        .filter(|(id, it)| it.pod.is_ready() && is_relevant(it.pod) && context.may_be_removed(*id));
-    let stopped = removed.filter_map(|(_, it)| {
-        Some(StoppedPod { pod: it.pod, outage: workloads::outage(context, it.workload?) })
+    let removed = model.candidates.with_ids().filter(|(id, candidate)| {
+        candidate.pod.is_ready()
+            && providers.may_concern(snapshot, candidate.pod)
+            && context.may_be_removed(*id)
     });
-    let (snapshot, max_downtime) = (context.snapshot, context.max_downtime);
-    let event = Event { snapshot, providers, stopped: stopped.collect(), max_downtime };
-    event.apply_dependencies(findings);
-    let pending = findings
-        .iter()
-        .filter(|it| matches!(it.code, Code::ReplacementPending | Code::GpuCapacityShort));
-    let pending = Vec::from_iter(pending.map(|it| it.object.clone()));
-    let pending = model.workloads.iter().filter(|it| pending.contains(&workload_ref(&it.key)));
-    let pods = pending.filter_map(|it| {
-        Some((it.key.clone(), pending_copy(snapshot, model.candidates[*it.members.first()?].pod)))
+    let stopped = removed.filter_map(|(_, candidate)| {
+        let outage = workloads::outage(context, candidate.workload?);
+        Some(StoppedPod { pod: candidate.pod, outage })
     });
-    event.apply_autoscaler(pods, findings);
+    let waiting = model.workloads.with_ids().filter(|(id, _)| context.trace.lacks_only_room(*id));
+    let pending = waiting.filter_map(|(_, workload)| {
+        let pod = model.candidates[*workload.members.first()?].pod;
+        Some((workload.key.clone(), pending_copy(snapshot, pod)))
+    });
+    event(context, stopped.collect()).circumstances(pending)
+}
+
+/// Adds the users of the drained nodes' NFS exports, which stop only with the machine.
+pub(super) fn add_reboot_findings(context: &CheckContext<'_>, reboot: Reboot) -> Reboot {
+    let mut findings = reboot.findings;
+    findings.extend(event(context, Vec::new()).reboot_findings(&context.drained_nodes()));
+    sort_findings(&mut findings);
+    Reboot { verdict: Verdict::from_findings(&findings), findings }
 }

@@ -53,6 +53,7 @@ pub(crate) mod workloads;
 
 use std::time::Duration;
 
+use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::Role;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
@@ -87,6 +88,8 @@ pub struct CheckContext<'a> {
     losses: &'a [WorkloadLoss],
     /// The longest outage that the user tolerates.
     max_downtime: Option<Duration>,
+    /// The facts about autoscalers and providers. Empty while they are being computed.
+    circumstances: Circumstances,
     after_uncordon: unschedulable::ReasonsAfterUncordon,
 }
 

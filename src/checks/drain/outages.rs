@@ -149,6 +149,7 @@ fn finding_reports_loss(finding: &Finding, loss: &WorkloadLoss) -> bool {
 fn finding_harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
     let is_certain = finding.certainty == Certainty::Certain;
     let class = match (finding.code, loss) {
+        _ if finding.is_covered => HarmClass::Degraded,
         (Code::WebhookDeadlock, _) => HarmClass::Cascade,
         (Code::UnmanagedPod | Code::OrphanedPod, _) => HarmClass::NeedsAction,
         (code, _) if BLOCKING_CODES.contains(&code) => HarmClass::NeedsAction,

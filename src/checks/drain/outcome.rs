@@ -18,7 +18,8 @@ use super::pods::pod_name;
 pub(super) fn escalate_joint_causes(trace: &Trace<'_>, findings: &mut [Finding]) {
     let causes = || findings.iter().filter(|finding| BLOCKING_CODES.contains(&finding.code));
     if trace.final_states.iter().any(FinalState::finishes)
-        || causes().any(|finding| finding.severity == Severity::Unsafe)
+        || causes()
+            .any(|finding| finding.severity == Severity::Unsafe || finding.condition.is_some())
     {
         return;
     }
@@ -38,7 +39,9 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
                 traces.iter().map(|trace| trace.node_outcome(position)).collect();
             let node = traces[0].model.node_name(position);
             let (outcome, certainty) = common_outcome(&all);
-            let certainty = if waits_for_operators(traces, Some(position)) {
+            let certainty = if waits_for_operators(traces, Some(position))
+                || waits_for_new_node(findings, Some(node))
+            {
                 Certainty::Possible
             } else {
                 certainty
@@ -57,7 +60,8 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
     let all: Vec<(DrainOutcome, Frequency)> = traces.iter().map(overall_outcome).collect();
     let (outcome, certainty) = common_outcome(&all);
     let waits = outcome == DrainOutcome::Finishes && waits_for_operators(traces, None);
-    let certainty = if waits { Certainty::Possible } else { certainty };
+    let certainty =
+        if waits || waits_for_new_node(findings, None) { Certainty::Possible } else { certainty };
     let is_held = waits || !matches!(outcome, DrainOutcome::Finishes | DrainOutcome::Unknown);
     let cause = blocking_finding(findings, None).filter(|_| is_held);
     let why = match (cause, outcome) {
@@ -80,6 +84,16 @@ fn blocking_finding<'a>(findings: &'a [Finding], node: Option<&str>) -> Option<&
                 && finding.severity != Severity::Unknown
         })
         .find(|finding| node.is_none_or(|node| finding.node.as_deref() == Some(node)))
+}
+
+/// Returns whether a new node may end all that certainly blocks the drain of `node`, or of any node.
+fn waits_for_new_node(findings: &[Finding], node: Option<&str>) -> bool {
+    let mut causes = findings.iter().filter(|finding| {
+        BLOCKING_CODES.contains(&finding.code)
+            && node.is_none_or(|node| finding.node.as_deref() == Some(node))
+    });
+    causes.clone().any(|cause| cause.condition.is_some())
+        && causes.all(|cause| cause.severity != Severity::Unsafe)
 }
 
 /// Returns the worst outcome across all nodes, and how often it occurs.

@@ -11,6 +11,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::conditional::ConditionalResult;
+use crate::document::coverage::Unsettled;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::document::gap::Gap;
@@ -32,7 +33,9 @@ use crate::simulation::eviction::trace::{self, Trace};
 
 use super::outcome::{drain_result, escalate_joint_causes};
 use super::rows::{merge_rows, rows, worst_action};
-use super::{CHECKS, CheckContext, aftermath, leaders, losses, models, outages, serving};
+use super::{
+    CHECKS, CheckContext, aftermath, dependencies, leaders, losses, models, outages, serving,
+};
 
 /// The drain to assess.
 #[derive(Clone, Debug)]
@@ -144,7 +147,10 @@ pub(crate) fn evaluate_drain(
                 true => Vec::new(),
                 false => super::loads::node_loads(context.trace),
             },
-            reboot: models::add_reboot_findings(&context, reboot),
+            reboot: dependencies::add_reboot_findings(
+                &context,
+                models::add_reboot_findings(&context, reboot),
+            ),
             moving: models::migration_steps(&context, &served),
             models: served,
             after: aftermath::summarize_aftermath(&context, &unserved),
@@ -172,6 +178,7 @@ pub struct DrainSummary {
     /// Findings, most severe first.
     pub findings: Vec<Finding>,
     pub not_assessed: Vec<NotAssessed>,
+    pub unsettled: Unsettled,
     /// The verdict that would replace `unknown` if the unknown data turned out to be harmless.
     pub provided: Option<ConditionalResult>,
     /// The outcome of the drain.
@@ -222,20 +229,22 @@ impl DrainSummary {
         // The last trace assumes the worst about what is unknown.
         let last = &traces[traces.len() - 1];
         let mut losses = losses::workload_losses(&check_context(last, installations, request));
+        let mut gaps = collect_gaps(traces);
         let findings_per_trace = traces.iter().map(|trace| {
-            let context =
+            let mut context =
                 CheckContext { losses: &losses, ..check_context(trace, installations, request) };
+            context.circumstances = dependencies::circumstances(&context);
             let mut findings: Vec<Finding> =
                 CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
             escalate_joint_causes(trace, &mut findings);
             outages::assign_harm_and_duration(&mut findings, &losses);
-            super::dependencies::apply(&context, &mut findings);
+            findings.append(&mut context.circumstances.dependent_outages);
+            gaps.append(&mut context.circumstances.gaps);
             findings
         });
         let mut alternatives = Alternatives::new(findings_per_trace.collect(), &request.accept);
         let drain = drain_result(traces, &alternatives.proven);
         alternatives.differ |= drain.outcome == DrainOutcome::Unknown;
-        let mut gaps = collect_gaps(traces);
         gaps.extend(unreached_node_gap(&alternatives.proven, &drain));
         // A refused drain evicts nothing, so missing data cannot change the result.
         if drain.per_node.iter().all(|node| {
@@ -243,6 +252,7 @@ impl DrainSummary {
         }) {
             gaps.clear();
         }
+        let unsettled = alternatives.unsettled(&gaps);
         let gaps = alternatives.settle_gaps(gaps);
         // The first trace assumes that everything unknown is harmless.
         let DrainResult { outcome, certainty, .. } =
@@ -269,6 +279,7 @@ impl DrainSummary {
             drain: drain_result(traces, &findings),
             findings,
             not_assessed,
+            unsettled,
             provided: provided.map(|it| ConditionalResult {
                 outcome: Some(outcome),
                 certainty,
@@ -298,6 +309,7 @@ fn check_context<'a>(
         drained_by: request.drained_by,
         losses: &[],
         max_downtime: request.max_downtime,
+        circumstances: Default::default(),
         after_uncordon: Default::default(),
     }
 }

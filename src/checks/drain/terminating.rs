@@ -7,6 +7,7 @@ use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::capitalize_clause;
+use crate::kubernetes::node_plugins::PluginOutage;
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, DeletionBlocker};
 use crate::simulation::eviction::state::PodFate;
@@ -18,7 +19,7 @@ use super::{CheckContext, DrainCheck};
 
 pub(super) const CHECKS: &[DrainCheck] = &[check_terminating_pods];
 
-/// Reports `finalizer-holds-pod`, `node-not-responding` and `stuck-terminating`.
+/// Reports `finalizer-holds-pod`, `node-not-responding`, `node-plugin-down` and `stuck-terminating`.
 fn check_terminating_pods(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut findings: Vec<Finding> = Vec::new();
@@ -203,8 +204,24 @@ fn explain_blocker(
                 "find out why it does not stop, or skip it with --skip-wait-for-delete-timeout",
             ),
         ),
+        DeletionBlocker::NodePlugin(outage) => {
+            (Code::NodePluginDown, outage.to_string(), repair_plugin_remedy(context, outage))
+        }
         DeletionBlocker::UnreachableNode => return None,
     })
+}
+
+fn repair_plugin_remedy(context: &CheckContext<'_>, outage: &PluginOutage) -> Remedy {
+    match outage {
+        PluginOutage::Unready { namespace, pod, .. } => Remedy::repair(format!("repair {pod}"))
+            .with_command(
+                context.kubectl.read_only_script(["describe", "pod", pod, "-n", namespace]),
+            ),
+        PluginOutage::Missing { driver } => {
+            Remedy::repair(format!("run the node plugin of {driver} on that node again"))
+                .with_command(context.kubectl.read_only_script(["get", "daemonsets", "-A"]))
+        }
+    }
 }
 
 /// Builds the finding for a node whose unresponsive kubelet cannot stop `pods`.

@@ -5,12 +5,13 @@
 //! Only a workload's first finding carries the severity of the loss. The others keep their own
 //! severity, which is often informational.
 
-use crate::checks::impact::Outage;
 use crate::checks::impact::workload::{Unavoidable, WorkloadImpact};
-use crate::checks::{new_finding, object_ref};
+use crate::checks::impact::{Grade, Outage};
+use crate::checks::object_ref;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::harm::NotTolerated;
 use crate::document::preflight::{WorkloadLoss, name_with_role};
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::{models, serving};
@@ -54,8 +55,15 @@ fn unavoidable_losses(context: &CheckContext<'_>) -> Unavoidable {
     let workloads =
         trace.model.workloads.ids_where(|entry| loss_interrupts_service(context, entry));
     Unavoidable {
-        stays_down: some_workload_always_drops_to(trace, &workloads, 1, 0),
-        one_left: some_workload_always_drops_to(trace, &workloads, 2, 1),
+        // A preemption may decide between a lasting outage and a hang, which is just as unsafe.
+        stays_down: trace.final_states.iter().all(|end| {
+            some_workload_drops_to(trace, end, &workloads, 1, 0)
+                || !end.preempted.is_empty() && !end.finishes()
+        }),
+        one_left: trace
+            .final_states
+            .iter()
+            .all(|end| some_workload_drops_to(trace, end, &workloads, 2, 1)),
     }
 }
 
@@ -63,27 +71,25 @@ fn unavoidable_losses(context: &CheckContext<'_>) -> Unavoidable {
 fn loss_interrupts_service(context: &CheckContext<'_>, entry: &Workload<'_>) -> bool {
     let component = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name);
     component.is_none_or(|id| id.info().loss == LossImpact::ApiRequests)
+        && context.circumstances.is_loss_final(&entry.key)
         && entry.fully_read
         && entry.desired != Some(0)
         && entry.key.kind != WorkloadKind::Job
 }
 
-/// Returns whether, in every final state, a workload that had at least `least` Ready pods is left
-/// with at most `most`.
-fn some_workload_always_drops_to(
-    trace: &Trace<'_>,
+/// Returns whether a workload that had at least `least` Ready pods is left with at most `most`.
+fn some_workload_drops_to<'a>(
+    trace: &Trace<'a>,
+    end: &FinalState<'a>,
     workloads: &[WorkloadId],
     least: i64,
     most: i64,
 ) -> bool {
-    let had = |index: &&WorkloadId| trace.model.workloads[**index].ready_before >= least;
-    let always = trace.frequency(|end| {
-        workloads.iter().filter(had).any(|index| {
-            count_running(trace, end, *index, true) <= most
-                && !may_return_to_drained_node(trace, end, *index)
-        })
-    });
-    always == Frequency::Always
+    workloads.iter().any(|index| {
+        trace.model.workloads[*index].ready_before >= least
+            && count_running(trace, end, *index, true) <= most
+            && !may_return_to_drained_node(trace, end, *index)
+    })
 }
 
 fn surely_gone(trace: &Trace<'_>, index: WorkloadId) -> Frequency {
@@ -129,7 +135,7 @@ fn workload_impact(
     }
     let ends_with = |count| trace.frequency(|end| count_running(trace, end, index, true) == count);
     let (outage, loss) = (outage(context, index), find_loss(context, entry));
-    Some(WorkloadImpact {
+    let impact = WorkloadImpact {
         role,
         before: entry.ready_before,
         after: loss.map_or(0, |loss| loss.after.least),
@@ -141,7 +147,9 @@ fn workload_impact(
                 && surely_gone(trace, index) != Frequency::Never,
             ..unavoidable
         },
-    })
+        noticed: Frequency::Always,
+    };
+    Some(context.circumstances.adjust(&entry.key, impact))
 }
 
 /// Reports the losses of all workloads.
@@ -179,20 +187,29 @@ fn workload_findings(
     }
     let mut controllers = context.trace.model.controllers_of(index);
     if controllers.clone().all(is_reported_elsewhere) {
-        return last_operator_pod_finding(context, index, entry).into_iter().collect();
+        let finding = last_operator_pod_finding(context, index, entry);
+        return Vec::from_iter(
+            finding.map(|it| context.circumstances.describe_member(&entry.key, it)),
+        );
     }
     // Jobs are reported in `jobs.rs`, except when their replacements do not run.
     let is_job = controllers.all(|controller| matches!(controller.owner, Owner::Job(_)));
     let impact = workload_impact(context, index, entry, unavoidable).filter(|_| !is_job);
-    let loss = impact.and_then(|it| it.grade(context.max_downtime)).map(|grade| match grade {
+    let grade = impact.and_then(|impact| impact.grade(context.max_downtime));
+    let loss = grade.map(|grade| match grade.severity {
         // The issue says how certain an informational finding is.
-        (Severity::Info, _) => (Severity::Info, Certainty::Certain),
-        grade => grade,
+        Severity::Info => (Severity::Info, Certainty::Certain),
+        severity => (severity, grade.certainty),
     });
-    let is_tolerated = impact.is_some_and(|it| it.is_tolerated(context.max_downtime));
+    let is_tolerated =
+        impact.is_some_and(|it| it.why_not_tolerated(context.max_downtime).is_none());
+    let may_get_node = context.circumstances.new_node(&entry.key).is_some();
     let mut carried = false;
     let mut findings = Vec::new();
-    for issue in workload_issues(context, index, entry, leaders) {
+    for mut issue in workload_issues(context, index, entry, leaders) {
+        if may_get_node && is_pending(issue.code) {
+            issue.frequency = issue.frequency.min(Frequency::Sometimes);
+        }
         let Some(certainty) = issue.frequency.certainty() else { continue };
         if is_job && !prevents_job_restart(issue.code) {
             continue;
@@ -208,7 +225,14 @@ fn workload_findings(
         let (severity, grade_certainty) =
             carries.map_or((own, certainty), |loss| loss.max((own, certainty)));
         let certainty = certainty.min(grade_certainty);
-        let finding = issue_to_finding(context, index, entry, issue, severity, certainty);
+        let not_tolerated = carries.and(grade).and_then(|grade| grade.not_tolerated);
+        let finding = issue_to_finding(
+            context,
+            index,
+            entry,
+            issue,
+            Grade { severity, certainty, not_tolerated },
+        );
         findings.push(match is_tolerated && carries.is_some() && severity == Severity::Info {
             true => finding.with_fact("the outage ends within --max-downtime"),
             false => finding,
@@ -245,26 +269,24 @@ fn issue_to_finding(
     index: WorkloadId,
     entry: &Workload<'_>,
     issue: WorkloadIssue,
-    severity: Severity,
-    certainty: Certainty,
+    grade: Grade,
 ) -> Finding {
-    let mut finding = new_finding(
-        issue.code,
-        severity,
-        certainty,
-        object_ref(&entry.key.kind, &entry.key.namespace, &entry.key.name),
-        issue.message,
-    )
-    .with_evidence(issue.evidence)
-    .with_consequence(match issue.code {
-        Code::ReplacementPreempts => preemption::describe_victims(context, index),
-        code => format!(
-            "{}{}",
-            describe_cause(code, certainty),
-            describe_consequence(context, index, entry)
-        ),
-    })
-    .with_remedy(issue.remedy);
+    let mut finding = grade
+        .finding(
+            issue.code,
+            object_ref(&entry.key.kind, &entry.key.namespace, &entry.key.name),
+            issue.message,
+        )
+        .with_evidence(issue.evidence)
+        .with_consequence(match issue.code {
+            Code::ReplacementPreempts => preemption::describe_victims(context, index),
+            code => format!(
+                "{}{}",
+                describe_cause(code, grade.certainty),
+                describe_consequence(context, index, entry)
+            ),
+        })
+        .with_remedy(issue.remedy);
     finding.node = first_node(context.trace, index);
     let pending = matches!(issue.code, Code::ReplacementPending | Code::GpuCapacityShort);
     let mut ends = context.trace.final_states.iter();
@@ -274,7 +296,21 @@ fn issue_to_finding(
     {
         part.describe_outage().clone_into(&mut finding.consequence);
     }
-    finding
+    let facts = &context.circumstances;
+    match issue.code {
+        code if is_pending(code) => {
+            facts.describe_supply(&entry.key, facts.describe_member(&entry.key, finding))
+        }
+        Code::SingleReplica | Code::LeaderWithoutStandby => {
+            facts.describe_member(&entry.key, finding)
+        }
+        _ => finding,
+    }
+}
+
+/// Returns whether the finding code means that a replacement fits on no node.
+fn is_pending(code: Code) -> bool {
+    matches!(code, Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned)
 }
 
 /// Reports the loss of the last Ready pod of a custom resource with an unknown controller, or of a
@@ -290,40 +326,46 @@ fn last_operator_pod_finding(
     }
     let key = &entry.key;
     let info = operators::workload_operator(context, index)?;
+    let grade = match context.circumstances.why_covered(key) {
+        Some(_) => Grade::HARMLESS,
+        None => Grade {
+            severity: Severity::AtRisk,
+            certainty: Certainty::Certain,
+            not_tolerated: Some(NotTolerated::MayLast),
+        },
+    };
     if entry.ready_staying > 0 {
         let service = service_losing_all_endpoints(context, index)?;
-        let mut finding = new_finding(
-            Code::SingleReplica,
-            Severity::AtRisk,
-            Certainty::Certain,
-            object_ref(&key.kind, &key.namespace, &key.name),
-            format!(
-                "Service {service} loses its last Ready pod. {} {} may not recreate it",
-                key.kind, key.name
-            ),
-        )
-        .with_evidence(vec![info.describe_recreation()])
-        .with_consequence(format!("connections to {service} fail until another pod is Ready"))
-        .with_remedy(operators::first_step_remedy(context.kubectl, &info));
+        let mut finding = grade
+            .finding(
+                Code::SingleReplica,
+                object_ref(&key.kind, &key.namespace, &key.name),
+                format!(
+                    "Service {service} loses its last Ready pod. {} {} may not recreate it",
+                    key.kind, key.name
+                ),
+            )
+            .with_evidence(vec![info.describe_recreation()])
+            .with_consequence(format!("connections to {service} fail until another pod is Ready"))
+            .with_remedy(operators::first_step_remedy(context.kubectl, &info));
         finding.node = first_node(context.trace, index);
         return Some(finding);
     }
-    let mut finding = new_finding(
-        Code::SingleReplica,
-        Severity::AtRisk,
-        Certainty::Certain,
-        object_ref(&key.kind, &key.namespace, &key.name),
-        format!(
-            "{} loses its last Ready pod. Its controller may not recreate it",
-            name_with_role(&format!("{} {}", key.kind, key.name), entry.role)
-        ),
-    )
-    .with_evidence(vec![
-        format!("Ready pods before: {}, none of them on another node", entry.ready_before),
-        info.describe_recreation(),
-    ])
-    .with_consequence(info.describe_loss())
-    .with_remedy(operators::first_step_remedy(context.kubectl, &info));
+    let mut finding = grade
+        .finding(
+            Code::SingleReplica,
+            object_ref(&key.kind, &key.namespace, &key.name),
+            format!(
+                "{} loses its last Ready pod. Its controller may not recreate it",
+                name_with_role(&format!("{} {}", key.kind, key.name), entry.role)
+            ),
+        )
+        .with_evidence(vec![
+            format!("Ready pods before: {}, none of them on another node", entry.ready_before),
+            info.describe_recreation(),
+        ])
+        .with_consequence(info.describe_loss())
+        .with_remedy(operators::first_step_remedy(context.kubectl, &info));
     finding.node = first_node(context.trace, index);
     Some(finding)
 }

@@ -1,56 +1,61 @@
-//! Applies the rules for providers and node autoscalers to a node failure.
+//! Describes a node failure to the rules for providers and node autoscalers.
 
-use crate::checks::impact::dependencies::{Event, StoppedPod};
-use crate::checks::workload_ref;
-use crate::document::finding::{Certainty, Finding};
-use crate::document::node_failure::{Recovery, RecoveryCause};
+use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
+use crate::cluster::objects::Pod;
+use crate::document::finding::Certainty;
+use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::simulation::apply::pods::pending_copy;
 
 use super::FailureContext;
 use super::severity::{impact, key_of};
 use super::workloads::RecoveryRow;
 
-pub(super) fn apply(
-    context: &FailureContext<'_>,
-    rows: &mut [RecoveryRow],
-    findings: &mut Vec<Finding>,
-) {
-    let (model, snapshot) = (context.model, context.snapshot);
-    let providers = model.baseline.providers();
-    let members = |row: &RecoveryRow| {
-        let members = row.id.into_iter().flat_map(|id| &model.workloads[id].members);
-        members.map(|it| &model.candidates[*it]).filter(|it| !it.is_victim).map(|it| it.pod)
-    };
+fn lost_pods<'a>(context: &FailureContext<'a>, row: &RecoveryRow) -> impl Iterator<Item = &'a Pod> {
+    let model = context.model;
+    let members = row.id.into_iter().flat_map(|id| &model.workloads[id].members);
+    members.map(|id| &model.candidates[*id]).filter(|it| !it.is_victim).map(|it| it.pod)
+}
+
+pub(super) fn circumstances(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Circumstances {
+    let (snapshot, providers) = (context.snapshot, context.model.baseline.providers());
     let mut stopped = Vec::new();
-    for row in rows.iter() {
-        let pods = members(row).filter(|it| it.is_ready() && providers.may_concern(it));
+    for row in rows {
+        let pods = lost_pods(context, row)
+            .filter(|pod| pod.is_ready() && providers.may_concern(snapshot, pod));
         stopped.extend(pods.map(|pod| StoppedPod { pod, outage: impact(row, true, false).outage }));
     }
-    let event = Event { snapshot, providers, stopped, max_downtime: context.max_downtime };
-    event.apply_dependencies(findings);
-    let pending = rows.iter().filter(|RecoveryRow { recovery, .. }| {
+    let waiting = rows.iter().filter(|RecoveryRow { recovery, id, .. }| {
+        use RecoveryCause::{Spread, Unschedulable, VolumePinned};
         recovery.recovery != Recovery::Automatic
-            && matches!(recovery.cause, RecoveryCause::Unschedulable | RecoveryCause::Spread)
+            && matches!(recovery.cause, Unschedulable | Spread | VolumePinned)
+            && id.is_some_and(|id| context.trace.lacks_only_room(id))
     });
-    let pods = pending.filter_map(|row| {
-        Some((key_of(&row.recovery), pending_copy(snapshot, members(row).next()?)))
+    let pending = waiting.filter_map(|row| {
+        Some((key_of(&row.recovery), pending_copy(snapshot, lost_pods(context, row).next()?)))
     });
-    let helped = event.apply_autoscaler(pods, findings);
-    for RecoveryRow { recovery, .. } in rows {
-        let key = key_of(recovery);
-        if helped.contains(&key) {
-            (recovery.certainty, recovery.after.most) = (Certainty::Possible, recovery.before);
-        }
-        if let Some(covered) =
-            findings.iter().find(|it| it.is_covered && it.object == workload_ref(&key))
-        {
-            recovery.why.clone_from(&covered.consequence);
-            recovery.is_covered = true;
-            // Its operator, which is not simulated, does what the emergency steps would do.
-            if recovery.recovery == Recovery::Manual {
-                (recovery.recovery, recovery.cause) =
-                    (Recovery::NodeReturns, RecoveryCause::Operator);
-            }
+    let event = Event {
+        snapshot,
+        providers,
+        installs: context.install.map_or(&[], std::slice::from_ref),
+        stopped,
+        failed_nodes: context.nodes,
+        max_downtime: context.max_downtime,
+    };
+    event.circumstances(pending)
+}
+
+/// Adds what an autoscaler or a provider's operator does to a workload's row.
+pub(super) fn adjust_row(facts: &Circumstances, row: &mut WorkloadRecovery) {
+    let key = key_of(row);
+    if let Some(node) = facts.new_node(&key) {
+        (row.certainty, row.after.most) = (Certainty::Possible, row.before);
+        row.new_node = Some(node.clause());
+    }
+    if let Some(why) = facts.why_covered(&key) {
+        (row.why, row.is_covered) = (why.to_owned(), true);
+        // Its operator, which is not simulated, does what the emergency steps would do.
+        if row.recovery == Recovery::Manual {
+            (row.recovery, row.cause) = (Recovery::NodeReturns, RecoveryCause::Operator);
         }
     }
 }

@@ -12,6 +12,7 @@ use crate::simulation::eviction::state::RunState;
 use crate::simulation::eviction::trace::Trace;
 
 use super::FailureContext;
+use super::severity::key_of;
 use super::workloads::count_ready;
 
 /// How far the emergency steps go.
@@ -55,8 +56,13 @@ pub(super) fn emergency_steps(
         row.recovery == Recovery::Manual
             || row.goes_down() && row.cause == RecoveryCause::Toleration
     });
+    let covered = Vec::from_iter(rows.iter().filter(|row| row.is_covered).map(key_of));
     let restores_some = context.trace.final_states.iter().any(|end| {
-        let mut workloads = context.model.workloads.ids();
+        let mut workloads = context
+            .model
+            .workloads
+            .ids()
+            .filter(|id| !covered.contains(&context.model.workloads[*id].key));
         let released = context.stage.state(end);
         workloads.any(|id| {
             count_ready(context.model, released, id) > count_ready(context.model, end, id)

@@ -86,15 +86,25 @@ impl<'a> FailureContext<'a> {
         }
     }
 
-    /// Returns the rows of all workloads and all findings.
-    fn evaluate(&self, accept: &[AcceptRule]) -> (Vec<WorkloadRecovery>, Vec<Finding>) {
+    /// Returns the rows of all workloads and all findings, and adds to `gaps`.
+    fn evaluate(
+        &self,
+        accept: &[AcceptRule],
+        gaps: &mut BTreeSet<Gap>,
+    ) -> (Vec<WorkloadRecovery>, Vec<Finding>) {
         let mut rows = workloads::rows(self);
         rows.extend(unreplaced::rows(self));
-        let mut findings = severity::findings(self, &rows);
+        let mut facts = dependencies::circumstances(self, &rows);
+        rows.iter_mut().for_each(|row| dependencies::adjust_row(&facts, &mut row.recovery));
+        let mut findings = severity::findings(self, &rows, &facts);
         findings.extend(workloads::lost_data_findings(self));
-        findings.extend(services::findings(self, accept));
+        findings.extend(services::findings(self, &facts, accept));
         findings.extend(control_plane::findings(self));
-        dependencies::apply(self, &mut rows, &mut findings);
+        findings.append(&mut facts.dependent_outages);
+        gaps.append(&mut facts.gaps);
+        gaps.extend(
+            rows.iter().filter_map(|row| severity::unread_services_gap(self, &row.recovery)),
+        );
         for id in self.failure.nodes.iter() {
             let node = self.model.placement.node(id);
             if current::has_failed(node.node()) {
@@ -116,7 +126,8 @@ pub(crate) fn assess(
         let (mut results, mut gaps) = (Vec::new(), BTreeSet::new());
         for simulated in others.iter().chain([worst]) {
             results.push(
-                FailureContext::new(simulated, nodes, request).evaluate(&request.options.accept),
+                FailureContext::new(simulated, nodes, request)
+                    .evaluate(&request.options.accept, &mut gaps),
             );
             gaps.extend(simulated.trace.gaps.iter().cloned());
         }
@@ -167,6 +178,7 @@ fn build_document(
     gaps: BTreeSet<Gap>,
 ) -> NodeFailure {
     let alternatives = Alternatives::new(alternatives, &request.options.accept);
+    let unsettled = alternatives.unsettled(&gaps);
     let gaps = alternatives.settle_gaps(gaps);
     let about = object_ref("Node", "", context.nodes.first().map_or("", String::as_str));
     let Conclusion { mut findings, not_assessed, provided } =
@@ -205,5 +217,6 @@ fn build_document(
         after_repair,
         findings,
         not_assessed,
+        unsettled,
     }
 }

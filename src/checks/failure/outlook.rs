@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 
 use crate::checks::results::ViewOptions;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::coverage::Unsettled;
+use crate::document::gap::GapSubjects;
 use crate::document::node_failure::{NodeFailure, Recovery, WorkloadRecovery};
 use crate::document::placement::{ComponentPlacement, OutageOutlook};
 use crate::gpustack::install::Install;
@@ -42,7 +44,13 @@ pub(crate) fn add_outlooks(
         FailureOptions { options, install, max_downtime: None, effort: Effort::default() };
     for node in nodes.into_iter().take(MAX_FAILURES) {
         let failure = super::assess(&baseline, std::slice::from_ref(&node), &request);
-        if failure.not_assessed.iter().any(|gap| gap.affects_verdict) {
+        // A gap about other workloads does not change how the outage of a lost pod ends.
+        let Unsettled { gaps, differ, .. } = &failure.unsettled;
+        if failure.not_assessed.iter().any(|gap| gap.affects_verdict)
+            && gaps
+                .iter()
+                .any(|gap| gap.subjects == GapSubjects::Stopped && (gap.decisive || *differ))
+        {
             continue;
         }
         for component in components.iter_mut() {

@@ -1,9 +1,11 @@
 //! Reports the webhooks, APIs, Services and leaders that a node failure interrupts.
 
 use crate::checks::impact::Outage;
+use crate::checks::impact::autoscaler::NewNode;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::conclusion::keep_worst_per_object;
-use crate::checks::{new_finding, object_ref};
+use crate::checks::impact::event::Circumstances;
+use crate::checks::{new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Lease, Pod};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
@@ -27,13 +29,17 @@ struct Caller {
     criticality: Criticality,
 }
 
-pub(super) fn findings(context: &FailureContext<'_>, accept: &[AcceptRule]) -> Vec<Finding> {
+pub(super) fn findings(
+    context: &FailureContext<'_>,
+    facts: &Circumstances,
+    accept: &[AcceptRule],
+) -> Vec<Finding> {
     let mut called =
-        Vec::from_iter(callers(context).iter().filter_map(|it| caller_finding(context, it)));
+        Vec::from_iter(callers(context).iter().filter_map(|it| caller_finding(context, facts, it)));
     // A configuration can have many webhooks.
     keep_worst_per_object(&mut called, accept);
     let services =
-        context.model.plain_services.iter().filter_map(|id| service_finding(context, *id));
+        context.model.plain_services.iter().filter_map(|id| service_finding(context, facts, *id));
     let pods = context.model.candidates.iter().filter(|it| !it.is_victim).map(|it| it.pod);
     let leases =
         context.model.baseline.leases_possibly_held_by(pods).filter(|it| !leases::is_heartbeat(it));
@@ -104,7 +110,11 @@ fn describe_outage(title: &str, lasting: Frequency, downtime: DurationRange) -> 
     }
 }
 
-fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Finding> {
+fn caller_finding(
+    context: &FailureContext<'_>,
+    facts: &Circumstances,
+    caller: &Caller,
+) -> Option<Finding> {
     let backend = &context.model.backends[caller.backend];
     let service = format!("Service {}/{}", backend.namespace, backend.name);
     let lost = context.failure.lost_endpoints[caller.backend].count;
@@ -131,9 +141,14 @@ fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Findi
     let (lasting, downtime) = backend_outage(context, caller.backend);
     let duration = Some(downtime).filter(|_| lasting == Frequency::Never);
     let outage = Outage { goes_down: Frequency::Always, stays_down: lasting, duration };
-    let (severity, certainty) = caller.criticality.grade(&outage)?;
-    let message = describe_outage(&caller.title, lasting, downtime);
-    let finding = new_finding(caller.code, severity, certainty, caller.object.clone(), message)
+    let outage = facts.adjust_backend(context.model, caller.backend, outage);
+    let message = describe_outage(&caller.title, outage.stays_down, downtime);
+    let new_node = facts.new_node_for_backend(context.model, caller.backend);
+    let finding = caller
+        .criticality
+        .grade(&outage)?
+        .finding(caller.code, caller.object.clone(), message)
+        .with_evidence(Vec::from_iter(new_node.map(NewNode::fact)))
         .with_fact(format!("all endpoints of {service} fail"))
         .with_consequence(match caller.criticality {
             Criticality::Optional => "the API server skips it until then",
@@ -149,14 +164,22 @@ fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Findi
 
 /// Reports a Service that stays without an endpoint although its workload keeps Ready pods, such as
 /// the Service of a database's primary. The workload's own finding covers all other Services.
-fn service_finding(context: &FailureContext<'_>, id: BackendId) -> Option<Finding> {
+fn service_finding(
+    context: &FailureContext<'_>,
+    facts: &Circumstances,
+    id: BackendId,
+) -> Option<Finding> {
     let (model, backend) = (context.model, &context.model.backends[id]);
     let lost = context.failure.lost_endpoints[id].pods.iter();
-    let mut workloads = lost.filter_map(|pod| model.candidates[*pod].workload);
-    if backend.initial_endpoints() > 0 || !workloads.any(|id| model.workloads[id].ready_staying > 0)
-    {
-        return None;
-    }
+    let mut workloads =
+        lost.filter_map(|pod| Some(&model.workloads[model.candidates[*pod].workload?]));
+    let workload = workloads.find(|it| it.ready_staying > 0 && backend.initial_endpoints() == 0)?;
+    let blocked =
+        facts.dependent_outages.iter().find(|it| it.object == workload_ref(&workload.key));
+    let remedy = blocked.map_or_else(
+        || Remedy::new("check that the application fails over by itself"),
+        |failover| failover.remedy.clone(),
+    );
     let (lasting, downtime) = backend_outage(context, id);
     let title = format!("Service {}/{}", backend.namespace, backend.name);
     let object = object_ref("Service", &backend.namespace, &backend.name);
@@ -168,7 +191,7 @@ fn service_finding(context: &FailureContext<'_>, id: BackendId) -> Option<Findin
                 "it selects only pods on the failed nodes, although their workload has others",
             )
             .with_consequence("connections to it fail, unless an operator points it to another pod")
-            .with_remedy(Remedy::new("check that the application fails over by itself"));
+            .with_remedy(remedy);
     Some(finding)
 }
 

@@ -2,12 +2,15 @@
 //! `failure-fewer-replicas`, `quorum-lost`, `unmanaged-pod` and `job-interrupted`.
 
 use crate::checks::impact::Outage;
+use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::{self, Unavoidable, WorkloadImpact};
+use crate::checks::workload_ref;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::gap::{Gap, GapSubjects};
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::phrasing;
 use crate::document::preflight::CountRange;
@@ -22,22 +25,31 @@ use super::{FailureContext, advice};
 /// A finding's code, severity, certainty and message.
 type Grade = (Code, Severity, Certainty, String);
 
-pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Vec<Finding> {
+pub(super) fn findings(
+    context: &FailureContext<'_>,
+    rows: &[RecoveryRow],
+    facts: &Circumstances,
+) -> Vec<Finding> {
     // If some workload stays down in every run, the failure is unsafe whichever one it is.
-    let serving: Vec<&RecoveryRow> =
-        rows.iter().filter(|row| is_user_visible_outage(row)).collect();
+    let serving: Vec<&RecoveryRow> = rows
+        .iter()
+        .filter(|row| is_user_visible_outage(row) && facts.is_loss_final(&key_of(&row.recovery)))
+        .collect();
     let mut runs = 0..context.trace.final_states.len();
     let one_stays_down = runs.all(|run| serving.iter().any(|row| row.final_ready_counts[run] == 0));
     let mut findings: Vec<Finding> = Vec::new();
     for row in rows.iter().filter(|row| row.recovery.lowest < row.recovery.before) {
-        let recovery = &row.recovery;
-        let grade = match recovery.kind {
-            _ if recovery.cause == RecoveryCause::DaemonSet => grade_daemon_set(context, recovery),
-            WorkloadKind::Job => Some(grade_job(context, recovery)),
-            WorkloadKind::Pod => Some(grade_bare_pod(recovery)),
-            _ => grade_loss(context, row, one_stays_down),
+        let (recovery, key) = (&row.recovery, key_of(&row.recovery));
+        let build = |grade| to_finding(context, row, grade);
+        let finding = match recovery.kind {
+            _ if recovery.cause == RecoveryCause::DaemonSet => {
+                grade_daemon_set(context, recovery).map(build)
+            }
+            WorkloadKind::Job => Some(build(grade_job(context, recovery))),
+            WorkloadKind::Pod => Some(build(grade_bare_pod(recovery))),
+            _ => loss_finding(context, row, facts, one_stays_down),
         };
-        findings.extend(grade.map(|grade| to_finding(context, row, grade)));
+        findings.extend(finding.map(|finding| facts.describe_supply(&key, finding)));
         findings.extend(grade_quorum(row).map(|grade| to_finding(context, row, grade)));
     }
     findings
@@ -80,26 +92,45 @@ pub(super) fn impact(row: &RecoveryRow, is_timed: bool, one_stays_down: bool) ->
             stays_down: one_stays_down && is_user_visible_outage(row),
             one_left: false,
         },
+        noticed: Frequency::Always,
     }
 }
 
-fn grade_loss(
+fn loss_finding(
     context: &FailureContext<'_>,
     row: &RecoveryRow,
+    facts: &Circumstances,
     one_stays_down: bool,
-) -> Option<Grade> {
-    let recovery = &row.recovery;
-    let is_timed = recovery.includes_startup || is_ready_once_running(context, row);
-    let impact = impact(row, is_timed, one_stays_down);
-    let severity = impact.grade(context.max_downtime).map_or(Severity::Info, |(it, _)| it);
+) -> Option<Finding> {
+    let key = key_of(&row.recovery);
+    let is_timed = row.recovery.includes_startup || is_ready_once_running(context, row);
+    let impact = facts.adjust(&key, impact(row, is_timed, one_stays_down));
+    let (code, certainty, message) =
+        describe_loss(context, &row.recovery, &impact.outage, is_timed)?;
+    let grade = impact.grade(context.max_downtime);
+    let severity = grade.map_or(Severity::Info, |grade| grade.severity);
+    let finding = Finding {
+        not_tolerated: grade.and_then(|grade| grade.not_tolerated),
+        ..to_finding(context, row, (code, severity, certainty, message))
+    };
+    Some(facts.describe_member(&key, finding))
+}
+
+/// Returns the code, the certainty and the message of a loss that is worth a finding.
+fn describe_loss(
+    context: &FailureContext<'_>,
+    recovery: &WorkloadRecovery,
+    outage: &Outage,
+    is_timed: bool,
+) -> Option<(Code, Certainty, String)> {
     let (title, until) = (recovery.title(), describe_outage_end(context, recovery));
     let replicas = format!("{} of {} replicas{until}", recovery.after.least, recovery.before);
-    if let Some(certainty) = impact.outage.stays_down.certainty() {
+    if let Some(certainty) = outage.stays_down.certainty() {
         let stays = if certainty == Certainty::Certain { "stays" } else { "may stay" };
         let message = format!("{title} {stays} down{until}");
-        return Some((Code::FailureStaysDown, severity, certainty, message));
+        return Some((Code::FailureStaysDown, certainty, message));
     }
-    if let Some(certainty) = impact.outage.goes_down.certainty() {
+    if let Some(certainty) = outage.goes_down.certainty() {
         let is = if certainty == Certainty::Certain { "is" } else { "may be" };
         let downtime = recovery.downtime_seconds.unwrap_or_default().format_long();
         let mut message = format!("{title} {is} down for {downtime}");
@@ -109,12 +140,12 @@ fn grade_loss(
         if recovery.recovery != Recovery::Automatic {
             message.push_str(&format!(", then may run {replicas}"));
         }
-        return Some((Code::FailureOutage, severity, certainty, message));
+        return Some((Code::FailureOutage, certainty, message));
     }
     let is_certain = recovery.after.most < recovery.before;
     let message = format!("{title} {} {replicas}", if is_certain { "runs" } else { "may run" });
-    let grade = (Code::FailureFewerReplicas, severity, certain_if(is_certain), message);
-    (recovery.recovery != Recovery::Automatic).then_some(grade)
+    let loss = (Code::FailureFewerReplicas, certain_if(is_certain), message);
+    (recovery.recovery != Recovery::Automatic).then_some(loss)
 }
 
 /// Returns what ends a loss that does not end by itself, to follow a verb.
@@ -123,7 +154,9 @@ fn describe_outage_end(context: &FailureContext<'_>, row: &WorkloadRecovery) -> 
         Recovery::Automatic => String::new(),
         Recovery::Manual => " until you act".to_owned(),
         Recovery::NodeReturns
-            if row.cause.is_permanent() || row.cause == RecoveryCause::Operator =>
+            if row.cause.is_permanent()
+                || row.cause == RecoveryCause::Operator
+                || row.new_node.is_some() =>
         {
             String::new()
         }
@@ -177,6 +210,19 @@ fn grade_daemon_set(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Opt
     services.find(|service| PodRoute::for_service(service).any(|route| route.is_serving(pod)))?;
     let message = format!("{} has no Ready pod{}", row.name, describe_outage_end(context, row));
     Some((Code::FailureStaysDown, Severity::AtRisk, Certainty::Certain, message))
+}
+
+/// Returns a gap for a DaemonSet that loses its last pod, if a Service may select that pod.
+pub(super) fn unread_services_gap(
+    context: &FailureContext<'_>,
+    row: &WorkloadRecovery,
+) -> Option<Gap> {
+    if row.cause != RecoveryCause::DaemonSet || row.lowest > 0 || row.before == 0 {
+        return None;
+    }
+    let missing = context.snapshot.services.in_namespace(&row.namespace).err()?;
+    let gap = Gap::unread(format!("whether a Service needs {}", row.name), &missing);
+    Some(gap.about(GapSubjects::One(workload_ref(&key_of(row)))).decisive())
 }
 
 fn grade_job(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Grade {

@@ -110,6 +110,7 @@ fn row(
         why: why.to_owned(),
         importance: role.importance(None),
         is_covered: false,
+        new_node: None,
     };
     RecoveryRow {
         goes_down: if recovery.goes_down() { Frequency::Always } else { Frequency::Never },

@@ -183,6 +183,7 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         why,
         importance: role.importance(criticality.max()),
         is_covered: false,
+        new_node: None,
     };
     let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
     let goes_down =

@@ -2,111 +2,151 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::{object_ref, workload_ref};
-use crate::cluster::objects::Pod;
-use crate::document::codes::Code;
-use crate::document::finding::Remedy;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
-use crate::kubernetes::autoscaling::NodeAutoscaler;
-use crate::kubernetes::endpoints::PodRoute;
-use crate::kubernetes::selectors;
-use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::simulation::apply::node_pool;
+use crate::cluster::objects::{Node, NodePool, Pod};
+use crate::document::finding::{Finding, Remedy};
+use crate::kubernetes::autoscaling::{AutoscalerProduct, NodeAutoscaler, node_pools};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::apply::node_pool::fits_on_new_node;
 use crate::simulation::frequency::Frequency;
 
-use super::dependencies::Event;
-
-pub(crate) const CHECK_LIMITS: &str = "check that the autoscaler's limits allow another node";
+use super::event::{Event, key_of};
 
 /// Labels in which the nodes of one pool differ.
 const SHAPE_LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "node.kubernetes.io/instance-type"];
 
-impl Event<'_> {
-    /// Lowers `unsafe` to a possible `at-risk` where a new node would take the pod that a workload
-    /// waits for. Returns those workloads.
-    pub(crate) fn apply_autoscaler(
-        &self,
-        pending: impl Iterator<Item = (WorkloadKey, Pod)>,
-        findings: &mut [Finding],
-    ) -> Vec<WorkloadKey> {
-        let Some(scaler) = &self.providers.autoscaler else { return Vec::new() };
-        let mut pending = pending.peekable();
-        let mut shapes = BTreeMap::new();
-        for node in pending.peek().map_or(&[][..], |_| self.snapshot.nodes.loaded()) {
-            let shape = SHAPE_LABELS.map(|it| node.metadata.labels.get_str(it));
-            if let Some(pool) = scaler.pool_of(node) {
-                shapes.entry((pool, shape)).or_insert((pool, node));
-            }
-        }
-        let (pools, title, mut helped) =
-            (Vec::from_iter(shapes.into_values()), scaler.title(), Vec::new());
-        for (key, pod) in pending {
-            let Some(pool) = node_pool::pool_with_room(self.snapshot, &pools, &pod) else {
-                continue;
-            };
-            let pool = if pool.is_empty() { String::new() } else { format!(" to pool {pool}") };
-            let (survives, caveat) = self.state_of(scaler);
-            let objects = self.objects_that_wait_for(&key, &pod);
-            let waits = |it: &&mut Finding| {
-                let is_about = objects.contains(&it.object)
-                    || it.aliases.iter().any(|it| objects.contains(it));
-                is_about
-                    && it.severity > Severity::Info
-                    && !matches!(it.code, Code::LocalData | Code::WebhookDeadlock)
-            };
-            for finding in findings.iter_mut().filter(waits) {
-                if !survives {
-                    finding.evidence.insert(0, format!("{title} adds no node, because {caveat}"));
-                } else if finding.condition.is_none() {
-                    let fact = format!(
-                        "{title} may add a node{pool}{caveat}. Its limits and the cloud's capacity are not known"
-                    );
-                    finding.evidence.insert(0, fact);
-                    finding.condition = Some(format!("unless {title} adds a node{pool}"));
-                    finding.severity = finding.severity.min(Severity::AtRisk);
-                    finding.certainty = Certainty::Possible;
-                    if finding.remedy.command.is_none() {
-                        finding.remedy = Remedy::new(CHECK_LIMITS);
-                    }
+/// What an autoscaler does for a pod that would fit on one of its nodes.
+#[derive(Clone, Debug)]
+pub(crate) enum NodeSupply {
+    Possible(NewNode),
+    /// The autoscaler is down, as the sentence says.
+    Blocked(String),
+}
+
+/// A node that an autoscaler may add.
+#[derive(Clone, Debug)]
+pub(crate) struct NewNode {
+    autoscaler: &'static str,
+    /// Empty if it has no known name.
+    pool: String,
+    /// Whether the autoscaler's own pod has to be replaced first.
+    is_delayed: bool,
+}
+
+impl NewNode {
+    fn to_pool(&self) -> String {
+        if self.pool.is_empty() { String::new() } else { format!(" to pool {}", self.pool) }
+    }
+
+    /// Returns a clause such as "Karpenter adds a node to pool gpu".
+    pub(crate) fn clause(&self) -> String {
+        format!("{} adds a node{}", self.autoscaler, self.to_pool())
+    }
+
+    pub(crate) fn fact(&self) -> String {
+        let delay = if self.is_delayed { ", once its own pod is replaced" } else { "" };
+        let (autoscaler, pool) = (self.autoscaler, self.to_pool());
+        format!("{autoscaler} may add a node{pool}{delay}. The cloud's capacity is not known")
+    }
+}
+
+impl NodeSupply {
+    pub(super) fn describe(&self, mut finding: Finding) -> Finding {
+        match self {
+            Self::Blocked(why) => finding.evidence.insert(0, why.clone()),
+            Self::Possible(node) => {
+                finding.evidence.insert(0, node.fact());
+                finding.condition = Some(format!("unless {}", node.clause()));
+                if finding.remedy.command.is_none() {
+                    finding.remedy =
+                        Remedy::new("check that the autoscaler's limits allow another node");
                 }
             }
-            helped.extend(survives.then_some(key));
         }
-        helped
+        finding
+    }
+}
+
+impl Event<'_> {
+    /// Returns what the autoscalers do for each workload whose pod would fit on a new node.
+    pub(super) fn node_supply(
+        &self,
+        pending: impl Iterator<Item = (WorkloadKey, Pod)>,
+    ) -> BTreeMap<WorkloadKey, NodeSupply> {
+        let mut supply = BTreeMap::new();
+        if self.providers.autoscalers.is_empty() {
+            return supply;
+        }
+        for (key, pod) in pending {
+            let answers = self.providers.autoscalers.iter().filter_map(|autoscaler| {
+                Some(self.supply_from(autoscaler, self.pool_with_room(autoscaler, &pod)?))
+            });
+            let best = answers.min_by_key(|answer| matches!(answer, NodeSupply::Blocked(_)));
+            supply.extend(best.map(|answer| (key, answer)));
+        }
+        supply
     }
 
-    /// Returns whether the autoscaler can act after the event, and a clause about its own pods.
-    fn state_of(&self, scaler: &NodeAutoscaler) -> (bool, &'static str) {
-        let Some(key) = &scaler.workload else { return (true, "") };
-        let mut pods = self.snapshot.pods.loaded_in_namespace(&key.namespace);
-        if !pods.any(|it| {
-            it.is_ready() && workloads::workload_key(self.snapshot, it).as_ref() == Some(key)
-        }) {
-            return (false, "it has no Ready pod");
-        }
-        match self.outage_of(key).filter(|it| it.goes_down != Frequency::Never) {
-            None => (true, ""),
-            Some(it) if it.stays_down == Frequency::Never => {
-                (true, ", once its own pod is replaced")
+    /// Returns the name of a pool in which a new node may take the pod.
+    fn pool_with_room(&self, autoscaler: &NodeAutoscaler, pod: &Pod) -> Option<String> {
+        match (&autoscaler.product, self.snapshot.node_pools.all()) {
+            (AutoscalerProduct::Karpenter, Ok(pools)) => {
+                let mut pools = pools.iter().filter(|pool| {
+                    node_pools::may_grow(pool, pod, self.fails_node_of(autoscaler, pool))
+                });
+                Some(pools.find(|pool| self.fits_in(Some(pool), pod))?.metadata.name.clone())
             }
-            Some(_) => (false, "its only pod is lost, too"),
+            (AutoscalerProduct::Karpenter, Err(_)) => self
+                .existing_pool_with_room(autoscaler, pod)
+                .or_else(|| self.fits_in(None, pod).then(String::new)),
+            (AutoscalerProduct::ClusterAutoscaler { .. }, _) => {
+                self.existing_pool_with_room(autoscaler, pod)
+            }
         }
     }
 
-    /// Returns the workload, and the Services and PDBs that select its pods.
-    fn objects_that_wait_for(&self, key: &WorkloadKey, pod: &Pod) -> Vec<ObjectRef> {
-        let (namespace, labels) = (&key.namespace, &pod.metadata.labels);
-        let services = self.snapshot.services.loaded_in_namespace(namespace).iter();
-        let services = services.filter(|it| {
-            PodRoute::for_service(it).any(|it| it.selects(namespace, labels, &pod.spec))
-        });
-        let budgets = self.snapshot.budgets.loaded_in_namespace(namespace).iter();
-        let budgets = budgets.filter(|it| {
-            it.spec.selector.as_ref().is_some_and(|it| selectors::matches(it, labels))
-        });
-        let services = services.map(|it| object_ref("Service", namespace, &it.metadata.name));
-        let budgets =
-            budgets.map(|it| object_ref("PodDisruptionBudget", namespace, &it.metadata.name));
-        services.chain(budgets).chain([workload_ref(key)]).collect()
+    fn fails_node_of(&self, autoscaler: &NodeAutoscaler, pool: &NodePool) -> bool {
+        let mut nodes = self.failed_nodes.iter().filter_map(|it| self.snapshot.nodes.find("", it));
+        nodes.any(|node| autoscaler.pool_of(node, true) == Some(&pool.metadata.name))
+    }
+
+    fn fits_in(&self, pool: Option<&NodePool>, pod: &Pod) -> bool {
+        let nodes = node_pools::nodes_for(self.snapshot, pool, pod);
+        nodes.iter().any(|node| fits_on_new_node(self.snapshot, node, pod))
+    }
+
+    /// Returns the name of a pool in which the copy of an existing node may take the pod.
+    fn existing_pool_with_room(&self, autoscaler: &NodeAutoscaler, pod: &Pod) -> Option<String> {
+        let mut shapes: BTreeMap<_, &Node> = BTreeMap::new();
+        for node in self.snapshot.nodes.loaded() {
+            let has_failed = self.failed_nodes.contains(&node.metadata.name);
+            if let Some(pool) = autoscaler.pool_of(node, has_failed) {
+                let labels = SHAPE_LABELS.map(|key| node.metadata.labels.get_str(key));
+                let resources =
+                    Vec::from_iter(node.status.allocatable.iter().map(|it| it.0.as_str()));
+                shapes.entry((pool, labels, resources)).or_insert(node);
+            }
+        }
+        let found = shapes.into_iter().find(|(_, node)| fits_on_new_node(self.snapshot, node, pod));
+        found.map(|((pool, ..), _)| pool.to_owned())
+    }
+
+    /// Decides whether the autoscaler can act after the event.
+    fn supply_from(&self, autoscaler: &NodeAutoscaler, pool: String) -> NodeSupply {
+        let title = autoscaler.title();
+        let possible =
+            |is_delayed| NodeSupply::Possible(NewNode { autoscaler: title, pool, is_delayed });
+        let blocked = |why| NodeSupply::Blocked(format!("{title} adds no node, because {why}"));
+        let Some(key) = &autoscaler.workload else { return possible(false) };
+        let is_own = |pod: &Pod| key_of(self.snapshot, pod) == *key;
+        let mut pods = self.snapshot.pods.loaded_in_namespace(&key.namespace);
+        if !pods.any(|pod| pod.is_ready() && is_own(pod)) {
+            return blocked("it has no Ready pod");
+        }
+        let outage = self.stopped.iter().find(|stopped| is_own(stopped.pod)).map(|it| it.outage);
+        match outage.filter(|outage| outage.goes_down != Frequency::Never) {
+            None => possible(false),
+            Some(outage) if outage.stays_down == Frequency::Never => possible(true),
+            Some(_) => blocked("its only pod is lost, too"),
+        }
     }
 }

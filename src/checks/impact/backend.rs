@@ -1,16 +1,19 @@
 //! The rules for a webhook or an aggregated API that loses its endpoints.
 
+use crate::catalog::providers;
 use crate::checks::grade_by_frequency;
+use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::finding::{Certainty, Severity};
-use crate::document::harm::{Harm, Importance};
+use crate::document::finding::Severity;
+use crate::document::harm::{Harm, Importance, NotTolerated};
 use crate::gpustack::install::{Install, is_kueue_or_worker_service, is_worker_configuration};
 use crate::kubernetes::admission::{self, ConfiguredWebhook};
+use crate::kubernetes::api_extensions::{self, ExtensionKind};
 use crate::simulation::eviction::ids::BackendId;
 use crate::simulation::eviction::model::Model;
 use crate::simulation::frequency::Frequency;
 
-use super::Outage;
+use super::{Grade, Outage};
 
 /// How much the API server needs a backend, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,6 +74,23 @@ impl Criticality {
         hooks.map(|hook| Self::of_webhook(snapshot, install, &hook.configured)).chain(api).max()
     }
 
+    /// Classifies the most critical backend that a pod serves, if it serves any.
+    pub(crate) fn of_pod(snapshot: &Snapshot, installs: &[Install<'_>], pod: &Pod) -> Option<Self> {
+        let is_served = |namespace: &str, name: &str| {
+            snapshot.services.find(namespace, name).is_some_and(|it| providers::selects(it, pod))
+        };
+        let (webhooks, _) = admission::all_webhooks(snapshot);
+        let webhooks = webhooks.iter().filter(|configured| {
+            let service = configured.webhook.client_config.service.as_ref();
+            service.is_some_and(|service| is_served(&service.namespace, &service.name))
+        });
+        let apis = api_extensions::all_extensions(snapshot).into_iter().filter(|api| {
+            api.kind != ExtensionKind::Webhook && is_served(api.service.0, api.service.1)
+        });
+        let apis = apis.map(|api| Self::of_api(snapshot, installs, api.service));
+        webhooks.map(|webhook| Self::of_webhook(snapshot, installs, webhook)).chain(apis).max()
+    }
+
     pub(crate) fn importance(self) -> Importance {
         match self {
             Self::Optional | Self::Required => Importance::Extension,
@@ -79,14 +99,15 @@ impl Criticality {
     }
 
     /// Grades an outage of the backend, or returns `None` if it never happens.
-    pub(crate) fn grade(self, outage: &Outage) -> Option<(Severity, Certainty)> {
+    pub(crate) fn grade(self, outage: &Outage) -> Option<Grade> {
         use Severity::{AtRisk, Info, Unsafe};
-        match self {
+        let (severity, certainty) = match self {
             Self::Optional => grade_by_frequency(outage.goes_down, Info, Info),
             Self::Required => grade_by_frequency(outage.stays_down, Unsafe, AtRisk)
                 .or_else(|| grade_by_frequency(outage.goes_down, AtRisk, Info)),
             Self::Critical => grade_by_frequency(outage.goes_down, Unsafe, AtRisk),
-        }
+        }?;
+        Some(Grade { severity, certainty, not_tolerated: Some(NotTolerated::Backend) })
     }
 
     pub(crate) fn harm(self, outage: &Outage) -> Harm {

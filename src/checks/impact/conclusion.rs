@@ -7,6 +7,7 @@ use crate::checks::acceptance::mark_accepted;
 use crate::checks::results::{GapGroup, not_assessed_findings, sort_findings};
 use crate::document::accepted::AcceptRule;
 use crate::document::conditional::ConditionalResult;
+use crate::document::coverage::Unsettled;
 use crate::document::finding::Remedy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::gap::Gap;
@@ -18,6 +19,8 @@ pub(crate) struct Alternatives {
     pub best_case: Vec<Finding>,
     /// The findings that hold under all assumptions.
     pub proven: Vec<Finding>,
+    /// The findings that are this severe only under some assumptions.
+    disputed: Vec<Finding>,
     /// Whether the result depends on the assumptions.
     pub differ: bool,
 }
@@ -39,7 +42,20 @@ impl Alternatives {
         // Two cases can be equally bad for different reasons, and share no finding.
         let verdict = Verdict::from_findings(&proven);
         let differ = all.iter().any(|findings| Verdict::from_findings(findings) != verdict);
-        Self { best_case: all.into_iter().next().unwrap_or_default(), proven, differ }
+        let is_disputed = |finding: &&Finding| {
+            let mut same =
+                proven.iter().filter(|it| it.code == finding.code && it.object == finding.object);
+            all.len() > 1
+                && finding.affects_verdict()
+                && same.all(|it| it.severity < finding.severity)
+        };
+        let disputed = all.iter().flatten().filter(is_disputed).cloned().collect();
+        Self { best_case: all.into_iter().next().unwrap_or_default(), proven, disputed, differ }
+    }
+
+    /// Returns the gaps with what they could change, for a caller that decides them per workload.
+    pub(crate) fn unsettled(&self, gaps: &BTreeSet<Gap>) -> Unsettled {
+        Unsettled { gaps: gaps.clone(), disputed: self.disputed.clone(), differ: self.differ }
     }
 
     /// Marks all gaps as harmless if the result is unsafe whatever the missing data contains.

@@ -8,7 +8,7 @@ use crate::checks::grade_by_frequency;
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::{Certainty, Severity};
-use crate::document::harm::Importance;
+use crate::document::harm::{Importance, NotTolerated};
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::install::Install;
 use crate::gpustack::serving::{self, ServingComponent};
@@ -16,8 +16,8 @@ use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::model::{Model, Workload};
 use crate::simulation::frequency::Frequency;
 
-use super::Outage;
 use super::backend::Criticality;
+use super::{Grade, Outage};
 
 /// The smallest number of members whose majority survives the loss of one.
 const MIN_VOTERS: i64 = 3;
@@ -121,12 +121,27 @@ pub(crate) struct WorkloadImpact {
     /// How often it ends with one of several replicas.
     pub one_left: Frequency,
     pub unavoidable: Unavoidable,
+    /// How often anybody notices the loss. Other pods may do the work of a provider's member.
+    pub noticed: Frequency,
 }
 
 impl WorkloadImpact {
+    /// Returns the impact of an outage after which all pods return, unless it lasts.
+    pub(crate) fn of_outage(role: Role, before: i64, outage: Outage) -> Self {
+        Self {
+            role,
+            before,
+            after: if outage.stays_down == Frequency::Never { before } else { 0 },
+            outage,
+            one_left: Frequency::Never,
+            unavoidable: Unavoidable::default(),
+            noticed: Frequency::Always,
+        }
+    }
+
     /// Returns the worst grade of the rules that apply, or `None` if none does. `max_downtime` is
     /// the longest outage that the user tolerates.
-    pub(crate) fn grade(&self, max_downtime: Option<Duration>) -> Option<(Severity, Certainty)> {
+    pub(crate) fn grade(&self, max_downtime: Option<Duration>) -> Option<Grade> {
         use Severity::{AtRisk, Info, Unsafe};
         // Each pair has the severity of a certain loss, and of a possible one.
         let [lasting, temporary, one_left] = match self.role.loss {
@@ -135,24 +150,79 @@ impl WorkloadImpact {
             LossImpact::Storage => [(AtRisk, Info), (Info, Info), (Info, Info)],
             LossImpact::Housekeeping => [(Info, Info); 3],
         };
-        let temporary = if self.is_tolerated(max_downtime) { (Info, Info) } else { temporary };
+        let not_tolerated = self.why_not_tolerated(max_downtime);
+        let temporary = if not_tolerated.is_none() { (Info, Info) } else { temporary };
         let rules = [
             (self.outage.stays_down, lasting, self.unavoidable.stays_down),
             (self.outage.goes_down, temporary, false),
             (self.one_left, one_left, self.unavoidable.one_left),
         ];
-        let grades = rules.map(|(frequency, (certain, possible), is_unavoidable)| {
-            grade_by_frequency(frequency, certain, if is_unavoidable { certain } else { possible })
-        });
-        grades.into_iter().flatten().max()
+        let grades =
+            rules.map(|(frequency, (certain, possible), is_unavoidable)| match self.noticed {
+                Frequency::Never => grade_by_frequency(frequency, Info, Info),
+                Frequency::Always if is_unavoidable => {
+                    grade_by_frequency(frequency, certain, certain)
+                }
+                noticed => grade_by_frequency(frequency.min(noticed), certain, possible),
+            });
+        let (severity, certainty) = grades.into_iter().flatten().max()?;
+        let not_tolerated = not_tolerated.filter(|_| self.outage.goes_down != Frequency::Never);
+        Some(Grade { severity, certainty, not_tolerated })
     }
 
-    /// Returns whether an outage within `max_downtime` is all that happens to the workload.
-    pub(crate) fn is_tolerated(&self, max_downtime: Option<Duration>) -> bool {
-        self.outage.duration.is_some_and(|duration| duration.is_within(max_downtime))
-            && self.after >= self.before.min(2)
-            && self.role.voters.is_none()
-            // GPUStack's components serve models again only some time after they are Ready.
-            && self.role.serving.is_none()
+    /// Returns `None` if an outage within `max_downtime` is all that happens to the workload.
+    pub(crate) fn why_not_tolerated(&self, max_downtime: Option<Duration>) -> Option<NotTolerated> {
+        match self.outage.duration {
+            _ if self.outage.stays_down != Frequency::Never => Some(NotTolerated::MayLast),
+            None => Some(NotTolerated::UnknownDuration),
+            Some(duration) if !duration.is_within(max_downtime) => Some(NotTolerated::TooLong),
+            _ if self.role.serving.is_some() => Some(NotTolerated::Platform),
+            _ if self.role.voters.is_some() => Some(NotTolerated::Quorum),
+            _ if self.after < self.before.min(2) => Some(NotTolerated::FewerReplicas),
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::seconds::DurationRange;
+
+    const ROLE: Role =
+        Role { loss: LossImpact::ApiRequests, serving: None, voters: None, is_dns: false };
+    const BRIEF: Outage = Outage {
+        goes_down: Frequency::Always,
+        stays_down: Frequency::Never,
+        duration: Some(DurationRange::new(10, 60)),
+    };
+    const LASTING: Outage = Outage { stays_down: Frequency::Always, duration: None, ..BRIEF };
+
+    #[test]
+    fn the_grade_says_why_max_downtime_does_not_cover_an_outage() {
+        for (role, outage, seconds, expected) in [
+            (ROLE, BRIEF, 60, None),
+            (ROLE, BRIEF, 59, Some(NotTolerated::TooLong)),
+            (ROLE, Outage { duration: None, ..BRIEF }, 60, Some(NotTolerated::UnknownDuration)),
+            (ROLE, LASTING, 60, Some(NotTolerated::MayLast)),
+            (Role { voters: Some(3), ..ROLE }, BRIEF, 60, Some(NotTolerated::Quorum)),
+        ] {
+            let impact = WorkloadImpact::of_outage(role, 1, outage);
+            let grade = impact.grade(Some(Duration::from_secs(seconds))).unwrap();
+            assert_eq!(grade.not_tolerated, expected);
+            assert_eq!(grade.severity == Severity::Info, expected.is_none());
+        }
+    }
+
+    #[test]
+    fn a_loss_counts_only_as_often_as_it_is_noticed() {
+        for (noticed, expected) in [
+            (Frequency::Always, Severity::Unsafe),
+            (Frequency::Sometimes, Severity::AtRisk),
+            (Frequency::Never, Severity::Info),
+        ] {
+            let impact = WorkloadImpact { noticed, ..WorkloadImpact::of_outage(ROLE, 1, LASTING) };
+            assert_eq!(impact.grade(None).unwrap().severity, expected);
+        }
     }
 }

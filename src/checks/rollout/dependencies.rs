@@ -1,72 +1,67 @@
-//! Applies the rules for providers and node autoscalers to a group of rollouts.
+//! Describes a group of rollouts to the rules for providers and node autoscalers.
 
 use crate::checks::impact::Outage;
-use crate::checks::impact::autoscaler::CHECK_LIMITS;
-use crate::checks::impact::dependencies::{Event, StoppedPod};
-use crate::checks::workload_ref;
+use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
 use crate::cluster::objects::OwnerReference;
-use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Remedy};
 use crate::simulation::apply::pods::from_template;
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Rollout, Stall, Workload};
+use crate::simulation::rollout::{Predicted, Prediction, Rollout, Stall, Workload};
 
 use super::Assessment;
 
 impl Assessment<'_> {
-    /// Changes the findings of a group, which start at index `first`.
-    pub(super) fn apply_dependencies(
-        &mut self,
+    pub(super) fn collect_circumstances(
+        &self,
         rollouts: &[Rollout],
         predicted: &[Predicted],
-        first: usize,
-    ) {
-        let mut findings = self.findings.split_off(first);
+    ) -> Circumstances {
+        let (snapshot, results) = (self.snapshot, rollouts.iter().zip(predicted));
         let mut stopped = Vec::new();
-        for (rollout, it) in
-            rollouts.iter().zip(predicted).filter(|(_, it)| it.goes_down != Frequency::Never)
+        for (rollout, result) in results.clone().filter(|(_, it)| it.goes_down != Frequency::Never)
         {
-            let duration = self.downtime(rollout, it).filter(|_| it.stays_down == Frequency::Never);
-            let outage = Outage { goes_down: it.goes_down, stays_down: it.stays_down, duration };
+            let Predicted { goes_down, stays_down, .. } = *result;
+            let duration =
+                self.downtime(rollout, result).filter(|_| stays_down == Frequency::Never);
+            let outage = Outage { goes_down, stays_down, duration };
             let pods = self.simulator.pods_of(&rollout.key()).into_iter();
-            stopped.extend(pods.filter(|it| it.is_ready()).map(|pod| StoppedPod { pod, outage }));
+            stopped.extend(pods.filter(|pod| pod.is_ready()).map(|pod| StoppedPod { pod, outage }));
         }
-        let (snapshot, max_downtime) = (self.snapshot, self.options.max_downtime);
-        let event = Event { snapshot, providers: &self.providers, stopped, max_downtime };
-        event.apply_dependencies(&mut findings);
         // A DaemonSet's pod needs room on its own node.
-        let pending = rollouts.iter().zip(predicted).filter(|(rollout, it)| {
-            matches!(it.worst.stall, Some(Stall::NoNode { .. }))
+        let waiting = results.filter(|(rollout, result)| {
+            matches!(result.worst.stall, Some(Stall::NoNode { .. }))
                 && !matches!(rollout.workload, Workload::DaemonSet(_))
         });
-        let pods = pending.map(|(it, _)| {
-            (
-                it.key(),
-                from_template(
-                    snapshot,
-                    &it.key(),
-                    it.workload.template(),
-                    OwnerReference::default(),
-                ),
-            )
+        let pending = waiting.map(|(rollout, _)| {
+            let (key, template) = (rollout.key(), rollout.workload.template());
+            let pod = from_template(snapshot, &key, template, OwnerReference::default());
+            (key, pod)
         });
-        for key in event.apply_autoscaler(pods, &mut findings) {
-            let Some(row) = self
-                .rows
-                .iter_mut()
-                .rfind(|it| it.name == key.name && it.namespace == key.namespace)
-            else {
-                continue;
-            };
-            row.certainty = Certainty::Possible;
-            let stall = findings
-                .iter_mut()
-                .find(|it| it.code == Code::RolloutStalls && it.object == workload_ref(&key));
-            if let Some(stall) = stall.filter(|_| row.fix.as_ref().is_none_or(|it| it.lowest == 0))
-            {
-                stall.remedy = Remedy::new(CHECK_LIMITS);
-            }
-        }
-        self.findings.append(&mut findings);
+        let event = Event {
+            snapshot,
+            providers: &self.providers,
+            installs: &self.installs,
+            stopped,
+            failed_nodes: &[],
+            max_downtime: self.options.max_downtime,
+        };
+        event.circumstances(pending)
+    }
+}
+
+/// Makes the stalls that a new node may end, and the outages that last with them, only possible.
+pub(super) fn adjust_prediction(
+    facts: &Circumstances,
+    rollouts: &[Rollout],
+    prediction: &mut Prediction<'_>,
+) {
+    let may_get_node = |index: &usize| facts.new_node(&rollouts[*index].key()).is_some();
+    for (_, result) in
+        prediction.rollouts.iter_mut().enumerate().filter(|(index, _)| may_get_node(index))
+    {
+        result.stalls = result.stalls.min(Frequency::Sometimes);
+        result.stays_down = result.stays_down.min(Frequency::Sometimes);
+    }
+    for outage in prediction.outages.iter_mut().filter(|it| it.rollouts.iter().any(may_get_node)) {
+        outage.lasts = outage.lasts.min(Frequency::Sometimes);
     }
 }

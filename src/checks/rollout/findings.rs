@@ -112,6 +112,7 @@ pub(crate) fn manual_remedy(stall: &Stall) -> String {
         Stall::Finalizer { finalizer, .. } => {
             format!("check that the controller of finalizer {finalizer} runs")
         }
+        Stall::NodePlugin { pod, .. } => format!("first repair the plugin on the node of {pod}"),
         Stall::UnreadyPod(pod) => {
             format!("repair {pod} first, or delete it once the template has changed")
         }

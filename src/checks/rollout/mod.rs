@@ -6,6 +6,7 @@
 //! change does.
 
 mod change;
+mod coverage;
 mod dependencies;
 mod findings;
 pub(crate) mod fixes;
@@ -30,7 +31,7 @@ use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
 };
 use crate::document::action::PlanCommand;
-use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
 use crate::document::rollout::ChangeSummary;
@@ -52,6 +53,7 @@ use super::results::{self, ViewOptions};
 use super::{object_ref, workload_ref};
 
 pub(crate) use change::{Change, CustomResource, Hook, LoweredReplicas};
+pub(crate) use coverage::rollout_coverage;
 pub(crate) use findings::{describe_spread_violation, manual_remedy};
 use fixes::Fix;
 
@@ -122,29 +124,41 @@ pub(crate) fn assess(
         {
             assessment.add_group(Vec::from_iter(Rollout::restart(&snapshot, key)));
         }
+        assessment.gaps.extend(operator_rollout_gaps(&snapshot, scope));
     }
     assessment.into_document(unchanged.iter().map(workload_ref).collect(), summary)
 }
 
-/// Predicts the restart of each workload on its own, and returns the findings of each.
+/// Predicts the restart of each workload on its own, and returns the findings and the gaps of each.
 pub(crate) fn assess_separately(
     snapshot: &Snapshot,
     keys: &[WorkloadKey],
     options: &Options<'_>,
-) -> (Vec<Vec<Finding>>, Vec<NotAssessed>) {
+) -> Vec<(Vec<Finding>, BTreeSet<Gap>)> {
     let simulator = Simulator::new(Placement::new(snapshot));
     let mut assessment = Assessment::new(snapshot, snapshot, &simulator, options);
-    let (mut results, mut not_assessed) = (Vec::new(), Vec::new());
+    let mut results = Vec::new();
     for key in keys {
         assessment.add_group(Vec::from_iter(Rollout::restart(snapshot, key)));
         keep_worst_per_object(&mut assessment.findings, &options.request.accept);
         let (findings, gaps) = (take(&mut assessment.findings), take(&mut assessment.gaps));
         let conclusion =
             results::finalize_findings(findings, &gaps, &workload_ref(key), options.request);
-        results.push(conclusion.findings);
-        not_assessed.extend(conclusion.not_assessed);
+        results.push((conclusion.findings, gaps));
     }
-    (results, not_assessed)
+    results
+}
+
+/// Returns a gap for each workload in `scope` whose rollout an operator runs.
+fn operator_rollout_gaps(snapshot: &Snapshot, scope: &Scope) -> Vec<Gap> {
+    let pods = snapshot.pods.loaded().iter().filter(|pod| {
+        !pod.is_finished()
+            && !pod.is_mirror()
+            && !matches!(scope, Scope::Namespace(only) if *only != *pod.metadata.namespace)
+    });
+    let keys = BTreeSet::from_iter(pods.filter_map(|pod| workloads::workload_key(snapshot, pod)));
+    let gaps = keys.iter().filter_map(|key| rollout_coverage(snapshot, key).gap().cloned());
+    gaps.filter(|gap| !gap.decisive).collect()
 }
 
 /// Returns all workloads that have rollouts, and the conclusion about those that were not read.
@@ -213,17 +227,24 @@ impl<'a> Assessment<'a> {
             let startup = self.startup_duration(rollout);
             rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
         }
-        let (prediction, first_finding) = (self.simulator.predict(&rollouts), self.findings.len());
+        let mut prediction = self.simulator.predict(&rollouts);
         let fixes = fixes::find_fixes_for_stalls(self.simulator, &rollouts, &prediction.rollouts);
+        let mut facts = self.collect_circumstances(&rollouts, &prediction.rollouts);
+        dependencies::adjust_prediction(&facts, &rollouts, &mut prediction);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
             self.add_gaps(rollout, predicted.goes_down);
             if !rollout.replaces_pods() && predicted.stalls == Frequency::Never {
                 continue;
             }
-            let fix = fixes.get(&index);
+            // Waiting for a new node is better than a fix that takes the workload down.
+            let key = rollout.key();
+            let fix = fixes
+                .get(&index)
+                .filter(|fix| fix.result.lowest > 0 || facts.new_node(&key).is_none());
             self.rows.push(self.row(rollout, predicted, fix));
             let new_findings = [
-                self.stall_finding(rollout, predicted, fix),
+                self.stall_finding(rollout, predicted, fix)
+                    .map(|it| facts.describe_supply(&key, it)),
                 self.shared_claim_finding(&rollouts, index, predicted),
                 self.broken_spread_finding(&rollouts, index, predicted),
                 findings::preemption_finding(rollout, predicted),
@@ -231,14 +252,15 @@ impl<'a> Assessment<'a> {
             self.findings.extend(new_findings.into_iter().flatten());
             let called = prediction.outages.iter().filter(|it| it.rollouts.contains(&index));
             let criticality = called.flat_map(|it| self.criticality(it, None)).max();
-            self.findings.extend(self.loss_findings(rollout, predicted, criticality));
+            self.findings.extend(self.loss_findings(rollout, predicted, criticality, &facts));
         }
         for outage in &prediction.outages {
             let new_findings =
                 self.unserved_backend_findings(&rollouts, &prediction.rollouts, outage);
             self.findings.extend(new_findings);
         }
-        self.apply_dependencies(&rollouts, &prediction.rollouts, first_finding);
+        self.findings.append(&mut facts.dependent_outages);
+        self.gaps.append(&mut facts.gaps);
         self.gaps.extend(prediction.gaps);
     }
 

@@ -1,10 +1,11 @@
 //! Reports what a rollout takes down: its workload, its quorum, its data, and the webhooks and APIs
 //! that it serves.
 
-use crate::checks::impact::Outage;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::data::{self, LostPod};
-use crate::checks::impact::workload::{self, Role, Unavoidable, WorkloadImpact};
+use crate::checks::impact::event::Circumstances;
+use crate::checks::impact::workload::{self, Role, WorkloadImpact};
+use crate::checks::impact::{Grade, Outage};
 use crate::checks::{join_names, new_finding, object_ref, saturating_i64, workload_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy};
@@ -69,6 +70,7 @@ impl<'a> Assessment<'a> {
         rollout: &Rollout,
         predicted: &Predicted,
         backend: Option<Criticality>,
+        facts: &Circumstances,
     ) -> Vec<Finding> {
         let key = rollout.key();
         let pods = self.simulator.pods_of(&key);
@@ -78,16 +80,14 @@ impl<'a> Assessment<'a> {
         let role = Role::new(self.snapshot, &self.installs, &key, replicas, pods.first().copied());
         let (goes_down, stays_down) = (predicted.goes_down, predicted.stays_down);
         let duration = self.downtime(rollout, predicted).filter(|_| stays_down == Frequency::Never);
+        // Replicas that the change removes are no loss.
+        let before = saturating_i64(predicted.before).min(replicas);
+        // Only a stall leaves fewer replicas, and it has its own finding.
         let impact = WorkloadImpact {
-            role,
-            // Replicas that the change removes are no loss.
-            before: saturating_i64(predicted.before).min(replicas),
             after: saturating_i64(*predicted.after.start()),
-            outage: Outage { goes_down, stays_down, duration },
-            // Only a stall leaves fewer replicas, and it has its own finding.
-            one_left: Frequency::Never,
-            unavoidable: Unavoidable::default(),
+            ..WorkloadImpact::of_outage(role, before, Outage { goes_down, stays_down, duration })
         };
+        let impact = facts.adjust(&key, impact);
         let deleted = pods.into_iter().filter(|pod| predicted.deleted.contains(&pod.metadata.name));
         let (has_peer, moves) = (predicted.lowest > 0, predicted.moves);
         let lost = Vec::from_iter(deleted.map(|pod| LostPod {
@@ -98,7 +98,9 @@ impl<'a> Assessment<'a> {
         }));
         let mut findings =
             data::application_data_findings(self.snapshot, &self.options.request.kubectl, &lost);
-        findings.extend(self.outage_finding(rollout, predicted, &impact, backend));
+        let outage = self.outage_finding(rollout, predicted, &impact, backend);
+        findings
+            .extend(outage.map(|it| facts.describe_supply(&key, facts.describe_member(&key, it))));
         findings.extend(quorum_finding(&key, predicted, &impact));
         findings
     }
@@ -110,7 +112,7 @@ impl<'a> Assessment<'a> {
         impact: &WorkloadImpact,
         backend: Option<Criticality>,
     ) -> Option<Finding> {
-        let (severity, _) = impact.grade(self.options.max_downtime)?;
+        let grade = impact.grade(self.options.max_downtime)?;
         let Outage { goes_down, stays_down, duration } = impact.outage;
         let (key, certainty) = (rollout.key(), stays_down.certainty().or(goes_down.certainty())?);
         let message = format!(
@@ -143,11 +145,11 @@ impl<'a> Assessment<'a> {
                 "it serves nothing during that time. PDBs do not hold back a rollout",
                 |it| it.describe_outage(),
             );
-        let finding =
-            new_finding(Code::SingleReplica, severity, certainty, workload_ref(&key), message)
-                .with_fact(cause)
-                .with_consequence(consequence)
-                .with_remedy(remedy);
+        let finding = Grade { certainty, ..grade }
+            .finding(Code::SingleReplica, workload_ref(&key), message)
+            .with_fact(cause)
+            .with_consequence(consequence)
+            .with_remedy(remedy);
         Some(Finding {
             harm: Harm::of_outage(impact.role.importance(backend), ends, duration),
             ..finding
@@ -232,14 +234,14 @@ impl<'a> Assessment<'a> {
             ),
         ] {
             let Some(criticality) = self.criticality(service, Some(kind)) else { continue };
-            let Some((severity, certainty)) = criticality.grade(&outage) else { continue };
+            let Some(grade) = criticality.grade(&outage) else { continue };
             let callers = service.callers.iter().filter(|it| it.kind == kind);
             let names = Vec::from_iter(callers.map(|it| it.name.to_owned()));
             let webhook = configured.first().filter(|_| kind == ExtensionKind::Webhook);
             let first = webhook.map_or(&names[0], |it| &it.configuration.metadata.name);
-            let are = verb_for_certainty(certainty, "are", "may be");
+            let are = verb_for_certainty(grade.certainty, "are", "may be");
             let message = format!("the {noun} of {} {are} down {when}", key.name);
-            let mut finding = new_finding(code, severity, certainty, object_ref(object_kind, "", first), message)
+            let mut finding = grade.finding(code, object_ref(object_kind, "", first), message)
                 .with_fact(format!("Service {namespace}/{name} serves {}", join_names(&names)))
                 .with_consequence(match criticality {
                     Criticality::Optional => "the API server skips them during that time",

@@ -4,7 +4,7 @@
 use std::slice;
 
 use crate::checks::impact::Outage;
-use crate::checks::impact::workload::{Role, Unavoidable, WorkloadImpact};
+use crate::checks::impact::workload::{Role, WorkloadImpact};
 use crate::checks::{grade_by_frequency, new_finding, object_ref, saturating_i64, workload_ref};
 use crate::cluster::objects::{Deployment, PersistentVolumeClaim, Pod, Service};
 use crate::cluster::snapshot::{Scope, Snapshot};
@@ -193,14 +193,9 @@ impl<'a> Assessment<'a> {
             _ => (Frequency::Never, "until a new pod has started".to_owned()),
         };
         let before = saturating_i64(self.ready_pod_nodes_before_change(&key).len());
-        let impact = WorkloadImpact {
-            role: Role::new(self.original, &self.installs, &key, before, Some(pod)),
-            before,
-            after: before,
-            outage: Outage { goes_down: Frequency::Always, stays_down, duration },
-            one_left: Frequency::Never,
-            unavoidable: Unavoidable::default(),
-        };
+        let role = Role::new(self.original, &self.installs, &key, before, Some(pod));
+        let outage = Outage { goes_down: Frequency::Always, stays_down, duration };
+        let impact = WorkloadImpact::of_outage(role, before, outage);
         let outage = ServiceOutage {
             callers,
             rollouts: Vec::new(),
@@ -208,7 +203,7 @@ impl<'a> Assessment<'a> {
             lasts: stays_down,
         };
         let mut findings = self.backend_findings(&key, &outage, duration, &when);
-        let (severity, certainty) = impact.grade(self.options.max_downtime)?;
+        let grade = impact.grade(self.options.max_downtime)?;
         let (fact, remedy) = match successor {
             Some(_) => (
                 "its new selector or target port matches no running pod",
@@ -220,11 +215,11 @@ impl<'a> Assessment<'a> {
             ),
         };
         let message = format!("Service {name} has no endpoint {when}");
-        let finding =
-            new_finding(Code::ServiceLosesEndpoints, severity, certainty, object, message)
-                .with_fact(fact)
-                .with_consequence(format!("its clients cannot reach {}", key.name))
-                .with_remedy(Remedy::new(remedy));
+        let finding = grade
+            .finding(Code::ServiceLosesEndpoints, object, message)
+            .with_fact(fact)
+            .with_consequence(format!("its clients cannot reach {}", key.name))
+            .with_remedy(Remedy::new(remedy));
         findings.iter_mut().for_each(|it| it.remedy = finding.remedy.clone());
         let harm = Harm::of_outage(impact.role.importance(None), successor.is_some(), duration);
         findings.extend((!is_deleted(&key)).then_some(Finding { harm, ..finding }));

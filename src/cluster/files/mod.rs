@@ -129,7 +129,7 @@ fn read_with_limits(
     let mut snapshot = Snapshot { source: SnapshotSource::Files, complete, ..Snapshot::default() };
     let listings = &mut snapshot.objects;
     let (mut present_kinds, mut layout) = (BTreeSet::new(), CaptureLayout::default());
-    let (mut saved, mut endpoint) = (None, None);
+    let (mut saved, mut endpoint, mut node_groups) = (None, None, None);
     let mut omissions = BTreeSet::new();
     for input in inputs {
         let mut sink = Sink::new(listings, limits.objects);
@@ -138,6 +138,7 @@ fn read_with_limits(
         check_has_objects(&sink.summary, sink.is_directory)
             .map_err(|error| error.with_input(&name))?;
         endpoint = sink.summary.endpoint.take().or(endpoint);
+        node_groups = sink.summary.node_groups.take().or(node_groups);
         omissions.append(&mut sink.summary.omissions);
         present_kinds.append(&mut sink.summary.present_kinds);
         layout.lists.append(&mut sink.summary.layout.lists);
@@ -183,6 +184,7 @@ fn read_with_limits(
         frame.apply_to(&mut snapshot);
     }
     snapshot.control_plane_endpoint = endpoint.or(snapshot.control_plane_endpoint);
+    snapshot.node_groups = node_groups.or(snapshot.node_groups);
     let with_inputs = |error: InputError| error.with_input(&names.join(", "));
     contradictions::check_names(&snapshot.objects).map_err(with_inputs)?;
     if complete {
@@ -198,9 +200,22 @@ fn read_with_limits(
     }
     snapshot.omissions = evidence.relevant_omissions();
     placeholder_nodes.into_iter().for_each(|node| snapshot.objects.nodes.insert(node));
-    snapshot.objects.sort_and_dedup();
+    let conflicts = snapshot.objects.sort_and_dedup();
+    snapshot.assumptions.extend(last_copy_assumption(&conflicts));
     remove_rendered_hooks(&mut snapshot);
     Ok(snapshot)
+}
+
+/// Says that the order of the files decided between differing copies of objects.
+fn last_copy_assumption(conflicts: &[(Kind, String)]) -> Option<Assumption> {
+    let ((kind, name), others) = conflicts.split_first()?;
+    let more =
+        if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
+    Some(Assumption {
+        what: format!("the last copy of {} {name}{more} is the current one", kind.info().kind),
+        why: "the files hold copies that differ".to_owned(),
+        basis: AssumptionBasis::Unknowable,
+    })
 }
 
 /// Removes the pods of Helm hooks that were rendered but never created, such as a chart's tests.
@@ -381,6 +396,7 @@ fn check_has_objects(summary: &InputSummary, folder: bool) -> Result<(), InputEr
     if summary.supported == 0
         && summary.present_kinds.is_empty()
         && summary.saved.is_none()
+        && summary.node_groups.is_none()
         && !summary.unsupported.is_empty()
     {
         let kinds: Vec<String> = summary

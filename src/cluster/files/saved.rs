@@ -16,6 +16,7 @@ use std::io::{self, Write};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use crate::cluster::config_maps::NodeGroup;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, ServerVersion, Snapshot};
@@ -68,6 +69,10 @@ struct Cluster {
     /// if it is not set, absent if it was not read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     control_plane_endpoint: Option<String>,
+    /// The groups in the Cluster Autoscaler's status. Empty if there is no such status, absent if
+    /// it was not read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    node_groups: Option<Vec<NodeGroup>>,
 }
 
 /// The objects of one resource, in one namespace or cluster-wide.
@@ -203,6 +208,7 @@ impl Frame {
         snapshot.server_version =
             self.cluster.server_version.map(|git_version| ServerVersion { git_version });
         snapshot.control_plane_endpoint = self.cluster.control_plane_endpoint;
+        snapshot.node_groups = self.cluster.node_groups;
         snapshot.observed_at = self.observed_at;
         snapshot.objects.forget_computed_digests();
         for part in &self.read {
@@ -232,6 +238,7 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
         server: snapshot.server.clone(),
         server_version: snapshot.server_version.as_ref().map(|version| version.git_version.clone()),
         control_plane_endpoint: snapshot.control_plane_endpoint.clone(),
+        node_groups: snapshot.node_groups.clone(),
     };
     let read = all_coverage(snapshot)
         .filter_map(|(kind, scope, outcome)| Part::new(kind, scope).filter(|_| outcome.is_ok()));

@@ -11,9 +11,9 @@ use super::captures::{CaptureLayout, ListSummary};
 use super::omissions::{self, Omission, OmissionEffect};
 use super::saved;
 use super::terminal::TerminalLine;
+use crate::cluster::config_maps::{ConfigMap, NodeGroup};
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
-use crate::cluster::kubeadm::ConfigMap;
 use crate::cluster::listings::Listings;
 
 /// Hint for a document that is not a Kubernetes object.
@@ -270,6 +270,8 @@ pub(super) struct InputSummary {
     pub(super) saved: Option<saved::Frame>,
     /// kubeadm's `controlPlaneEndpoint`.
     pub(super) endpoint: Option<String>,
+    /// The groups in the Cluster Autoscaler's status.
+    pub(super) node_groups: Option<Vec<NodeGroup>>,
 }
 
 /// Receives the documents of one input.
@@ -501,13 +503,14 @@ impl<'a> Sink<'a> {
         }
     }
 
-    /// Counts an object of an unsupported kind, and extracts the endpoint from kubeadm's ConfigMap.
+    /// Counts an object of an unsupported kind, and extracts the facts of known ConfigMaps.
     fn add_unsupported<I: RawObject>(&mut self, head: &Head, object: &I) {
         if head.kind() == "ConfigMap"
             && let Ok(config) = object.deserialize_part::<ConfigMap>()
-            && let Some(endpoint) = config.control_plane_endpoint()
         {
-            self.summary.endpoint = Some(endpoint);
+            self.summary.endpoint =
+                config.control_plane_endpoint().or(self.summary.endpoint.take());
+            self.summary.node_groups = config.node_groups().or(self.summary.node_groups.take());
         }
         *self.summary.unsupported.entry(head.kind().to_owned()).or_default() += 1;
     }

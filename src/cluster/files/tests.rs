@@ -424,6 +424,11 @@ fn last_duplicate_object_wins() {
         load(format!("{POD}spec: {{nodeName: one}}\n---\n{POD}spec: {{nodeName: two}}\n")).unwrap();
     assert_eq!(snapshot.pods.loaded().len(), 1);
     assert_eq!(snapshot.pods.loaded()[0].node(), Some("two"));
+    let mentions_copy = |snapshot: &Snapshot| {
+        snapshot.assumptions.iter().any(|it| it.what.contains("last copy of Pod a"))
+    };
+    assert!(mentions_copy(&snapshot));
+    assert!(!mentions_copy(&load(format!("{POD}---\n{POD}")).unwrap()));
     let repeated_field =
         r#"{"kind":"Pod","apiVersion":"v1","spec":{"nodeName":"one","nodeName":"two"}}"#;
     assert_eq!(load(repeated_field).unwrap().pods.loaded()[0].node(), Some("two"));

@@ -18,12 +18,12 @@
 pub(crate) mod apply;
 mod background;
 mod binary;
+mod config_maps;
 mod decode;
 mod discovery;
 pub(crate) mod dry_run;
 mod fault;
 mod json;
-mod kubeadm;
 mod list;
 mod paths;
 pub(crate) mod release;

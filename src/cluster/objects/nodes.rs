@@ -1,10 +1,10 @@
 //! Nodes, namespaces, and the custom resources that describe a node: k0s etcd members, Karpenter
-//! NodeClaims and Cluster API Machines.
+//! NodeClaims and NodePools, and Cluster API Machines.
 
 use crate::cluster::shared::Shared;
 
 use super::slim::slim;
-use super::{Condition, Meta, ResourceList, Time};
+use super::{Condition, Meta, ResourceList, SelectorRequirement, StringMap, Time};
 
 slim! {
     /// A node.
@@ -115,6 +115,48 @@ slim! {
     /// The status of a NodeClaim.
     struct NodeClaimStatus {
         node_name: String,
+    }
+
+    /// A Karpenter NodePool (`kubernetes-sigs/karpenter`, `pkg/apis/v1/nodepool.go`).
+    struct NodePool {
+        metadata: Meta,
+        spec: NodePoolSpec,
+        status: NodePoolStatus,
+    }
+
+    /// The spec of a NodePool.
+    struct NodePoolSpec {
+        template: NodeTemplate,
+        /// Upper bounds for the total resources of its nodes.
+        limits: ResourceList,
+        /// A fixed number of nodes. Such a pool does not grow for Pending pods.
+        replicas: Option<i64>,
+    }
+
+    /// The template of a pool's nodes.
+    struct NodeTemplate {
+        metadata: NodeTemplateMeta,
+        spec: NodeTemplateSpec,
+    }
+
+    /// The metadata of a pool's nodes.
+    struct NodeTemplateMeta {
+        labels: StringMap,
+    }
+
+    /// The constraints on a pool's nodes.
+    struct NodeTemplateSpec {
+        /// The allowed values of labels, such as the instance type.
+        requirements: Vec<SelectorRequirement>,
+        taints: Vec<Taint>,
+    }
+
+    /// The status of a NodePool.
+    struct NodePoolStatus {
+        /// Conditions, including `Ready`.
+        conditions: Vec<Condition>,
+        /// The total resources of its nodes.
+        resources: ResourceList,
     }
 
     /// A Cluster API Machine (`kubernetes-sigs/cluster-api`, `api/core/v1beta2/machine_types.go`).

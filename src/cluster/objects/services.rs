@@ -8,6 +8,23 @@ slim! {
     struct Service {
         metadata: Meta,
         spec: ServiceSpec,
+        status: ServiceStatus,
+    }
+
+    /// The status of a Service.
+    struct ServiceStatus {
+        load_balancer: LoadBalancerStatus,
+    }
+
+    /// The addresses of a Service's load balancer.
+    struct LoadBalancerStatus {
+        ingress: Vec<LoadBalancerIngress>,
+    }
+
+    /// An address of a load balancer.
+    struct LoadBalancerIngress {
+        ip: String,
+        hostname: String,
     }
 
     /// The spec of a Service.
@@ -18,6 +35,7 @@ slim! {
         kind as "type": String,
         /// `None` makes it headless.
         cluster_ip as "clusterIP": String,
+        external_ips as "externalIPs": Vec<String>,
         /// Selects the backing pods. If empty, the endpoints are managed externally.
         selector: StringMap,
         ports: Vec<ServicePort>,

@@ -76,16 +76,40 @@ slim! {
         /// The driver's ID for the volume.
         volume_handle: String,
         volume_attributes: VolumeAttributes,
+        node_stage_secret_ref: SecretReference,
+    }
+
+    /// A reference to a Secret.
+    struct SecretReference {
+        namespace: String,
     }
 
     /// The attributes of a CSI volume that say where its data is.
     struct VolumeAttributes {
         /// The address of an NFS server.
         server: String,
-        /// The number of Longhorn's copies.
+        /// The number of Longhorn's copies when the volume was created.
         number_of_replicas: String,
-        /// For Ceph, the namespace of Rook's cluster.
+        /// For Ceph, the namespace of Rook's cluster, or a hash for a part of it.
         cluster_id as "clusterID": String,
+        /// The name of a CephFS file system.
+        fs_name: String,
+    }
+
+    /// A Longhorn Replica (`longhorn/longhorn-manager`, `k8s/pkg/apis/longhorn/v1beta2/replica.go`).
+    struct LonghornReplica {
+        metadata: Meta,
+        spec: LonghornReplicaSpec,
+    }
+
+    /// The spec of a Longhorn Replica.
+    struct LonghornReplicaSpec {
+        volume_name: String,
+        node_id as "nodeID": String,
+        /// When it got all data; empty while it is rebuilt.
+        healthy_at: String,
+        /// When it failed; empty if it has not.
+        failed_at: String,
     }
 
     /// An NFS export.

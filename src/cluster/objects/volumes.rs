@@ -5,8 +5,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::cluster::shared::Shared;
 
-use super::VolumeClaimTemplate;
 use super::slim::slim;
+use super::{NfsVolume, VolumeClaimTemplate};
 
 slim! {
     /// A pod volume, with only the source types that the rules read.
@@ -26,7 +26,7 @@ slim! {
         portworx_volume: Option<DiskById>,
         /// A directory of the node.
         host_path: Option<Box<HostPath>>,
-        nfs: Option<Present>,
+        nfs: Option<Box<NfsVolume>>,
         rbd: Option<RadosBlockDevice>,
         iscsi: Option<IscsiDisk>,
         /// An inline CSI volume.

@@ -308,7 +308,9 @@ messages! {
     EMPTY_DIR = EmptyDirVolumeSource {
         1 "medium": Text,
     }
-    NFS = NFSVolumeSource {}
+    NFS = NFSVolumeSource {
+        1 "server": Text,
+    }
     GCE_DISK = GCEPersistentDiskVolumeSource {
         1 "pdName": Text,
         4 "readOnly": Flag,

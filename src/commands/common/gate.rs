@@ -5,25 +5,11 @@ use std::time::Duration;
 
 use serde::{Serialize, Serializer};
 
-use crate::document::codes::Code;
 use crate::document::finding::{Finding, Verdict};
-use crate::document::harm::HarmClass;
 use crate::render::page::{Gate, Page, Prose, Report};
 use crate::render::prometheus::Gauge;
 
 use super::flags::FailOn;
-
-/// The codes that report an outage.
-const OUTAGE_CODES: [Code; 8] = [
-    Code::ApiServiceUnserved,
-    Code::ConversionWebhookUnserved,
-    Code::DependencyOutage,
-    Code::FailureOutage,
-    Code::FailureStaysDown,
-    Code::ReplacementPending,
-    Code::SingleReplica,
-    Code::WebhookUnserved,
-];
 
 /// A result whose page says what its gate did. All other formats are those of the result.
 pub(super) struct Gated<'a, D> {
@@ -50,19 +36,10 @@ impl<D: Report> Gated<'_, D> {
 
     /// Says why `--max-downtime` does not cover the worst outage.
     fn why_not_covered(&self) -> Option<String> {
-        let limit = self.max_downtime.filter(|_| self.exit == 1)?;
+        self.max_downtime.filter(|_| self.exit == 1)?;
         let mut open = self.document.findings()?.iter().filter(|it| it.affects_verdict());
-        let Finding { code, object, harm, .. } = open.find(|it| OUTAGE_CODES.contains(&it.code))?;
-        let why = match (harm.class, harm.downtime) {
-            (HarmClass::NeedsAction | HarmClass::Cascade, _) => "it may not end by itself",
-            (_, None) => "its length is not known",
-            (_, Some(time)) if !time.is_within(Some(limit)) => "it may last longer",
-            (HarmClass::Platform, _) => "models answer again only some time after it",
-            _ if object.namespace.is_none() || object.kind == "Service" => {
-                "requests to the API server fail during it"
-            }
-            _ => "its start-up, its quorum or its other replicas may take longer",
-        };
+        let (Finding { code, object, .. }, why) =
+            open.find_map(|finding| Some((finding, finding.not_tolerated?.describe())))?;
         let name = &object.name;
         Some(format!(
             "--max-downtime does not cover {name}, because {why}. --accept {}={name} would.",

@@ -334,6 +334,9 @@ pub fn assess_with_changes<C: ReadOnlyCommand>(
     if C::PREDICTS_DRAIN || !snapshot.has_forbidden_lists() {
         inference::infer_unread_kinds(&mut snapshot);
     }
+    if C::PREDICTS_DRAIN {
+        inference::assume_unread_add_ons(&mut snapshot);
+    }
     let mut evaluate =
         |snapshot: &Snapshot| assess_install(command, snapshot, connection, request, chosen);
     let (document, verdict) = match with.is_empty() || C::APPLIES_CHANGES {

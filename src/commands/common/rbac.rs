@@ -7,7 +7,6 @@ use serde::Serialize;
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
-use crate::cluster::kubeadm;
 use crate::document::kubectl::CommandBuilder;
 use crate::gpustack::install::DEFAULT_NAMESPACE;
 use crate::kubernetes::drain::DrainFlags;
@@ -26,8 +25,8 @@ pub struct Permissions {
     pub cluster_wide: &'static [Kind],
     /// Whether the command reads the installation's Helm release Secret.
     pub secrets: bool,
-    /// Whether the command reads kubeadm's ConfigMap.
-    pub kubeadm: bool,
+    /// The ConfigMaps of `kube-system` that the command reads.
+    pub config_maps: &'static [&'static str],
     /// Verb and core-group resource of each dry-run request.
     pub dry_runs: &'static [(&'static str, &'static str)],
 }
@@ -203,11 +202,11 @@ fn write_roles(
         metadata: BTreeMap::from([("name", name.clone())]),
         rules: list_rules(permissions.kinds.iter().copied().filter(in_cluster_role)),
     }];
-    if permissions.kubeadm {
+    if !permissions.config_maps.is_empty() {
         roles[0].rules.push(Rule {
             api_groups: [""],
             resources: vec!["configmaps"],
-            resource_names: vec![kubeadm::CONFIG_MAP_NAME],
+            resource_names: permissions.config_maps.to_vec(),
             verbs: vec!["list"],
         });
     }

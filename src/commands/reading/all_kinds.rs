@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::catalog::drainers;
+use crate::cluster::config_maps::{AUTOSCALER_STATUS, KUBEADM_CONFIG};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
@@ -20,15 +21,14 @@ pub(crate) fn permissions() -> Permissions {
         kinds: Kind::ALL.iter().copied().collect(),
         cluster_wide: &[Kind::Pod],
         secrets: false,
-        kubeadm: true,
+        config_maps: &[KUBEADM_CONFIG, AUTOSCALER_STATUS],
         dry_runs: &[],
     }
 }
 
 /// Returns all kinds but the rare ones, which are listed only if the cluster shows signs of them.
 pub(crate) fn common_kinds() -> impl Iterator<Item = Kind> {
-    let rare = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
-    Kind::ALL.iter().copied().filter(move |kind| !rare.contains(kind))
+    Kind::ALL.iter().copied().filter(|kind| !kind.is_custom_resource())
 }
 
 /// Lists every kind cluster-wide, falling back to the relevant namespaces where that is forbidden.
@@ -73,11 +73,12 @@ pub(crate) async fn read_and_keep_reader(
     let nodes: Vec<String> =
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
     reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
-    for kind in [Kind::NodeClaim, Kind::Machine] {
+    super::add_ons::read(&reader, &mut snapshot).await?;
+    for kind in [Kind::NodeClaim, Kind::Machine, Kind::NodePool, Kind::LonghornReplica] {
         if snapshot.objects.covered(Kind::Node, &Scope::Cluster)
             && !snapshot.objects.was_attempted(kind)
         {
-            // No node indicates that this kind is in use, so record it as empty.
+            // Nothing indicates that this kind is in use, so record it as empty.
             snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
         }
     }

@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 
 use crate::catalog::drainers;
+use crate::catalog::providers::{NfsServer, ProviderIndex};
+use crate::cluster::config_maps::{AUTOSCALER_STATUS, KUBEADM_CONFIG};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
@@ -63,13 +65,15 @@ pub(crate) fn permissions() -> Permissions {
         Kind::EtcdMember,
         Kind::NodeClaim,
         Kind::Machine,
+        Kind::NodePool,
+        Kind::LonghornReplica,
     ];
     Permissions {
         kinds: kinds.into_iter().collect(),
         // Scheduling a replacement depends on the pods of every node.
         cluster_wide: &[Kind::Pod],
         secrets: false,
-        kubeadm: true,
+        config_maps: &[KUBEADM_CONFIG, AUTOSCALER_STATUS],
         dry_runs: &[],
     }
 }
@@ -124,6 +128,8 @@ pub(crate) async fn read_with_reader(
         (Kind::DaemonSet, Scope::Cluster),
         // A pod without a priority class may get the global default.
         (Kind::PriorityClass, Scope::Cluster),
+        // Only the volumes show whether a drained node or one of its pods serves storage.
+        (Kind::PersistentVolume, Scope::Cluster),
     ];
     first.extend(pod_lists(query.names));
     let (reader, mut snapshot) = connect_and_read(connection, &first).await?;
@@ -152,6 +158,7 @@ pub(crate) async fn read_with_reader(
         reader.read(&[(Kind::Deployment, Scope::Namespace(namespace))], &mut snapshot).await?;
     }
     read_namespaced(&reader, &mut snapshot, &nodes, query, evicted_namespaces).await?;
+    super::add_ons::read(&reader, &mut snapshot).await?;
     if !query.each
         && nodes.iter().any(|node| control_plane::looks_like_control_plane(&snapshot, node))
     {
@@ -223,7 +230,10 @@ async fn read_namespaced(
         let serves = |node: &String| {
             snapshot.pods.loaded_on_node(node).any(|pod| models::parse_model_pod(pod).is_some())
         };
-        if nodes.iter().any(serves) {
+        // They also show who mounts the NFS export of a drained node.
+        let servers = ProviderIndex::new(snapshot).nfs_servers;
+        let exports = |node: &String| servers.contains_key(&NfsServer::Node(node.clone()));
+        if nodes.iter().any(|node| serves(node) || exports(node)) {
             reader.read(&[(Kind::Pod, Scope::Cluster)], snapshot).await?;
         }
         return Ok(());

@@ -1,9 +1,10 @@
 //! Loads snapshots from files or a live API server. Each command lists only what it needs.
 //!
 //! `drain` reads for drain predictions, and `admission` adds server-side dry runs. `views` reads
-//! for the status commands, `all_kinds` reads everything, and `control_plane` adds the control
-//! plane's objects to any of them. This module has the helpers that they share.
+//! for the status commands, `all_kinds` reads everything, and `control_plane` and `add_ons`
+//! add their objects to any of them. This module has the helpers that they share.
 
+mod add_ons;
 pub(crate) mod admission;
 pub(crate) mod all_kinds;
 pub(crate) mod control_plane;

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::checks::failure::outlook;
+use crate::cluster::config_maps::KUBEADM_CONFIG;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
@@ -69,7 +70,7 @@ impl ReadSpec {
                 .collect(),
             cluster_wide: if self.ports { &[Kind::Pod] } else { &[] },
             secrets: false,
-            kubeadm: self.include_control_plane,
+            config_maps: if self.include_control_plane { &[KUBEADM_CONFIG] } else { &[] },
             dry_runs: &[],
         }
     }

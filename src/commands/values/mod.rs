@@ -57,7 +57,7 @@ fn permissions(installed: bool) -> Permissions {
         kinds: cluster::KINDS.into(),
         cluster_wide: &[],
         secrets: installed,
-        kubeadm: false,
+        config_maps: &[],
         dry_runs: &[],
     }
 }

@@ -6,11 +6,12 @@ use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::results::ViewOptions;
 use crate::checks::rollout::{self};
-use crate::checks::workload_ref;
+use crate::checks::{object_ref, workload_ref};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
-use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Severity};
+use crate::document::coverage::Unsettled;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::harm::HarmClass;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::kubernetes::selectors;
@@ -43,6 +44,14 @@ impl Event {
         }
     }
 
+    /// Returns the node or the workload that the event happens to.
+    pub(super) fn object(&self) -> ObjectRef {
+        match self {
+            Self::Rollout(key) => workload_ref(key),
+            _ => object_ref("Node", "", self.node().map_or("", String::as_str)),
+        }
+    }
+
     /// Returns the drain and the failure of a node.
     pub(super) fn of_node(node: &str) -> [Self; 2] {
         [Self::Drain(node.to_owned()), Self::Failure(vec![node.to_owned()])]
@@ -51,6 +60,9 @@ impl Event {
 
 /// The problems of each event that was evaluated.
 pub(super) type Outcomes = BTreeMap<Event, Vec<Problem>>;
+
+/// What is not known about each event that has gaps.
+pub(super) type OpenQuestions = BTreeMap<Event, Unsettled>;
 
 /// Evaluates events with the same options on any copy of a cluster.
 pub(crate) struct Evaluator<'a> {
@@ -68,7 +80,7 @@ impl Evaluator<'_> {
         snapshot: &Snapshot,
         events: &BTreeSet<Event>,
         quick: bool,
-    ) -> (Outcomes, BTreeSet<NotAssessed>) {
+    ) -> (Outcomes, OpenQuestions) {
         let installations = self.install.map_or(Installations::None, |it| {
             install::find(snapshot, Some(it.release), Some(it.namespace))
         });
@@ -80,35 +92,36 @@ impl Evaluator<'_> {
         let results = evaluate_each(snapshot, &of_nodes, |baseline, event| match event {
             Event::Failure(nodes) => {
                 let document = failure::assess(baseline, nodes, &failure);
-                (problems(snapshot, event, document.findings), document.not_assessed)
+                (problems(snapshot, event, document.findings), document.unsettled)
             }
             _ => {
                 let nodes = Vec::from_iter(event.node().cloned());
                 let request = DrainRequest { nodes, ..self.drain.clone() };
                 let summary =
                     preflight::summarize_drain_with(baseline, &installations, &request, effort);
-                (problems(snapshot, event, summary.findings), summary.not_assessed)
+                (problems(snapshot, event, summary.findings), summary.unsettled)
             }
         });
-        let (mut outcomes, mut not_assessed) = (Outcomes::new(), BTreeSet::new());
-        for (event, (problems, gaps)) in of_nodes.into_iter().zip(results) {
-            outcomes.insert(event.clone(), problems);
-            not_assessed.extend(gaps);
-        }
+        let mut results = Vec::from_iter(of_nodes.into_iter().cloned().zip(results));
         let keys = events
             .iter()
             .filter_map(|it| if let Event::Rollout(key) = it { Some(key) } else { None });
         let keys = Vec::from_iter(keys.cloned());
         if !keys.is_empty() {
             let options = rollout::Options { each: None, max_downtime, request: options };
-            let (by_workload, gaps) = rollout::assess_separately(snapshot, &keys, &options);
-            not_assessed.extend(gaps);
-            for (key, findings) in keys.into_iter().zip(by_workload) {
+            let by_workload = rollout::assess_separately(snapshot, &keys, &options);
+            for (key, (findings, gaps)) in keys.into_iter().zip(by_workload) {
                 let event = Event::Rollout(key);
-                outcomes.insert(event.clone(), problems(snapshot, &event, findings));
+                let problems = problems(snapshot, &event, findings);
+                results.push((event, (problems, Unsettled { gaps, ..Unsettled::default() })));
             }
         }
-        (outcomes, not_assessed)
+        let (mut outcomes, mut questions) = (Outcomes::new(), OpenQuestions::new());
+        for (event, (problems, unsettled)) in results {
+            questions.extend((!unsettled.gaps.is_empty()).then(|| (event.clone(), unsettled)));
+            outcomes.insert(event, problems);
+        }
+        (outcomes, questions)
     }
 }
 

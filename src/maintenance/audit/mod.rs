@@ -1,25 +1,29 @@
 //! `audit`: evaluates every drain, rollout and node failure, and searches for permanent fixes.
 //!
-//! `events` evaluates and weighs them, `candidates` proposes changes, and `search` picks the best.
+//! `events` evaluates and weighs them, and `cells` splits them by workload. `candidates` proposes
+//! changes, and `search` picks the best.
 
 mod candidates;
+mod cells;
 mod events;
 mod search;
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::checks::{results, rollout, workload_ref};
+use crate::checks::{object_ref, results, rollout, workload_ref};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::audit::{Audit, EventKind, PermanentFix, Problem, WorkloadAudit};
+use crate::document::audit::{Audit, EventKind, PermanentFix, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef, Remedy, Severity, Verdict};
+use crate::document::finding::{Finding, ObjectRef, Remedy, Verdict};
+use crate::document::gap::Gap;
 use crate::document::script::Script;
 use crate::gpustack::components::ComponentId;
-use crate::kubernetes::workloads::{self, WorkloadKey};
 
+use cells::{CellTable, Residents};
 pub(crate) use events::{Evaluator, Event};
 use events::{Outcomes, is_lasting, total_weight, weight};
 use search::Goal;
@@ -32,6 +36,8 @@ pub(crate) struct AuditScope {
     pub namespace: Option<String>,
     /// Empty for all.
     pub workloads: Vec<ObjectRef>,
+    /// Whether to skip the search for fixes, which takes most of the time.
+    pub skips_fixes: bool,
 }
 
 impl AuditScope {
@@ -51,24 +57,33 @@ pub(crate) fn assess(
     let (keys, unread) = rollout::all_workloads(snapshot, evaluator.options);
     let mut events = BTreeSet::from_iter(nodes.iter().flat_map(|it| Event::of_node(it)));
     events.extend(keys.iter().cloned().map(Event::Rollout));
-    let (outcomes, mut not_assessed) = evaluator.evaluate(snapshot, &events, false);
-    not_assessed.extend(unread.not_assessed);
-    let residents = workloads_by_node(snapshot);
-    // A problem of a node, such as an unchecked drain or a lost control plane, concerns all on it.
-    let concerned = |problem: &Problem| -> Vec<ObjectRef> {
-        let on_node = problem.node.as_deref().filter(|_| problem.subject.namespace.is_none());
-        let residents = on_node.and_then(|it| residents.get(it)).into_iter().flatten();
-        residents.cloned().chain([problem.subject.clone()]).collect()
+    let (mut outcomes, questions) = evaluator.evaluate(snapshot, &events, false);
+    let residents = Residents::new(snapshot, &keys);
+    let counts = |event: &Event, problem: &Problem| {
+        residents.concerned_by(event, problem).iter().any(|object| scope.contains(object))
     };
-    let counts = |_: &Event, it: &Problem| {
-        scope.contains(&it.subject) || concerned(it).iter().any(|it| scope.contains(it))
+    let goal = Goal { max_fixes: MAX_FIXES, counts: &counts };
+    let fixes = match scope.skips_fixes {
+        true => Vec::new(),
+        false => search::find_fixes(evaluator, snapshot, &outcomes, &goal),
     };
-    let fixes = search::find_fixes(
-        evaluator,
-        snapshot,
-        &outcomes,
-        &Goal { max_fixes: MAX_FIXES, counts: &counts },
-    );
+    // An event decides its gaps for all workloads together. The table decides them for each.
+    outcomes.values_mut().for_each(|all| all.retain(|it| it.code != Code::NotAssessed));
+    let mut table = CellTable::new(&residents, scope, nodes);
+    let conclude = |gaps: &BTreeSet<Gap>, about: &ObjectRef| {
+        results::finalize_findings(Vec::new(), gaps, about, evaluator.options)
+    };
+    let mut unchecked =
+        vec![unread, conclude(&table.gaps(), &object_ref("Cluster", "", "cluster"))];
+    for (event, problems) in &outcomes {
+        problems.iter().for_each(|problem| table.add_problem(event, problem));
+        if let Some(open) = questions.get(event) {
+            let mut conclusion = conclude(&table.add_gaps(event, problems, open), &event.object());
+            conclusion.findings.iter_mut().for_each(|it| it.node = event.node().cloned());
+            unchecked.push(conclusion);
+        }
+    }
+    let not_assessed = BTreeSet::from_iter(unchecked.iter().flat_map(|it| it.not_assessed.clone()));
     let by_event = outcomes
         .iter()
         .map(|(event, all)| Vec::from_iter(all.iter().filter(|it| counts(event, it))));
@@ -84,8 +99,8 @@ pub(crate) fn assess(
         Reverse((severity, total_weight(all.iter().copied())))
     });
     let problems = Vec::from_iter(by_event.iter().flatten().copied());
-    let mut findings =
-        Vec::from_iter(problems.iter().map(|it| (*it.finding).clone()).chain(unread.findings));
+    let mut findings = Vec::from_iter(problems.iter().map(|it| (*it.finding).clone()));
+    findings.extend(unchecked.into_iter().flat_map(|conclusion| conclusion.findings));
     results::sort_findings(&mut findings);
     let is_prevented = |it: &Problem| {
         fixes.iter().flat_map(|fix| &fix.prevents).any(|other| search::is_same(it, other))
@@ -95,28 +110,13 @@ pub(crate) fn assess(
     );
     open.sort_by_key(|it| -weight(it));
     let (unavoidable, remaining) = open.into_iter().partition(|it| is_by_design(evaluator, it));
-    let mut rows: BTreeMap<ObjectRef, [Option<&Finding>; 3]> = keys
-        .iter()
-        .map(workload_ref)
-        .chain(residents.values().flatten().cloned())
-        .map(|it| (it, [None; 3]))
-        .collect();
-    for problem in problems.iter().filter(|it| it.finding.affects_verdict()) {
-        for workload in concerned(problem) {
-            let Some(row) = rows.get_mut(&workload) else { continue };
-            let known = &mut row[problem.event as usize];
-            let both = known.iter().copied().chain([&*problem.finding]);
-            *known = both.max_by_key(|it| (it.severity, it.rank()));
-        }
-    }
-    rows.retain(|workload, _| scope.contains(workload));
     let worst = by_event.first().into_iter().flatten().filter(|it| it.finding.affects_verdict());
     Audit {
         header: results::build_header("Audit", snapshot, evaluator.install),
         verdict: Verdict::from_findings(&findings),
         helm_values: merge_values(&fixes),
         worst: worst.map(|it| (*it).clone()).collect(),
-        workloads: workload_rows(rows),
+        workloads: table.into_rows(),
         fixes,
         remaining,
         unavoidable,
@@ -150,20 +150,24 @@ pub(crate) fn attach_best_fix(
     }
 }
 
-fn workloads_by_node(snapshot: &Snapshot) -> BTreeMap<&str, BTreeSet<ObjectRef>> {
-    let mut residents: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    for pod in snapshot.pods.loaded().iter().filter(|it| !it.is_finished() && !it.is_mirror()) {
-        let own = || WorkloadKey {
-            kind: "Pod".into(),
-            namespace: pod.key().0.to_owned(),
-            name: pod.key().1.to_owned(),
-        };
-        let key = workloads::workload_key(snapshot, pod).unwrap_or_else(own);
-        if let Some(node) = pod.node() {
-            residents.entry(node).or_default().insert(workload_ref(&key));
-        }
-    }
-    residents
+/// Returns the workloads of a `KIND/NAME` whose kind has no rollouts of its own, such as a custom
+/// resource. The kind is spelled as in `-o name`.
+pub(crate) fn find_other_workloads(
+    snapshot: &Snapshot,
+    word: &str,
+    namespace: Option<&str>,
+) -> Vec<ObjectRef> {
+    let Some((kind, name)) = word.split_once('/') else { return Vec::new() };
+    let residents = Residents::new(snapshot, &[]);
+    let named = residents.workloads().filter(|key| {
+        !matches!(
+            key.kind,
+            WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet
+        ) && key.kind.eq_ignore_ascii_case(kind)
+            && key.name == name
+            && namespace.is_none_or(|namespace| key.namespace == namespace)
+    });
+    named.map(workload_ref).collect()
 }
 
 /// Returns whether a problem is the outage of GPUStack's worker in its own rollout. The chart uses
@@ -179,30 +183,6 @@ fn is_by_design(
         && component == Some(ComponentId::Worker)
         && *code != Code::RolloutBreaksSpread
         && !is_lasting(finding)
-}
-
-fn workload_rows(rows: BTreeMap<ObjectRef, [Option<&Finding>; 3]>) -> Vec<WorkloadAudit> {
-    let mut rows = Vec::from_iter(rows);
-    rows.sort_by_cached_key(|(_, worst)| {
-        let mut grades =
-            worst.map(|it| it.map_or((Severity::Info, None), |it| (it.severity, Some(it.rank()))));
-        grades.sort_by_key(|it| Reverse(*it));
-        Reverse(grades)
-    });
-    let row = |(object, worst): (ObjectRef, [Option<&Finding>; 3])| {
-        let [drain, rollout, node_failure] =
-            worst.map(|it| Verdict::from_findings(it.map_or(&[], std::slice::from_ref)));
-        WorkloadAudit {
-            kind: object.kind,
-            namespace: object.namespace.unwrap_or_default(),
-            name: object.name,
-            drain,
-            rollout,
-            node_failure,
-            worst: worst.map(|it| it.cloned().map(Box::new)),
-        }
-    };
-    rows.into_iter().map(row).collect()
 }
 
 /// Merges settings such as `worker.replicas: 2` into one YAML document.

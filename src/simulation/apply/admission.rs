@@ -7,6 +7,7 @@ use crate::gpustack::tenants::{self, FinalizerRelease, KUEUE_FINALIZER};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::endpoints::{self, Route};
+use crate::kubernetes::node_plugins::{self, PluginOutage};
 use crate::kubernetes::pod_admission::{self, AdmissionObstacle};
 use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
 
@@ -59,12 +60,16 @@ pub(crate) enum TerminationBlocker {
     UnknownFinalizer(String),
     /// A finalizer that cannot be removed now, and the reason.
     StuckFinalizer(String, String),
+    NodePlugin(PluginOutage),
 }
 
 /// Returns what may keep a deleted pod from going away in the cluster as it is.
 pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<TerminationBlocker> {
     if pod.node().is_some() && !snapshot.is_kubelet_responsive(pod) {
         return Some(TerminationBlocker::DeadNode);
+    }
+    if let Some(outage) = node_plugins::blocking_plugin(snapshot, pod) {
+        return Some(TerminationBlocker::NodePlugin(outage));
     }
     let meta = &pod.metadata;
     // Kueue releases the pods of a ModelDeployment only when their Workload is deleted.
@@ -102,6 +107,9 @@ pub(crate) fn check_termination(snapshot: &Snapshot, pod: &Pod) -> Result<(), St
             format!("its pods may stay Terminating: they have the finalizer {name}")
         }
         Some(TerminationBlocker::StuckFinalizer(_, why)) => why,
+        Some(TerminationBlocker::NodePlugin(outage)) => {
+            format!("a pod may stay Terminating, as {outage}")
+        }
     })
 }
 

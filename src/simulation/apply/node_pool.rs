@@ -27,9 +27,10 @@ pub(crate) fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]
     let labels = old.metadata.labels.iter();
     let labels = labels.filter(|(key, _)| others.is_empty() || !is_manual(key));
     node.metadata.labels = labels
-        .map(|(key, value)| match key.as_str() {
-            HOSTNAME_LABEL => (key.clone(), name.as_str().into()),
-            _ => (key.clone(), value.clone()),
+        // Drivers of local storage, such as TopoLVM, name the node in a label of their own.
+        .map(|(key, value)| match key.as_str() == HOSTNAME_LABEL || *value == old.metadata.name {
+            true => (key.clone(), name.as_str().into()),
+            false => (key.clone(), value.clone()),
         })
         .collect::<crate::cluster::objects::StringMap>()
         .into();
@@ -75,31 +76,23 @@ pub(crate) fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]
     name
 }
 
-/// Returns the first of `pools` in which a new node would take a pending pod. Each pool comes with
-/// one of its nodes. The rest of the cluster is left out, which keeps this cheap.
-pub(crate) fn pool_with_room<'p>(
-    snapshot: &Snapshot,
-    pools: &[(&'p str, &Node)],
-    pod: &Pod,
-) -> Option<&'p str> {
+/// Returns whether a new node like `model` may take a pending pod. The rest of the cluster is left
+/// out, which keeps this cheap.
+pub(crate) fn fits_on_new_node(snapshot: &Snapshot, model: &Node, pod: &Pod) -> bool {
     let mut small = snapshot.clone();
     let empty = Snapshot::default().objects;
     (small.objects.nodes, small.objects.pods) = (empty.nodes, empty.pods);
     for kind in [Kind::Node, Kind::Pod] {
         small.objects.record_coverage(kind, Scope::Cluster, Ok(()));
     }
-    let fits = |old: &Node| {
-        let mut small = small.clone();
-        let pods = snapshot.pods.loaded_on_node(&old.metadata.name);
-        small.objects.pods.remove_and_add(&[], pods.cloned().collect());
-        let name = add_node_like(&mut small, old, &[]);
-        let placement = Placement::new(&small);
-        placement.node_id(&name).is_some_and(|id| {
-            scheduling::decide_on_node(&placement, &IncomingPod::from_pod(pod), id)
-                == Decision::Fits
-        })
-    };
-    pools.iter().find(|(_, node)| fits(node)).map(|(pool, _)| *pool)
+    let pods = snapshot.pods.loaded_on_node(&model.metadata.name);
+    small.objects.pods.remove_and_add(&[], pods.cloned().collect());
+    let name = add_node_like(&mut small, model, &[]);
+    let placement = Placement::new(&small);
+    placement.node_id(&name).is_some_and(|id| {
+        let decision = scheduling::decide_on_node(&placement, &IncomingPod::from_pod(pod), id);
+        !matches!(decision, Decision::Refused(_))
+    })
 }
 
 fn new_node_name(number: usize) -> String {

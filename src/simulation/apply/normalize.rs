@@ -20,6 +20,8 @@ pub(crate) fn normalize_spec(value: &Value) -> Value {
                         .map(|(name, it)| (name, format!("{:?}", parse_quantity(it))));
                     (field, amounts.collect())
                 }
+                // Older snapshots lack the server. The template's digest shows a change of it.
+                ("nfs", Some(_)) => (field, Value::Null),
                 _ => (field, normalize_spec(value)),
             });
             canonical.collect()

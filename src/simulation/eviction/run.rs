@@ -12,10 +12,12 @@
 //! The run asks its [`Chooser`] about everything that cannot be predicted: which node the scheduler
 //! picks, the order in which evictions arrive, how fast replacements become Ready, how long a pod
 //! takes to terminate, and whether a pod is replaced before the next one of its round is evicted.
+//! `delayed_evictions` varies what the PDBs allow at the moment of a preemption.
 //!
 //! It assumes that up to ten evictions arrive together, and that a terminating backend no longer
 //! serves requests, although it may still admit a replacement that is created immediately.
 
+mod delayed_evictions;
 mod failure;
 mod late_requests;
 mod scheduler;
@@ -392,6 +394,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         for index in &removals.failed {
             state.fates[*index] = PodFate::Failed(state.round);
         }
+        let delayed = self.choose_delayed_evictions(&mut removals);
         let accepted = &removals.accepted;
         // In an unlucky run all pods are evicted together, and the target is scheduled last.
         let unlucky = matches!(self.strategy, PlacementStrategy::WorstTieBreak(_));
@@ -405,6 +408,9 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
             while one_after_another
                 && (state.create_replacements(self.model) | self.schedule(state))
             {}
+        }
+        if let Some(delayed) = delayed {
+            self.finish_delayed_evictions(state, delayed);
         }
         state.record_minimums(self.model);
         self.settle(state);

@@ -238,6 +238,21 @@ impl<'a> Trace<'a> {
         })
     }
 
+    /// Returns whether, in some run, a replacement of a workload stays Pending although it would
+    /// become Ready on a node with room.
+    pub(crate) fn lacks_only_room(&self, workload: WorkloadId) -> bool {
+        self.final_states.iter().any(|end| {
+            end.replacements_of(workload).any(|(_, replacement)| {
+                let requests = &self.model.controllers[replacement.controller].start_requests;
+                replacement.replaces.is_some()
+                    && replacement.progress.is_waiting()
+                    && end.becomes_ready(&self.model, replacement.controller)
+                    && end.admits(&self.model, &requests.binding)
+                    && end.admits(&self.model, &requests.status)
+            })
+        })
+    }
+
     /// Returns the states that a run may settle in after the drained nodes are uncordoned, starting
     /// with the typical one.
     pub fn after_uncordon<'b>(&self, end: &'b FinalState<'a>) -> &'b [UncordonResult] {

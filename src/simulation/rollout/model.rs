@@ -9,7 +9,7 @@ use foldhash::HashMap;
 
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Pod, Webhook};
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::gap::Gap;
 use crate::gpustack::tenants;
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
@@ -39,6 +39,8 @@ pub(crate) struct Simulator<'a> {
     pub(super) backends: Vec<Backend<'a>>,
     /// The webhooks that fail closed, each with its index into `backends`.
     webhooks: Vec<(&'a Webhook, usize)>,
+    /// The webhooks that fail closed and whose Service was not read.
+    unread_webhooks: Vec<(&'a Webhook, NotRead)>,
     /// Terminating pods that no longer count.
     leaving: Vec<&'a Pod>,
     /// Pods that wait for a node, and so may take the room that a rollout frees.
@@ -72,8 +74,10 @@ impl<'a> Simulator<'a> {
             let backend = simulator.backends.iter().position(|backend| {
                 backend.callers.iter().any(|it| (it.service, it.port) == address)
             });
-            if let Some(backend) = backend.filter(|_| admission::fails_closed(webhook)) {
-                simulator.webhooks.push((webhook, backend));
+            if admission::fails_closed(webhook) {
+                let missing = snapshot.services.get(&service.namespace, &service.name).err();
+                simulator.webhooks.extend(backend.map(|backend| (webhook, backend)));
+                simulator.unread_webhooks.extend(missing.map(|missing| (webhook, missing)));
             }
         }
         let waiting = snapshot.pods.loaded().filter(|pod| pod.node().is_none());
@@ -99,6 +103,7 @@ impl<'a> Simulator<'a> {
             placement,
             backends,
             webhooks,
+            unread_webhooks: Vec::new(),
             leaving,
             pending,
             room_only: true,
@@ -237,8 +242,8 @@ pub(super) struct PodModel<'a> {
     pub updated: bool,
     /// Whether the pod exists before the rollout.
     pub exists: bool,
-    /// The finalizer that may keep the pod's name or node taken after its deletion.
-    pub finalizer: Option<TerminationBlocker>,
+    /// What may keep the pod's name or node taken after its deletion.
+    pub termination_blocker: Option<TerminationBlocker>,
     /// The `ReadWriteOnce` claims that the pod writes to, and that no two pods share yet.
     pub exclusive_claims: Vec<&'a str>,
     /// The only node of a DaemonSet's pod.
@@ -319,11 +324,18 @@ impl<'a> GroupModel<'a> {
             exclusive.iter().copied().filter(|it| pod.spec.writes_to_claim(it)).collect()
         };
         for pod in &plan.old {
-            let finalizer = (waits_for_deletion && !self.simulator.room_only)
+            let may_wait = waits_for_deletion || !pod.spec.resource_claims.is_empty();
+            let blocker = (may_wait && !self.simulator.room_only)
                 .then(|| termination_blocker(self.snapshot(), pod));
+            let blocker = blocker.flatten().filter(|blocker| match blocker {
+                TerminationBlocker::DeadNode => false,
+                // A Deployment waits for a pod that has not reached a final phase.
+                TerminationBlocker::NodePlugin(outage) => waits_for_deletion || outage.holds_room(),
+                _ => waits_for_deletion,
+            });
             let target = daemon_set::target_node(pod).filter(|_| is_daemon_set);
             self.pods.push(PodModel {
-                finalizer: finalizer.flatten().filter(|it| *it != TerminationBlocker::DeadNode),
+                termination_blocker: blocker,
                 exclusive_claims: written_by(pod),
                 pinned: target.and_then(|node| placement.node_id(node)),
                 prepared: pod
@@ -376,6 +388,7 @@ impl<'a> GroupModel<'a> {
                     runnability::obstacles(placement, &incoming, placement.node(node).node());
             }
             self.add_unmodeled(plan);
+            self.add_unread_webhooks(plan);
         }
         self.rollouts.push(rollout);
     }
@@ -397,7 +410,7 @@ impl<'a> GroupModel<'a> {
             rollout,
             updated: false,
             exists: true,
-            finalizer: None,
+            termination_blocker: None,
             exclusive_claims: Vec::new(),
             pinned: None,
             prepared: None,
@@ -460,6 +473,23 @@ impl<'a> GroupModel<'a> {
         interceptions
     }
 
+    /// Records the webhooks that must admit the new pods, and may have no endpoint.
+    fn add_unread_webhooks(&self, plan: &Plan<'_>) {
+        let meta = &plan.template.metadata;
+        let creation =
+            AdmissionRequest::for_pod(Operation::Create, "", &meta.namespace, &meta.labels);
+        for (webhook, missing) in
+            self.simulator.unread_webhooks.iter().filter(|_| plan.replicas > 0)
+        {
+            if admission::matches_request(self.snapshot(), webhook, &creation)
+                != admission::WebhookMatch::No
+            {
+                let what = format!("whether webhook {} has an endpoint", webhook.name);
+                self.add_gap(Gap::unread(what, missing).decisive());
+            }
+        }
+    }
+
     /// Records what decides a rollout but is not simulated.
     fn add_unmodeled(&self, plan: &Plan<'_>) {
         let name = &plan.rollout.workload.metadata().name;
@@ -509,7 +539,9 @@ impl<'a> GroupModel<'a> {
         self.rollouts.iter().all(|rollout| {
             rollout.ports.is_empty()
                 && rollout.doubt.is_none()
-                && self.pods[rollout.old.clone()].iter().all(|pod| pod.finalizer.is_none())
+                && self.pods[rollout.old.clone()]
+                    .iter()
+                    .all(|pod| pod.termination_blocker.is_none())
                 && rollout.obstacles.is_empty()
                 && !scheduling::depends_on_other_pods(&rollout.plan.template.spec)
                 && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))

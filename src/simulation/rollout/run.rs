@@ -232,7 +232,7 @@ impl<'a> GroupRun<'a> {
         stopping.retain(|index| {
             let pod = &self.model.pods[*index];
             (!pod.exists || snapshot.is_kubelet_responsive(pod.pod))
-                && self.finalizer_blocker(*index).is_none()
+                && self.termination_stall(*index).is_none()
         });
         let mut starting = self.in_phase(Phase::Starting);
         let waiting = starting.len();

@@ -6,6 +6,7 @@ use std::fmt;
 use crate::cluster::ids::NodeId;
 use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::host_ports::{self, BoundPort};
+use crate::kubernetes::node_plugins::PluginOutage;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
 use crate::simulation::apply::admission::TerminationBlocker;
 
@@ -56,6 +57,11 @@ pub(crate) enum Stall {
         /// Why it is not removed. `None` if its controller is unknown.
         why: Option<String>,
     },
+    /// A CSI or DRA plugin that is down keeps an old pod Terminating.
+    NodePlugin {
+        pod: String,
+        outage: PluginOutage,
+    },
     /// The controller waits for this old pod to become Ready.
     UnreadyPod(String),
     Paused,
@@ -104,6 +110,9 @@ impl fmt::Display for Stall {
             }
             Self::Finalizer { pod, finalizer, why: None } => {
                 write!(out, "{pod} stays Terminating unless its finalizer {finalizer} is removed")
+            }
+            Self::NodePlugin { pod, outage } => {
+                write!(out, "{pod} stays Terminating while {outage}")
             }
             Self::UnreadyPod(pod) => write!(out, "it waits for {pod} to be Ready"),
             Self::Paused => write!(out, "it is paused"),
@@ -163,7 +172,7 @@ impl GroupRun<'_> {
             self.outdated(index).find_map(|it| self.webhook_blocker(it, PodRequest::Delete));
         let terminating = old_in(Phase::Terminating).map(|pod| {
             let node = self.model.pods[pod].pod.node_name.to_string();
-            self.finalizer_blocker(pod).unwrap_or(Stall::DeadNode { pod: name(pod), node })
+            self.termination_stall(pod).unwrap_or(Stall::DeadNode { pod: name(pod), node })
         });
         let unready =
             [Phase::Unready, Phase::Pending, Phase::Starting].into_iter().find_map(old_in);
@@ -171,15 +180,23 @@ impl GroupRun<'_> {
         Some(new_pod_blocker.or(undeletable).or(terminating).unwrap_or_else(unready))
     }
 
-    /// Returns the finalizer that keeps a deleted pod. Only the worst runs keep an unknown one.
-    pub(super) fn finalizer_blocker(&self, index: usize) -> Option<Stall> {
-        let pod = &self.model.pods[index];
-        let (finalizer, why) = match pod.finalizer.clone()? {
-            TerminationBlocker::StuckFinalizer(name, why) => (name, Some(why)),
-            TerminationBlocker::UnknownFinalizer(name) if self.luck == Luck::Worst => (name, None),
-            TerminationBlocker::UnknownFinalizer(_) | TerminationBlocker::DeadNode => return None,
-        };
-        Some(Stall::Finalizer { pod: pod.pod.metadata.name.clone(), finalizer, why })
+    /// Returns what keeps a deleted pod Terminating. Only the worst runs have a blocker that may clear.
+    pub(super) fn termination_stall(&self, index: usize) -> Option<Stall> {
+        let model = &self.model.pods[index];
+        let (blocker, is_worst) = (model.termination_blocker.clone()?, self.luck == Luck::Worst);
+        let pod = model.pod.metadata.name.clone();
+        match blocker {
+            TerminationBlocker::StuckFinalizer(finalizer, why) => {
+                Some(Stall::Finalizer { pod, finalizer, why: Some(why) })
+            }
+            TerminationBlocker::UnknownFinalizer(finalizer) => {
+                is_worst.then_some(Stall::Finalizer { pod, finalizer, why: None })
+            }
+            TerminationBlocker::NodePlugin(outage) => {
+                (is_worst || !outage.may_end()).then_some(Stall::NodePlugin { pod, outage })
+            }
+            TerminationBlocker::DeadNode => None,
+        }
     }
 
     /// Returns why a new pod stays unready in a run that assumes the worst.

@@ -1,10 +1,11 @@
 //! The severity, wording, evidence and remedy that the findings about backend outages share.
 
 use crate::checks::drain::{CheckContext, is_scalable, more_replicas};
-use crate::checks::impact::Outage;
+use crate::checks::impact::autoscaler::NewNode;
 use crate::checks::impact::backend::Criticality;
+use crate::checks::impact::{Grade, Outage};
 use crate::document::drained_by::NODE_PLACEHOLDER;
-use crate::document::finding::{Certainty, Remedy, Severity};
+use crate::document::finding::Remedy;
 use crate::document::preflight::OutageEnd;
 use crate::simulation::eviction::ids::BackendId;
 use crate::simulation::frequency::Frequency;
@@ -12,15 +13,17 @@ use crate::simulation::frequency::Frequency;
 use super::outage::BackendOutage;
 
 /// Grades an outage. One that began before the drain is only informational.
-pub(super) fn outage_severity(
+pub(super) fn grade_outage(
+    context: &CheckContext<'_>,
+    backend: BackendId,
     outage: &BackendOutage,
     criticality: Criticality,
-) -> (Severity, Certainty) {
-    let (goes_down, stays_down) = (outage.any_downtime, outage.unrecovered);
-    let grade = criticality.grade(&Outage { goes_down, stays_down, duration: None });
-    grade
-        .filter(|_| outage.until != OutageEnd::Already)
-        .unwrap_or((Severity::Info, Certainty::Certain))
+) -> Grade {
+    let facts =
+        Outage { goes_down: outage.any_downtime, stays_down: outage.unrecovered, duration: None };
+    let facts = context.circumstances.adjust_backend(&context.trace.model, backend, facts);
+    let grade = criticality.grade(&facts).filter(|_| outage.until != OutageEnd::Already);
+    grade.unwrap_or(Grade::HARMLESS)
 }
 
 pub(super) fn describe_outage_period(context: &CheckContext<'_>, outage: &BackendOutage) -> String {
@@ -78,6 +81,9 @@ pub(super) fn describe_endpoints(context: &CheckContext<'_>, backend: BackendId)
             format!("another endpoint on {node}")
         }
     }));
+    evidence.extend(
+        context.circumstances.new_node_for_backend(&trace.model, backend).map(NewNode::fact),
+    );
     if let Some(why) = &entry.broken {
         evidence.push(why.clone());
     }

@@ -14,7 +14,7 @@ use crate::simulation::eviction::ids::BackendId;
 use super::outage::{BackendOutage, backend_outage};
 use super::report::{
     add_endpoint_remedy, describe_endpoints, describe_outage_period, first_removed_endpoint_node,
-    outage_severity, outage_verb,
+    grade_outage, outage_verb,
 };
 
 /// Reports aggregated APIs that lose their endpoints.
@@ -74,24 +74,23 @@ fn outage_finding(
     let entry = &context.trace.model.backends[backend];
     let criticality =
         Criticality::of_api(context.snapshot, context.install, (&entry.namespace, &entry.name));
-    let (severity, certainty) = outage_severity(outage, criticality);
+    let grade = grade_outage(context, backend, outage, criticality);
     let several = names.len() > 1;
     let subject = subject[usize::from(several)];
-    let mut finding = new_finding(
-        code,
-        severity,
-        certainty,
-        object_ref("Service", &entry.namespace, &entry.name),
-        format!(
-            "{subject} {} {} no ready endpoint {}",
-            join_names(names),
-            outage_verb(outage, several),
-            describe_outage_period(context, outage)
-        ),
-    )
-    .with_evidence(describe_endpoints(context, backend))
-    .with_consequence(consequence.to_owned())
-    .with_remedy(add_endpoint_remedy(context, backend));
+    let mut finding = grade
+        .finding(
+            code,
+            object_ref("Service", &entry.namespace, &entry.name),
+            format!(
+                "{subject} {} {} no ready endpoint {}",
+                join_names(names),
+                outage_verb(outage, several),
+                describe_outage_period(context, outage)
+            ),
+        )
+        .with_evidence(describe_endpoints(context, backend))
+        .with_consequence(consequence.to_owned())
+        .with_remedy(add_endpoint_remedy(context, backend));
     let kind =
         if code == Code::ApiServiceUnserved { "APIService" } else { "CustomResourceDefinition" };
     finding.aliases = names.iter().map(|name| object_ref(kind, "", name)).collect();

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 
 use crate::checks::drain::{CheckContext, missed_mutations};
+use crate::checks::impact::Grade;
 use crate::checks::impact::backend::Criticality;
-use crate::checks::{describe_first_request, grade_by_frequency, new_finding, object_ref};
+use crate::checks::{describe_first_request, grade_by_frequency, object_ref};
 use crate::cluster::objects::Webhook;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -18,7 +19,7 @@ use crate::simulation::frequency::Frequency;
 use super::outage::{BackendOutage, backend_outage, is_deadlocked};
 use super::report::{
     add_endpoint_remedy, describe_endpoints, describe_outage_period, first_removed_endpoint_node,
-    outage_severity, outage_verb, service_name,
+    grade_outage, outage_verb, service_name,
 };
 
 /// Reports admission webhooks that lose their endpoints.
@@ -60,11 +61,11 @@ fn webhook_outage_findings(
     let criticality =
         configured.clone().map(|it| Criticality::of_webhook(context.snapshot, context.install, it));
     let rejection_grade =
-        outage_severity(outage, criticality.max().unwrap_or(Criticality::Optional));
+        grade_outage(context, backend, outage, criticality.max().unwrap_or(Criticality::Optional));
     // Report a missed mutation only if the rejected requests are merely informational.
-    let missed_mutation = missed_mutation.filter(|_| rejection_grade.0 == Severity::Info);
-    let (severity, certainty) = if missed_mutation.is_some() {
-        (Severity::AtRisk, Certainty::Possible)
+    let missed_mutation = missed_mutation.filter(|_| rejection_grade.severity == Severity::Info);
+    let grade = if missed_mutation.is_some() {
+        Grade { severity: Severity::AtRisk, certainty: Certainty::Possible, ..rejection_grade }
     } else {
         rejection_grade
     };
@@ -103,34 +104,36 @@ fn webhook_outage_findings(
         _ => "the API server may reject",
     };
     let (first, entry) = (&trace.model.webhooks[hooks[0]], &trace.model.backends[backend]);
-    let mut finding = new_finding(
-        Code::WebhookUnserved,
-        severity,
-        certainty,
-        match first.url {
-            Some(_) => object_ref(first.configured.configuration_kind(), "", &configurations[0]),
-            None => object_ref("Service", &entry.namespace, &entry.name),
-        },
-        match no_new_pods {
-            Some(place) => {
-                format!(
-                    "{rejects} new pods{place} {}. {} until then",
-                    describe_outage_period(context, outage),
-                    capitalize_clause(&webhooks)
-                )
-            }
-            None => format!("{webhooks} {}", describe_outage_period(context, outage)),
-        },
-    )
-    .with_evidence(describe_endpoints(context, backend))
-    .with_consequence(consequence)
-    .with_remedy(add_endpoint_remedy(context, backend));
+    let mut finding = grade
+        .finding(
+            Code::WebhookUnserved,
+            match first.url {
+                Some(_) => {
+                    object_ref(first.configured.configuration_kind(), "", &configurations[0])
+                }
+                None => object_ref("Service", &entry.namespace, &entry.name),
+            },
+            match no_new_pods {
+                Some(place) => {
+                    format!(
+                        "{rejects} new pods{place} {}. {} until then",
+                        describe_outage_period(context, outage),
+                        capitalize_clause(&webhooks)
+                    )
+                }
+                None => format!("{webhooks} {}", describe_outage_period(context, outage)),
+            },
+        )
+        .with_evidence(describe_endpoints(context, backend))
+        .with_consequence(consequence)
+        .with_remedy(add_endpoint_remedy(context, backend));
     finding.aliases = configured
         .map(|it| object_ref(it.configuration_kind(), "", &it.configuration.metadata.name))
         .collect();
     finding.node = first_removed_endpoint_node(context, backend);
     let deadlocked = trace.frequency(|end| is_deadlocked(trace, end, backend));
-    let deadlock = grade_by_frequency(deadlocked, severity, severity.min(Severity::AtRisk));
+    let deadlock =
+        grade_by_frequency(deadlocked, grade.severity, grade.severity.min(Severity::AtRisk));
     let deadlock = deadlock.map(|(severity, certainty)| Finding {
         severity,
         certainty,

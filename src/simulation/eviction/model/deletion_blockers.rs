@@ -5,6 +5,7 @@ use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::MISSING_NODE_STATUS;
 use crate::document::gap::{Gap, GapClass};
 use crate::gpustack::tenants::{self, FinalizerRelease, WorkloadCleanup};
+use crate::kubernetes::node_plugins::{self, PluginOutage};
 use crate::kubernetes::workloads::{Owner, job};
 
 use super::{
@@ -33,6 +34,8 @@ pub enum DeletionBlocker {
     UnknownFinalizer(String),
     /// An unreachable kubelet on the pod's node.
     UnreachableNode,
+    /// A CSI or DRA plugin that is down on the pod's node.
+    NodePlugin(PluginOutage),
     /// An unknown cause: the pod was already Terminating for longer than its grace period.
     Overdue,
 }
@@ -42,6 +45,7 @@ impl DeletionBlocker {
     pub(crate) fn is_uncertain(&self) -> bool {
         match self {
             Self::UnknownFinalizer(_) | Self::Overdue => true,
+            Self::NodePlugin(outage) => outage.may_end(),
             Self::JobTracking
             | Self::Kueue { .. }
             | Self::Deletion
@@ -82,7 +86,7 @@ impl DeletionBlockerPass {
             pass.kueue = component_pods(scope, owners, &tenants::is_kueue);
             pass.worker = component_pods(scope, owners, &is_worker);
             if let Err(missing) = scope.snapshot.pods.all() {
-                let what = "whether Kueue and the worker run off the drained nodes";
+                let what = "whether Kueue and the worker run on other nodes";
                 pass.gaps.insert(Gap::unread(what, &missing).with_class(GapClass::Webhooks));
             }
         }
@@ -119,6 +123,10 @@ impl DeletionBlockerPass {
             } else {
                 deletion_blockers.push(DeletionBlocker::UnreachableNode);
             }
+        }
+        if node.is_reachable() && !out_of_service && !at_once {
+            let outage = node_plugins::blocking_plugin(scope.snapshot, pod);
+            deletion_blockers.extend(outage.map(DeletionBlocker::NodePlugin));
         }
         // A finished pod is removed at once (`pkg/registry/core/pod/strategy.go`,
         // CheckGracefulDelete).

@@ -122,6 +122,12 @@ impl<'a> Model<'a> {
             let stays_terminating = self.needs_kubelet(&self.candidates[id]);
             let candidate = &mut self.scope.candidates[id];
             (candidate.removal.eviction_webhook, candidate.removal.operator_webhook) = (None, None);
+            if !candidate.is_victim {
+                // The pods of a failed node are deleted without its kubelet, or not at all.
+                candidate
+                    .deletion_blockers
+                    .retain(|it| !matches!(it, DeletionBlocker::NodePlugin(_)));
+            }
             if stays_terminating {
                 candidate.deletion_blockers.push(DeletionBlocker::UnreachableNode);
             }

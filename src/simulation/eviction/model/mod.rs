@@ -503,6 +503,7 @@ impl<'a> Model<'a> {
             | DeletionBlocker::OrphanedFinalizer(_)
             | DeletionBlocker::UnknownFinalizer(_)
             | DeletionBlocker::UnreachableNode
+            | DeletionBlocker::NodePlugin(_)
             | DeletionBlocker::Overdue => false,
         })
     }

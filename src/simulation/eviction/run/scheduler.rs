@@ -385,7 +385,14 @@ impl<'a> Run<'_, 'a, '_> {
             // A decision names only its first cause, so list whatever else is missing, too.
             if let Err(missing) = state.placement.check_nodes_read() {
                 let gap = Gap::unread(format!("where the replacement of {key} fits"), &missing);
-                self.sampler.gaps.borrow_mut().insert(gap.with_class(GapClass::Nodes));
+                // Neither assumption covers a preemption, which would harm another workload.
+                let controller = &self.model.controllers[replacement.controller];
+                let decisive = controller.preempts
+                    && controller.priority > self.model.baseline.lowest_priority();
+                self.sampler
+                    .gaps
+                    .borrow_mut()
+                    .insert(Gap { decisive, ..gap.with_class(GapClass::Nodes) });
             }
             for missing in scheduling::unread_storage_lists(&state.placement, incoming) {
                 let gap = Gap::unread(format!("where the volumes of {key} can be used"), &missing)

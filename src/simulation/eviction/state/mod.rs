@@ -396,7 +396,9 @@ impl<'a> RunState<'a> {
             | DeletionBlocker::Kueue { .. }
             | DeletionBlocker::OrphanedFinalizer(_)
             | DeletionBlocker::UnknownFinalizer(_) => true,
+            DeletionBlocker::NodePlugin(outage) if !outage.holds_room() => true,
             DeletionBlocker::Deletion
+            | DeletionBlocker::NodePlugin(_)
             | DeletionBlocker::Overdue
             | DeletionBlocker::UnreachableNode => self.blocker_clears(model, candidate, blocker),
         })

@@ -97,6 +97,7 @@ impl<'a> RunState<'a> {
             DeletionBlocker::UnknownFinalizer(_) | DeletionBlocker::Overdue => {
                 self.third_parties_cooperate
             }
+            DeletionBlocker::NodePlugin(outage) => outage.may_end() && self.third_parties_cooperate,
             DeletionBlocker::OrphanedFinalizer(_) | DeletionBlocker::UnreachableNode => false,
         }
     }

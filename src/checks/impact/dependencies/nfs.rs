@@ -1,0 +1,104 @@
+//! The rules for NFS servers: the pods behind a Service, and nodes that export a directory.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::providers::{self, NfsServer};
+use crate::checks::impact::Outage;
+use crate::checks::impact::event::{Circumstances, Event, key_of};
+use crate::document::finding::Finding;
+use crate::document::gap::{Gap, GapSubjects};
+use crate::kubernetes::autoscaling;
+use crate::simulation::frequency::Frequency;
+
+use super::users::Cause;
+use super::{LASTING_OUTAGE, SHORT_OUTAGE, joint_outage};
+
+impl Event<'_> {
+    pub(super) fn check_nfs_servers(&self, facts: &mut Circumstances) {
+        for (server, addresses) in &self.providers.nfs_servers {
+            let (name, outage) = match server {
+                NfsServer::Service { namespace, name } => {
+                    (name, self.service_outage(namespace, name))
+                }
+                NfsServer::Node(node) => (node, self.export_outage(node)),
+                NfsServer::Other => continue,
+            };
+            let findings = outage.map(|outage| self.nfs_users(name, addresses, outage));
+            facts.dependent_outages.extend(findings.into_iter().flatten());
+        }
+        self.add_nfs_gaps(facts);
+    }
+
+    /// Reports the users of the exports of nodes that reboot.
+    pub(crate) fn reboot_findings(&self, nodes: &[&str]) -> Vec<Finding> {
+        let findings = nodes.iter().filter_map(|node| {
+            let addresses = self.providers.nfs_servers.get(&NfsServer::Node((*node).to_owned()))?;
+            let users = self.nfs_users(node, addresses, SHORT_OUTAGE).into_iter();
+            Some(users.map(|finding| finding.on_node(*node)))
+        });
+        findings.flatten().collect()
+    }
+
+    fn service_outage(&self, namespace: &str, name: &str) -> Option<Outage> {
+        let service = self.snapshot.services.find(namespace, name)?;
+        let lost = self.stopped.iter().filter(|stopped| providers::selects(service, stopped.pod));
+        let outage = joint_outage(&Vec::from_iter(lost.copied()))?;
+        let mut pods = self.snapshot.pods.loaded_in_namespace(namespace);
+        (!pods.any(|pod| providers::selects(service, pod) && self.is_up(pod))).then_some(outage)
+    }
+
+    fn export_outage(&self, node: &String) -> Option<Outage> {
+        if self.failed_nodes.contains(node) {
+            return Some(LASTING_OUTAGE);
+        }
+        let mut on_node = self.stopped.iter().filter(|stopped| stopped.pod.node() == Some(node));
+        on_node.find(|stopped| providers::serves_nfs_on_its_node(stopped.pod)).map(|it| it.outage)
+    }
+
+    fn nfs_users(
+        &self,
+        server: &str,
+        addresses: &BTreeSet<String>,
+        outage: Outage,
+    ) -> Vec<Finding> {
+        let mut mounts = self.mounts_of(|volume| {
+            providers::nfs_address(volume).is_some_and(|it| addresses.contains(it))
+        });
+        for pod in self.snapshot.pods.loaded().iter().filter(|pod| pod.is_ready()) {
+            let address = providers::inline_nfs_addresses(pod).find(|it| addresses.contains(*it));
+            mounts.extend(address.map(|address| (pod, format!("an export of {address}"))));
+        }
+        let cause = Cause {
+            outage,
+            because: format!("NFS server {server} is down"),
+            remedy: "move the data to replicated storage, or plan for the outage of its users",
+        };
+        self.hanging_users(mounts, &cause)
+    }
+
+    /// Adds a gap for each possible server whose users are hidden by unread volumes or Services.
+    fn add_nfs_gaps(&self, facts: &mut Circumstances) {
+        let has_unknown_server = self.providers.nfs_servers.contains_key(&NfsServer::Other);
+        for stopped in self.stopped.iter().filter(|it| it.outage.goes_down != Frequency::Never) {
+            let (namespace, name) = (stopped.pod.key().0, key_of(self.snapshot, stopped.pod).name);
+            let is_likely = providers::looks_like_nfs_server(self.snapshot, stopped.pod);
+            if is_likely {
+                facts.gaps.extend(self.unread_volumes_gap(&name));
+            }
+            if (is_likely && has_unknown_server
+                || self.providers.has_unresolved_server_in(namespace))
+                && let Some(missing) = self.snapshot.unread_services(namespace)
+            {
+                let gap = Gap::unread(format!("which pods have their storage on {name}"), &missing);
+                facts.gaps.insert(gap.about(GapSubjects::NfsUsers).decisive());
+            }
+        }
+        for name in self.failed_nodes {
+            // Nobody exports data from a machine that its pool may replace at any time.
+            let node = self.snapshot.nodes.find("", name);
+            if !node.is_some_and(autoscaling::is_in_managed_pool) {
+                facts.gaps.extend(self.unread_volumes_gap(name));
+            }
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! Laws that hold for every cluster, and so need no expected answer.
+//!
+//! - With less data, no verdict and no cell of the audit becomes `safe`.
+//! - With less room, or with a provider down on another node, an `unsafe` does not improve.
+//! - The audit agrees with the command for each event, and a scoped audit with the full one.
+//!
+//! `tests/control_plane/live.rs` checks that a live answer equals the answer from a dump.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use gpustack_ha::cluster::kinds::Kind;
+use libtest_mimic::Failed;
+use serde_json::{Value, json};
+
+use crate::runner::{Formats, Input, kind_of};
+
+/// The kinds for which a running pod is no evidence, so that nothing is assumed about them.
+const DECIDING_KINDS: [Kind; 6] = [
+    Kind::Node,
+    Kind::Service,
+    Kind::PodDisruptionBudget,
+    Kind::PersistentVolume,
+    Kind::PersistentVolumeClaim,
+    Kind::CsiNode,
+];
+
+/// The verdicts in ascending order.
+const VERDICTS: [&str; 4] = ["safe", "at-risk", "unknown", "unsafe"];
+
+/// The commands about one node, each with its column in the audit.
+const NODE_COMMANDS: [(&str, &str); 2] =
+    [("drain-preflight", "drain"), ("node-failure", "nodeFailure")];
+
+/// Maximum number of nodes, namespaces and workloads that are asked about one by one.
+const MAX_SUBJECTS: usize = 3;
+
+/// The verdicts of one cluster, each by a description of its question.
+type Verdicts = BTreeMap<String, String>;
+
+/// Checks all laws on a complete cluster.
+pub fn check(cluster: &Input) -> Result<(), Failed> {
+    let audit = ask(cluster, "audit --complete")?;
+    // The state is incomplete on purpose, or has several installations.
+    if audit.is_null() {
+        return Ok(());
+    }
+    let violations =
+        [less_data(cluster, &audit)?, less_room(cluster)?, agreement(cluster, &audit)?].concat();
+    if violations.is_empty() { Ok(()) } else { Err(violations.join("\n").into()) }
+}
+
+/// Returns the document of a command line, or `null` if it prints none.
+fn ask(cluster: &Input, line: &str) -> Result<Value, Failed> {
+    let arguments = Vec::from_iter(line.split_whitespace().map(str::to_owned));
+    Ok(cluster.run_in_process(&arguments, Formats::Verdicts)?.document.unwrap_or_default())
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn rank(verdict: &Value) -> Option<usize> {
+    VERDICTS.iter().position(|it| verdict == it)
+}
+
+fn identify(object: &Value) -> [&str; 3] {
+    ["kind", "namespace", "name"].map(|field| text(&object[field]))
+}
+
+fn cells(audit: &Value) -> Verdicts {
+    let cells = list(&audit["workloads"]).iter().flat_map(|row| {
+        ["drain", "rollout", "nodeFailure"].map(|column| {
+            (format!("{column} of {}", identify(row).join("/")), text(&row[column]).to_owned())
+        })
+    });
+    cells.collect()
+}
+
+/// Returns the verdict of each drain, of each failure, and of all rollouts.
+fn event_verdicts(cluster: &Input, flags: &str) -> Result<Verdicts, Failed> {
+    let mut verdicts = Verdicts::new();
+    let mut add = |question: String, answer: &Value| {
+        verdicts.insert(
+            format!("{question} {flags}").replace(" --complete", ""),
+            text(&answer["verdict"]).to_owned(),
+        );
+    };
+    for row in list(&ask(cluster, &format!("drain-preflight --each {flags}"))?["nodes"]) {
+        add(format!("drain-preflight {}", text(&row["node"])), row);
+    }
+    for row in list(&ask(cluster, &format!("node-failure --each {flags}"))?["failures"]) {
+        add(format!("node-failure {}", text(&row["nodes"][0])), row);
+    }
+    add(
+        "rollout-preflight -A".to_owned(),
+        &ask(cluster, &format!("rollout-preflight -A {flags}"))?,
+    );
+    Ok(verdicts)
+}
+
+/// Returns the flags that tolerate all that a workload's own outage would report. What remains are
+/// its effects on others, which less data most easily hides.
+fn tolerant_flags() -> &'static str {
+    "--max-downtime=1h --accept=single-replica,failure-outage,failure-stays-down,replacement-pending"
+}
+
+fn less_data(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
+    let mut full = cells(audit);
+    for flags in ["", tolerant_flags()] {
+        full.extend(event_verdicts(cluster, &format!("{flags} --complete"))?);
+    }
+    full.retain(|_, verdict| verdict == "at-risk" || verdict == "unsafe");
+    let present = BTreeSet::from_iter(cluster.objects.iter().filter_map(kind_of));
+    let mut violations = Vec::new();
+    for kind in DECIDING_KINDS.into_iter().filter(|it| present.contains(it) && !full.is_empty()) {
+        let partial = cluster.without_kinds(&[kind]);
+        let mut verdicts = cells(&ask(&partial, "audit")?);
+        for flags in ["", tolerant_flags()] {
+            verdicts.extend(event_verdicts(&partial, flags)?);
+        }
+        for (question, _) in verdicts.iter().filter(|(_, verdict)| *verdict == "safe") {
+            violations.extend(
+                full.get(question).map(|it| format!("{question} is {it}, but safe without {kind}")),
+            );
+        }
+    }
+    Ok(violations)
+}
+
+fn less_room(cluster: &Input) -> Result<Vec<String>, Failed> {
+    let nodes = cluster.objects.iter().filter(|it| it["kind"] == "Node");
+    let nodes = BTreeSet::from_iter(nodes.map(|it| text(&it["metadata"]["name"])));
+    let mut violations = Vec::new();
+    for node in nodes.into_iter().take(MAX_SUBJECTS) {
+        let worse = [
+            ("less room", change_objects(cluster, |it| fill_other_node(it, node))),
+            ("providers down", change_objects(cluster, |it| stop_provider_elsewhere(it, node))),
+        ];
+        for (command, _) in NODE_COMMANDS {
+            let line = format!("{command} {node} --complete");
+            // A pod that stays Pending cannot crash on a port.
+            let stays = |it: &Value| {
+                it["severity"] == "unsafe"
+                    && it["code"] != "host-port-collision"
+                    && it["accepted"] == false
+            };
+            if !list(&ask(cluster, &line)?["findings"]).iter().any(stays) {
+                continue;
+            }
+            for (change, worse) in worse.iter().filter(|it| it.1.objects != cluster.objects) {
+                let verdict = &ask(worse, &line)?["verdict"];
+                if verdict == "safe" || verdict == "at-risk" {
+                    violations.push(format!("{line} is unsafe, but {verdict} with {change}"));
+                }
+            }
+        }
+    }
+    Ok(violations)
+}
+
+fn change_objects(cluster: &Input, change: impl Fn(&mut Value)) -> Input {
+    let mut objects = cluster.objects.clone();
+    objects.iter_mut().for_each(change);
+    Input::new(objects)
+}
+
+fn fill_other_node(object: &mut Value, node: &str) {
+    if object["kind"] == "Node" && object["metadata"]["name"] != node {
+        object["status"]["allocatable"]["cpu"] = json!("1m");
+        object["status"]["allocatable"]["memory"] = json!("1Mi");
+    }
+}
+
+/// Makes a pod of a provider, an operator or a node plugin unready, unless it runs on `node`.
+fn stop_provider_elsewhere(object: &mut Value, node: &str) {
+    const NAMESPACES: [&str; 4] = ["rook-ceph", "longhorn-system", "cnpg-system", "storage"];
+    if object["kind"] == "Pod"
+        && object["spec"]["nodeName"] != node
+        && NAMESPACES.contains(&text(&object["metadata"]["namespace"]))
+    {
+        object["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
+    }
+}
+
+fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
+    let (rows, mut violations) = (list(&audit["workloads"]), Vec::new());
+    for (command, column) in NODE_COMMANDS {
+        let each = ask(cluster, &format!("{command} --each --complete"))?;
+        for finding in list(&each["findings"]).iter().filter(|it| it["accepted"] == false) {
+            let row = rows.iter().find(|row| identify(row) == identify(&finding["object"]));
+            if row.is_some_and(|row| rank(&row[column]) < rank(&finding["severity"])) {
+                violations.push(format!("the audit's {column} omits: {}", finding["message"]));
+            }
+        }
+        let worst = rank(&each["verdict"]);
+        for row in rows.iter().filter(|row| rank(&row[column]) > worst) {
+            violations.push(format!("{column} is worse than {command} says: {row}"));
+        }
+    }
+    let has_rollouts = |row: &&Value| {
+        !["Pod", "Job", "ReplicaSet", "ReplicationController"].contains(&text(&row["kind"]))
+    };
+    for row in rows.iter().filter(has_rollouts).filter(|row| row["rollout"] == "safe") {
+        let [kind, namespace, name] = identify(row);
+        let line = format!("rollout-preflight {kind}/{name} -n {namespace} --complete");
+        let verdict = &ask(cluster, &line)?["verdict"];
+        if verdict != "safe" {
+            violations.push(format!("the audit says safe, but {line} says {verdict}"));
+        }
+    }
+    let namespaces = BTreeSet::from_iter(rows.iter().map(|row| text(&row["namespace"])));
+    for namespace in namespaces.into_iter().rev().take(MAX_SUBJECTS) {
+        let scoped = ask(cluster, &format!("audit -n {namespace} --complete"))?;
+        let own = rows.iter().filter(|row| row["namespace"] == namespace);
+        if !own.clone().eq(list(&scoped["workloads"])) {
+            violations
+                .push(format!("audit -n {namespace} has other rows: {}", scoped["workloads"]));
+        }
+        let worst = own.flat_map(|row| NODE_COMMANDS.map(|(_, column)| rank(&row[column]))).max();
+        if worst.is_some_and(|worst| rank(&scoped["verdict"]) < worst) {
+            violations.push(format!("audit -n {namespace} is better than its cells"));
+        }
+    }
+    Ok(violations)
+}
