@@ -126,10 +126,21 @@ pub(crate) fn inline_nfs_addresses(pod: &Pod) -> impl Iterator<Item = &str> {
 pub(crate) fn looks_like_nfs_server(snapshot: &Snapshot, pod: &Pod) -> bool {
     let mut containers = pod.spec.containers.iter();
     let mut services = snapshot.services.loaded_in_namespace(&pod.metadata.namespace).iter();
-    containers.any(|container| {
-        container.ports.iter().any(|port| port.container_port == NFS_PORT)
-            || container.image.contains("nfs-server")
-    }) || services.any(|service| has_nfs_port(service) && selects(service, pod))
+    // If its Services were not read, the name is the only hint for a pod that declares no port.
+    let by_name =
+        is_nfs_server_name(&pod.metadata.name) && snapshot.unread_services(pod.key().0).is_some();
+    by_name
+        || containers.any(|container| {
+            container.ports.iter().any(|port| port.container_port == NFS_PORT)
+                || container.image.contains("nfs-server")
+        })
+        || services.any(|service| has_nfs_port(service) && selects(service, pod))
+}
+
+/// Returns whether a name mentions NFS, and is not that of a driver or a provisioner.
+fn is_nfs_server_name(name: &str) -> bool {
+    let has = |word| name.split('-').any(|it| it == word);
+    has("nfs") && !["client", "csi", "provisioner"].into_iter().any(has)
 }
 
 /// Returns whether a pod serves NFS at the address of its node.
@@ -292,6 +303,12 @@ mod tests {
             assert_eq!(NfsServer::at(&cluster, address), NfsServer::Node("n1".to_owned()));
         }
         assert_eq!(NfsServer::at(&cluster, "nas.example.com"), NfsServer::Other);
+    }
+
+    #[test]
+    fn drivers_and_provisioners_are_not_named_like_nfs_servers() {
+        let names = ["nfs-0", "shared-nfs-5d9-x", "csi-nfs-controller-1", "nfs-client-1", "confs"];
+        assert_eq!(names.map(is_nfs_server_name), [true, true, false, false, false]);
     }
 
     #[test]

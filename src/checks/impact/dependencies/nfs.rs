@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::catalog::providers::{self, NfsServer};
 use crate::checks::impact::Outage;
 use crate::checks::impact::event::{Circumstances, Event, key_of};
+use crate::cluster::snapshot::NotRead;
 use crate::document::finding::Finding;
 use crate::document::gap::{Gap, GapSubjects};
 use crate::kubernetes::autoscaling;
@@ -76,7 +77,7 @@ impl Event<'_> {
         self.hanging_users(mounts, &cause)
     }
 
-    /// Adds a gap for each possible server whose users are hidden by unread volumes or Services.
+    /// Adds a gap for each possible server whose users are hidden by unread volumes, Services or nodes.
     fn add_nfs_gaps(&self, facts: &mut Circumstances) {
         let has_unknown_server = self.providers.nfs_servers.contains_key(&NfsServer::Other);
         for stopped in self.stopped.iter().filter(|it| it.outage.goes_down != Frequency::Never) {
@@ -89,16 +90,28 @@ impl Event<'_> {
                 || self.providers.has_unresolved_server_in(namespace))
                 && let Some(missing) = self.snapshot.unread_services(namespace)
             {
-                let gap = Gap::unread(format!("which pods have their storage on {name}"), &missing);
-                facts.gaps.insert(gap.about(GapSubjects::NfsUsers).decisive());
+                facts.gaps.insert(unknown_server_gap(&name, &missing));
             }
         }
         for name in self.failed_nodes {
             // Nobody exports data from a machine that its pool may replace at any time.
             let node = self.snapshot.nodes.find("", name);
-            if !node.is_some_and(autoscaling::is_in_managed_pool) {
-                facts.gaps.extend(self.unread_volumes_gap(name));
+            if node.is_some_and(autoscaling::is_in_managed_pool) {
+                continue;
+            }
+            facts.gaps.extend(self.unread_volumes_gap(name));
+            // Without its addresses, the node may be the unknown server.
+            if has_unknown_server
+                && node.is_none_or(|node| node.status.addresses.is_empty())
+                && let Err(missing) = self.snapshot.nodes.all()
+            {
+                facts.gaps.insert(unknown_server_gap(name, &missing));
             }
         }
     }
+}
+
+fn unknown_server_gap(candidate: &str, missing: &NotRead) -> Gap {
+    let gap = Gap::unread(format!("which pods have their storage on {candidate}"), missing);
+    gap.about(GapSubjects::NfsUsers).decisive()
 }
