@@ -114,6 +114,19 @@ pub(crate) fn is_monitoring(spec: &PodSpec) -> bool {
     })
 }
 
+/// Parts of the image names of programs that keep their data in `/data`.
+const DATA_STORE_IMAGES: [&str; 7] =
+    ["minio", "mongo", "nats", "neo4j", "prometheus", "redis", "valkey"];
+
+/// Returns whether only its name suggests that a directory holds data.
+pub(crate) fn is_generic(spec: &PodSpec, volume: &ClassifiedEmptyDir<'_>) -> bool {
+    volume.path.is_some_and(|path| path.trim_end_matches('/') == "/data")
+        && !spec.containers.iter().any(|container| {
+            DATA_STORE_IMAGES.iter().any(|it| container.image.contains(it))
+                || holds_configured_directory(container, Path::new("/data"))
+        })
+}
+
 /// Classifies each emptyDir volume of a pod.
 pub(crate) fn classify_empty_dirs(spec: &PodSpec) -> Vec<ClassifiedEmptyDir<'_>> {
     let volumes = spec.volumes.iter().filter(|volume| volume.empty_dir.is_some());

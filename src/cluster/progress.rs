@@ -49,7 +49,7 @@ impl ProgressLine {
 
     /// Shows `message` with the time elapsed since `since`. The text is not escaped.
     pub(crate) fn new(message: impl Into<String>, since: Instant) -> Self {
-        if !ENABLED.load(Ordering::Relaxed) {
+        if !is_enabled() {
             return Self { stop: None, thread: None };
         }
         let message = message.into();
@@ -117,6 +117,11 @@ fn format_line(message: &str, elapsed: Duration, columns: usize) -> String {
     let room = columns.saturating_sub(time.chars().count() + 1);
     let message: String = message.chars().take(room).collect();
     format!("{message}{time}")
+}
+
+/// Returns whether status lines are shown.
+pub(crate) fn is_enabled() -> bool {
+    ENABLED.load(Ordering::Relaxed)
 }
 
 /// Clears the status line, so that other output can be printed.

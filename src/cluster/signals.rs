@@ -148,7 +148,51 @@ async fn receive_signals(signal: Signal, ready: mpsc::Sender<()>) -> io::Result<
     Ok(())
 }
 
+/// A guard for a child process that leads its own process group. The group is killed when the guard
+/// is dropped, and when this process gets a termination signal.
+#[derive(Debug)]
+pub(crate) struct ChildGroup(u32);
+
+static CHILD_GROUPS: Mutex<Vec<u32>> = Mutex::new(Vec::new());
+
+impl ChildGroup {
+    /// Starts the child with `spawn`. A signal that arrives meanwhile still ends it.
+    pub(crate) fn start(
+        spawn: impl FnOnce() -> io::Result<tokio::process::Child>,
+    ) -> io::Result<(tokio::process::Child, Option<Self>)> {
+        Signal::ALL.into_iter().for_each(listen);
+        let mut groups = CHILD_GROUPS.lock().unwrap_or_else(PoisonError::into_inner);
+        let child = spawn()?;
+        groups.extend(child.id());
+        let group = child.id().map(Self);
+        Ok((child, group))
+    }
+}
+
+impl Drop for ChildGroup {
+    fn drop(&mut self) {
+        CHILD_GROUPS.lock().unwrap_or_else(PoisonError::into_inner).retain(|it| *it != self.0);
+        kill_group(self.0);
+    }
+}
+
+#[cfg(unix)]
+fn kill_group(leader: u32) {
+    use rustix::process::{self, Pid};
+    if let Some(leader) = i32::try_from(leader).ok().and_then(Pid::from_raw) {
+        // The group is usually gone already.
+        let _ = process::kill_process_group(leader, process::Signal::KILL);
+    }
+}
+
+/// Windows sends Ctrl-C to all processes of the console.
+#[cfg(not(unix))]
+fn kill_group(_: u32) {}
+
 fn dispatch(signal: Signal) {
+    // The lock is held to the end, so that the main thread cannot report the child's death.
+    let groups = CHILD_GROUPS.lock().unwrap_or_else(PoisonError::into_inner);
+    groups.iter().copied().for_each(kill_group);
     let handler = HANDLER.lock().unwrap_or_else(PoisonError::into_inner).clone();
     match handler {
         Some(handler) => handler(signal),

@@ -143,12 +143,12 @@ codes! {
         start.";
     DependencyOutage "dependency-outage": "A workload stops working, because its storage or its \
         operator is down.";
-    ChangeDeletes "change-deletes": "A change deletes a workload, a claim or a Service that is in \
-        use.";
+    ChangeDeletes "change-deletes": "A change deletes a workload, a claim or another object that \
+        is in use.";
     ChangeNotSimulated "change-not-simulated": "A changed custom resource runs pods, and its \
         operator is not simulated.";
-    ReplicasLowered "replicas-lowered": "A manifest lowers the replicas by omitting them, or below \
-        those of an autoscaler.";
+    ReplicasLowered "replicas-lowered": "A change lowers the replicas to zero, by omitting them, or \
+        below those of an autoscaler.";
     ServiceLosesEndpoints "service-loses-endpoints": "A change leaves a Service without endpoints, \
         through its selector or its ports.";
     RolloutSharesVolume "rollout-shares-volume": "A new and an old pod write to one ReadWriteOnce \

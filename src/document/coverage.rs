@@ -21,6 +21,14 @@ pub enum Reason {
     NoPods,
     /// Nothing replaces the pods of this kind of workload when its template changes.
     NoRollouts,
+    /// The flag does not change what is written to the cluster.
+    NoEffect,
+    /// The object stays as it is.
+    Unchanged,
+    /// The object's kind neither runs nor stops pods.
+    ListedKind,
+    /// Nothing refers to the deleted object.
+    Unused,
 }
 
 impl Coverage {

@@ -51,6 +51,9 @@ pub struct ChangeSummary {
     pub without_pods: usize,
     /// Objects of a simulated kind that a release no longer has.
     pub deleted: usize,
+    /// The objects of any kind that the change deletes; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub deletions: Vec<ObjectRef>,
     /// Objects that the API server accepted or rejected in a dry run.
     pub validated: usize,
     /// Why it gave no answer for others.

@@ -75,6 +75,18 @@ impl<'a> PodRoute<'a> {
             }
     }
 
+    /// Returns whether a pod declares the number that this port targets. Returns `None` for a named
+    /// target, and for a pod that declares no port.
+    pub(crate) fn targets_declared_port(&self, spec: &PodSpec) -> Option<bool> {
+        let target = match &self.port.target_port {
+            Some(PortRef::Name(_)) => return None,
+            Some(PortRef::Number(number)) => *number,
+            None => self.port.port,
+        };
+        let containers = spec.containers.iter().chain(&spec.init_containers);
+        containers.flat_map(|it| &it.ports).map(|it| it.container_port == target).max()
+    }
+
     /// Returns whether the pod currently serves this port. It must be selected, scheduled, Ready
     /// (unless the Service publishes unready pods), and neither finished nor terminating
     /// (`k8s.io/endpointslice/utils.go`, podToEndpoint; `util/controller_utils.go`,

@@ -71,7 +71,7 @@ pub(crate) fn initial_delay(spec: &PodSpec) -> u32 {
 pub(crate) fn shutdown_seconds(spec: &PodSpec) -> u32 {
     let grace = grace_seconds(spec);
     let hook = pre_stop_hooks(spec).map(|hook| sleep_seconds(hook).unwrap_or(grace)).max();
-    match grace > DEFAULT_GRACE {
+    match has_raised_grace_period(spec) {
         true => grace,
         false => grace.min(hook.unwrap_or(0).saturating_add(ASSUMED_EXIT_SECONDS)),
     }
@@ -81,6 +81,10 @@ pub(crate) fn shutdown_seconds(spec: &PodSpec) -> u32 {
 /// (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, killContainer).
 pub(crate) fn pre_stop_seconds(spec: &PodSpec) -> u32 {
     pre_stop_hooks(spec).filter_map(sleep_seconds).max().unwrap_or(0).min(grace_seconds(spec))
+}
+
+pub(crate) fn has_raised_grace_period(spec: &PodSpec) -> bool {
+    grace_seconds(spec) > DEFAULT_GRACE
 }
 
 fn grace_seconds(spec: &PodSpec) -> u32 {

@@ -19,6 +19,11 @@ use crate::render::table::{Cell, Table};
 /// Number of rollouts that the table shows without `-o wide`.
 const MAX_ROWS: usize = 12;
 
+/// Returns false for a workload that runs no pod, such as a DaemonSet that selects no node.
+fn has_pods(row: &RolloutRow) -> bool {
+    row.replicas > 0 || row.before > 0 || row.outcome != RolloutOutcome::Finishes
+}
+
 impl RolloutPreflight {
     /// Returns the finding that the headline describes, among those that pass the filter.
     fn worst(&self, filter: impl Fn(&Finding) -> bool) -> Option<&Finding> {
@@ -36,7 +41,7 @@ impl RolloutPreflight {
 
     /// Returns the rollouts that replace pods by themselves.
     fn automatic(&self) -> Vec<&RolloutRow> {
-        self.rollouts.iter().filter(|row| !row.keeps_old_pods).collect()
+        self.rollouts.iter().filter(|row| !row.keeps_old_pods && has_pods(row)).collect()
     }
 
     /// Names the workloads whose pods are replaced only when the user deletes them.
@@ -93,6 +98,9 @@ impl RolloutPreflight {
         let known = self.worst(|it| it.severity != Severity::Unknown);
         let mut text = match known {
             Some(it) if self.unfinished() > 0 || is_about_outcome(it) => it.message.clone(),
+            Some(it) if self.automatic().is_empty() && it.code == Code::ReplicasLowered => {
+                it.message.clone()
+            }
             Some(it) if self.rollouts.len() == 1 && self.automatic().len() == 1 => {
                 format!("the rollout finishes, but {}", it.message)
             }
@@ -132,11 +140,17 @@ impl RolloutPreflight {
         );
         let on_delete = self.describe_on_delete().filter(|_| !self.automatic().is_empty());
         notes.extend(on_delete.map(|text| Prose::text(with_period(&text))));
+        let lowered = self
+            .findings
+            .iter()
+            .filter(|it| it.code == Code::ReplicasLowered && it.severity == Severity::Info);
+        notes
+            .extend(lowered.take(MAX_LISTED_NAMES).map(|it| Prose::text(with_period(&it.message))));
         let to_do = worst
             .map(|it| it.remedy.sentence_above_command())
             .or_else(|| accepted_reminder(&self.findings));
         notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
-        notes.extend(self.change.iter().flat_map(describe_change).map(Prose::text));
+        notes.extend(self.change.iter().flat_map(|it| describe_change(it, wide)).map(Prose::text));
         notes.extend(page::describe_source(&self.header, wide).map(Prose::text));
         Headline {
             verdict: self.verdict,
@@ -151,9 +165,10 @@ impl RolloutPreflight {
         let headers = ["WORKLOAD", "OUTCOME", "LOWEST", "DOWN FOR", "STRATEGY", "AFTERWARDS"];
         let mut table =
             Table::new(&headers, 3).optional(if wide { &[] } else { &["AFTERWARDS", "STRATEGY"] });
-        let shown = if wide { self.rollouts.len() } else { self.rollouts.len().min(MAX_ROWS) };
-        let one_namespace = self.rollouts.windows(2).all(|it| it[0].namespace == it[1].namespace);
-        for row in &self.rollouts[..shown] {
+        let rows = Vec::from_iter(self.rollouts.iter().filter(|row| wide || has_pods(row)));
+        let shown = if wide { rows.len() } else { rows.len().min(MAX_ROWS) };
+        let one_namespace = rows.windows(2).all(|it| it[0].namespace == it[1].namespace);
+        for row in &rows[..shown] {
             let name = match one_namespace {
                 true => row.name.clone(),
                 false => format!("{}/{}", row.namespace, row.name),
@@ -171,8 +186,12 @@ impl RolloutPreflight {
             table.push(cells, example.into_iter().collect());
         }
         let mut rest = Vec::new();
-        if shown < self.rollouts.len() {
-            rest.push(format!("-o wide shows {} more.", self.rollouts.len() - shown));
+        if shown < rows.len() {
+            rest.push(format!("-o wide shows {} more.", rows.len() - shown));
+        }
+        if let without_pods @ 1.. = self.rollouts.len() - rows.len() {
+            let verb = singular_or_plural(without_pods, "has", "have");
+            rest.push(format!("{} {verb} no pods.", pluralize(without_pods, "workload")));
         }
         if !self.unchanged.is_empty() {
             let verb = singular_or_plural(self.unchanged.len(), "does", "do");
@@ -187,7 +206,7 @@ impl RolloutPreflight {
 }
 
 /// Counts the objects of a change, and says whether the API server validated them.
-fn describe_change(change: &ChangeSummary) -> [String; 2] {
+fn describe_change(change: &ChangeSummary, wide: bool) -> [String; 2] {
     let releases =
         change.releases.iter().map(|it| format!("{} in namespace {}", it.name, it.namespace));
     let subject =
@@ -220,8 +239,11 @@ fn describe_change(change: &ChangeSummary) -> [String; 2] {
     if change.simulated < change.objects {
         counts = format!("{counts} ({})", parts.join(", "));
     }
-    if change.deleted > 0 {
-        counts = format!("{counts}, and deletes {}", change.deleted);
+    let deleted =
+        Vec::from_iter(change.deletions.iter().map(|it| format!("{} {}", it.kind, it.name)));
+    if !deleted.is_empty() {
+        let limit = if wide { deleted.len() } else { MAX_LISTED_NAMES };
+        counts = format!("{counts}, and deletes {}", abbreviated_list(&deleted, limit));
     }
     let mut validation = match change.validated {
         0 => "No API server validated the change".to_owned(),
@@ -253,7 +275,8 @@ fn outcome(row: &RolloutRow) -> Cell {
         (RolloutOutcome::Finishes, _) => ("finishes", None),
         (RolloutOutcome::Stalls, Certainty::Certain) => ("stalls", Some(Tint::Bad)),
         (RolloutOutcome::Stalls, Certainty::Possible) => ("may stall", Some(Tint::Bad)),
-        (RolloutOutcome::Rejected, _) => ("rejected", Some(Tint::Bad)),
+        (RolloutOutcome::Rejected, Certainty::Possible) => ("may be rejected", Some(Tint::Bad)),
+        (RolloutOutcome::Rejected, Certainty::Certain) => ("rejected", Some(Tint::Bad)),
     };
     Cell::new(text).tinted(tint)
 }

@@ -1,100 +1,259 @@
-//! Accounts for every object of a change: it is simulated, runs no pods, or is reported.
+//! Accounts for every object of a change: it is simulated, known to be harmless, or reported.
 
 use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::checks::rollout::{CustomResource, Hook};
-use crate::cluster::change_lookups::{ObjectId, ServerAnswer};
+use crate::checks::rollout::{Deletion, DeletionCause, Hook, LateWrite, SideEffects, Usage};
+use crate::checks::workload_ref;
+use crate::cluster::change_lookups::{NotValidated, ObjectId, Presence, ServerAnswer};
 use crate::cluster::objects::from_json;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
 use crate::document::rollout::{ChangeSummary, ReleaseRef};
-use crate::simulation::apply::edit::{ObjectEdit, str_or_empty};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 use crate::simulation::apply::store_all;
 
+use super::deletions::{self, Deleted, key_of_id};
 use super::hooks::{self, Phase};
-use super::manifest::{Manifests, key_of};
-use super::{other_kinds, server};
+use super::manifest::{Applier, Manifests, key_of};
+use super::references::{self, Reference};
+use super::usage::Remaining;
+use super::{other_kinds, server, waiting};
 
 /// What is known about the objects of a change, besides its edits.
 #[derive(Debug, Default)]
 pub(super) struct Account {
     pub summary: ChangeSummary,
-    pub hooks: Vec<Hook>,
-    pub custom: Vec<CustomResource>,
+    pub effects: SideEffects,
     pub gaps: BTreeSet<Gap>,
     /// The kinds that are not simulated, because they run no pods.
     pub other_kinds: BTreeSet<String>,
-    /// The Secrets and ConfigMaps that the change lacks, each with the workload that needs it.
-    pub missing_config: Vec<(ObjectId, String)>,
+    /// The Secrets and ConfigMaps that are assumed to exist, each with the workload that needs it.
+    pub assumed_config: Vec<(WorkloadKey, String)>,
+    /// The workloads whose new pods do not start, with the reason.
+    pub missing: Vec<(WorkloadKey, String)>,
+    /// The deleted Secrets and ConfigMaps whose users outside the change were not read.
+    pub unread_users: Vec<String>,
+    /// The deleted objects whose resource policy is known only from their manifest.
+    pub unread_policies: Vec<String>,
+}
+
+fn answer<'a>(snapshot: &'a Snapshot, object: &Value) -> Option<&'a ServerAnswer> {
+    snapshot.change_lookups.answers.get(&ObjectId::of(object))
+}
+
+/// Returns whether more than an object's metadata may change.
+fn changes(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> bool {
+    match answer(snapshot, object) {
+        Some(ServerAnswer::NotValidated(_)) | None => {
+            let mut fields = object.as_object().into_iter().flatten();
+            let previous = manifests.previous_manifest(object);
+            previous.is_none_or(|it| {
+                fields.any(|(field, new)| field != "metadata" && it[field] != *new)
+            })
+        }
+        Some(answer) => server::changes_object(answer),
+    }
+}
+
+/// Returns whether a webhook configuration trusts other certificates afterwards.
+fn changes_bundle(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> bool {
+    let (old, new) = match (answer(snapshot, object), manifests.previous_manifest(object)) {
+        (Some(ServerAnswer::Stored { live: Some(live), object }), _) => (live, object),
+        (_, Some(previous)) => (previous, object),
+        _ => return false,
+    };
+    let mut pairs = array_items(&old["webhooks"]).iter().zip(array_items(&new["webhooks"]));
+    pairs.any(|(old, new)| old["clientConfig"]["caBundle"] != new["clientConfig"]["caBundle"])
+}
+
+/// Returns whether the server or its imitation decided that an object is accepted.
+fn admission_coverage(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> Coverage {
+    let may_be_left_over =
+        manifests.lifecycle(object).is_some_and(|it| !it.is_recreated && !it.is_removed)
+            && !manifests.is_install
+            && manifests.applier(object) == Applier::HelmClient;
+    let why = match answer(snapshot, object) {
+        Some(ServerAnswer::NotValidated(NotValidated::Secret)) if may_be_left_over => {
+            "Helm fails if this hook still exists, and Secrets are not read".to_owned()
+        }
+        Some(ServerAnswer::NotValidated(why)) if !why.is_imitated() => why.to_string(),
+        _ => return Coverage::Simulated,
+    };
+    let what = format!("whether the API server accepts {}", ObjectId::of(object));
+    Coverage::unchecked(Gap::undecided(what, why).decisive())
+}
+
+/// Returns a gap if Helm waits for a hook that an earlier operation started.
+fn unfinished_hook_gap(snapshot: &Snapshot, id: &ObjectId) -> Option<Gap> {
+    let job = snapshot.jobs.find(&id.namespace, &id.name).filter(|_| id.kind == "Job");
+    let mut conditions = job.into_iter().flat_map(|it| &it.status.conditions);
+    let has_ended = conditions
+        .any(|it| matches!(it.kind.as_str(), "Complete" | "Failed") && it.status == "True");
+    let why = "it is left from an earlier operation, and Helm waits for that run";
+    (!has_ended)
+        .then(|| Gap::undecided(format!("whether hook {} succeeds", id.name), why).decisive())
+}
+
+/// Returns whether the effect of an object that runs no pods is known.
+fn kind_coverage(id: &ObjectId, changes: bool) -> Coverage {
+    if other_kinds::is_harmless(id) {
+        Coverage::Harmless(Reason::ListedKind)
+    } else if !changes {
+        Coverage::Harmless(Reason::Unchanged)
+    } else {
+        let gap = Gap::undecided(format!("the effect of {id}"), "its kind is not simulated");
+        Coverage::unchecked(gap.decisive())
+    }
 }
 
 impl Account {
+    fn record(&mut self, coverage: &Coverage) {
+        self.gaps.extend(coverage.gap().cloned());
+    }
+
     /// Adds manifests, which turn the cluster `before` into `after`.
-    pub(super) fn add(&mut self, manifests: &Manifests, before: &Snapshot, after: &Snapshot) {
-        let ids = Vec::from_iter(manifests.documents().map(ObjectId::of));
-        self.count(manifests, before, &ids);
-        self.add_hooks(manifests, before, after);
-        let answer = |object| before.change_lookups.answers.get(&ObjectId::of(object));
-        for object in &manifests.others {
-            if !other_kinds::runs_pods(before, object) {
-                self.summary.without_pods += 1;
-                self.other_kinds.insert(str_or_empty(&object["kind"]).to_owned());
-                continue;
-            }
-            self.summary.custom_resources += 1;
-            let release = manifests.release_of(object);
-            let previous = release.and_then(|it| it.previous_manifest(&ObjectId::of(object)));
-            let changes = match answer(object) {
-                Some(ServerAnswer::NotValidated(_)) | None => {
-                    previous.is_none_or(|it| it["spec"] != object["spec"])
-                }
-                Some(answer) => server::changes_object(answer),
-            };
-            self.custom
-                .extend(changes.then(|| CustomResource { key: key_of(object), is_deleted: false }));
-        }
-        for object in manifests.releases.iter().flat_map(|it| it.dropped(&ids)) {
-            let runs_pods = other_kinds::runs_pods(before, object);
-            self.custom.extend(
-                runs_pods.then(|| CustomResource { key: key_of(object), is_deleted: true }),
-            );
-        }
-        for object in manifests.objects.iter().filter_map(|it| it.object.as_ref()) {
-            let used = match answer(object) {
-                Some(ServerAnswer::Stored { live: Some(live), .. }) => required_config(live),
-                _ => Vec::new(),
-            };
-            let id = ObjectId::of(object);
-            for (kind, name) in required_config(object).into_iter().filter(|it| !used.contains(it))
-            {
-                if !ids.iter().any(|it| it.kind == kind && it.name == name) {
-                    self.missing_config.push((id.clone(), format!("{kind} {name}")));
-                }
-            }
-        }
+    pub(super) fn add(
+        &mut self,
+        manifests: &Manifests,
+        deleted: &[Deleted],
+        (before, after): (&Snapshot, &Snapshot),
+    ) {
+        self.count(manifests, before);
+        self.add_hooks(manifests, deleted, (before, after));
         let forgotten = manifests.forgotten_namespace(before);
         let missing = manifests.missing_namespace(before).map(|name| {
-            format!("namespace {name} does not exist, and the change does not create it; check -n")
+            format!("namespace {name} does not exist, and the change does not create it in time; check -n")
         });
+        for object in manifests.written().chain(manifests.definitions()) {
+            let not_found = ServerAnswer::NotValidated(NotValidated::NotFound);
+            if missing.is_none() || answer(before, object) != Some(&not_found) {
+                self.record(&admission_coverage(manifests, before, object));
+            }
+        }
         let gap = |why| Gap::undecided("which namespace the change is for", why).decisive();
         self.gaps.extend(forgotten.or(missing).map(gap));
+        manifests.others.iter().for_each(|object| self.add_other(manifests, before, object));
+        self.add_deletions(manifests, deleted, (before, after));
+        self.add_needed_config(manifests, deleted, before);
+        let with_new_bundle =
+            manifests.documents().filter(|it| changes_bundle(manifests, before, it));
+        self.effects.new_bundles.extend(with_new_bundle.map(|it| ObjectId::of(it).name));
+        for release in &manifests.releases {
+            self.gaps.extend(release.gaps());
+            self.effects.releases.extend(waiting::helm_run(manifests, release, after));
+        }
+    }
+
+    /// Adds an object of a kind that is not simulated.
+    fn add_other(&mut self, manifests: &Manifests, snapshot: &Snapshot, object: &Value) {
+        let (id, changes) = (ObjectId::of(object), changes(manifests, snapshot, object));
+        if other_kinds::runs_pods(snapshot, object) {
+            self.summary.custom_resources += 1;
+            self.effects.custom.extend(changes.then(|| key_of(object)));
+        } else {
+            self.summary.without_pods += 1;
+            self.record(&kind_coverage(&id, changes && !other_kinds::is_unknown(&id)));
+            self.other_kinds.extend(other_kinds::is_harmless(&id).then(|| id.kind.clone()));
+        }
+        // An apply calls admission even if it changes nothing.
+        let is_sent = changes || matches!(manifests.applier(object), Applier::Server { .. });
+        let is_late = (other_kinds::is_custom_resource(&id) || id.kind == "Ingress")
+            && manifests.lifecycle(object).is_none_or(|it| it.phase == Phase::After);
+        if let Some(release) = manifests.release_of(object).filter(|_| is_sent && is_late) {
+            self.effects.late_writes.push(LateWrite {
+                api_version: str_or_empty(&object["apiVersion"]).to_owned(),
+                labels: from_json(&object["metadata"]["labels"]).unwrap_or_default(),
+                exists: deletions::presence(snapshot, &id).map(|it| it != Presence::Absent),
+                is_sorted_by_kind: !release.options.is_helm4,
+                key: key_of(object),
+            });
+        }
+    }
+
+    /// Adds deleted objects, and what depends on them.
+    pub(super) fn add_deletions(
+        &mut self,
+        manifests: &Manifests,
+        deleted: &[Deleted],
+        (before, after): (&Snapshot, &Snapshot),
+    ) {
+        let remaining = Remaining::new(manifests, (before, after), deleted);
+        let mut found = remaining.lost_keys();
+        for it in deleted {
+            let (id, key) = (&it.id, key_of_id(&it.id));
+            if it.cause == DeletionCause::Requested {
+                self.summary.deletions.push(workload_ref(&key));
+                let is_config = id.is_secret() || id.kind == "ConfigMap";
+                let has_pods = before.change_lookups.pods.contains_key(&id.namespace);
+                self.unread_users.extend((is_config && !has_pods).then(|| id.to_string()));
+                self.unread_policies
+                    .extend(deletions::presence(before, id).is_none().then(|| id.to_string()));
+            }
+            match remaining.usage(it) {
+                Ok(usage) => found.push(Deletion { key, cause: it.cause.clone(), usage }),
+                Err(coverage) => self.record(&coverage),
+            }
+        }
+        for deletion in &found {
+            if let Usage::NeededBy(users) = &deletion.usage {
+                let why = format!("the change deletes {}", deletion.name());
+                self.missing.extend(users.iter().map(|it| (it.clone(), why.clone())));
+            }
+        }
+        self.effects.deletions.append(&mut found);
+    }
+
+    /// Adds the Secrets and ConfigMaps that the workloads need, and that the change lacks.
+    fn add_needed_config(&mut self, manifests: &Manifests, deleted: &[Deleted], before: &Snapshot) {
+        let ids = Vec::from_iter(manifests.documents().map(ObjectId::of));
+        let may_be_created = manifests.is_install
+            || manifests.running_hooks().next().is_some()
+            || ids.iter().any(other_kinds::is_custom_resource);
+        for object in manifests.objects.iter().filter_map(|it| it.object.as_ref()) {
+            // Without the previous manifest, the release may drop what the running pods use.
+            let is_certain = manifests.release_of(object).is_none_or(|it| it.previous.is_some());
+            let used = match answer(before, object) {
+                Some(ServerAnswer::Stored { live: Some(live), .. }) if is_certain => {
+                    references::of_object(live)
+                }
+                _ => Vec::new(),
+            };
+            for Reference { id, .. } in
+                references::of_object(object).into_iter().filter(Reference::is_config)
+            {
+                if ids.contains(&id) || deleted.iter().any(|it| it.id == id) {
+                    continue;
+                }
+                match deletions::presence(before, &id) {
+                    Some(Presence::Absent) if !may_be_created => {
+                        self.missing.push((key_of(object), format!("{id} does not exist")));
+                    }
+                    Some(Presence::Absent) if changes(manifests, before, object) => {
+                        let why = "it does not exist, but a hook or an operator may create it";
+                        let gap = Gap::undecided(format!("whether the new pods get {id}"), why);
+                        self.gaps.insert(gap.decisive());
+                    }
+                    Some(Presence::Present | Presence::Kept) if is_certain => {}
+                    _ if used.iter().any(|it| it.id == id) => {}
+                    _ => self.assumed_config.push((key_of(object), id.to_string())),
+                }
+            }
+        }
     }
 
     /// Adds the edits of a kubectl command, which is not sent to the API server.
     pub(super) fn add_edits(&mut self, edits: &[ObjectEdit]) {
         self.summary.objects += edits.len();
         self.summary.simulated += edits.len();
-        self.add_namespaces(edits);
-    }
-
-    fn add_namespaces(&mut self, edits: &[ObjectEdit]) {
         let namespaces = edits.iter().map(|it| it.namespace.clone()).filter(|it| !it.is_empty());
         self.summary.namespaces.extend(namespaces);
     }
 
-    fn count(&mut self, manifests: &Manifests, snapshot: &Snapshot, ids: &[ObjectId]) {
+    fn count(&mut self, manifests: &Manifests, snapshot: &Snapshot) {
         self.add_edits(&manifests.objects);
         let summary = &mut self.summary;
         summary.objects += manifests.others.len() + manifests.hooks.len();
@@ -105,38 +264,58 @@ impl Account {
                 .iter()
                 .map(|it| ReleaseRef { name: it.name.clone(), namespace: it.namespace.clone() }),
         );
-        for answer in ids.iter().filter_map(|id| snapshot.change_lookups.answers.get(id)) {
+        for answer in manifests.written().filter_map(|it| answer(snapshot, it)) {
             match answer {
-                ServerAnswer::NotValidated(why) => drop(summary.not_validated.insert(why.clone())),
+                ServerAnswer::NotValidated(why) => summary.not_validated.extend([why.to_string()]),
                 _ => summary.validated += 1,
             }
         }
     }
 
-    fn add_hooks(&mut self, manifests: &Manifests, before: &Snapshot, after: &Snapshot) {
-        let is_install = match manifests.releases.first() {
-            Some(release) => release.is_install,
-            None => manifests.objects.iter().all(|it| it.current_object(before).is_none()),
-        };
-        let phase = |object: &Value| hooks::phase(object, is_install);
-        // A hook that runs first sees only the objects that are hooks, too.
-        let early = manifests
-            .objects
-            .iter()
-            .filter(|it| it.object.as_ref().and_then(phase) == Some(Phase::Before));
-        let early = store_all(before, &Vec::from_iter(early.cloned()));
-        let early = early.as_ref().map_or(before, |(snapshot, _)| snapshot);
-        for hook in &manifests.hooks {
-            let (runs_first, cluster) = match phase(hook) {
-                Some(Phase::Before) => (true, early),
-                Some(Phase::After) => (false, after),
-                _ => continue,
-            };
-            let mut key = key_of(hook);
+    /// Adds the Jobs and Pods that Helm waits for.
+    fn add_hooks(
+        &mut self,
+        manifests: &Manifests,
+        deleted: &[Deleted],
+        (before, after): (&Snapshot, &Snapshot),
+    ) {
+        for (hook, lifecycle) in manifests.running_hooks() {
+            let (mut key, id) = (key_of(hook), ObjectId::of(hook));
+            // Helm applies over such a hook, which does not run again.
+            if !lifecycle.is_recreated && deletions::exists(before, &id) {
+                let is_applied = matches!(manifests.applier(hook), Applier::Server { .. });
+                self.gaps.extend(unfinished_hook_gap(before, &id).filter(|_| is_applied));
+                continue;
+            }
+            // A hook that runs first sees only the objects that are hooks, too.
+            let runs_first = lifecycle.phase == Phase::Before;
+            let in_phase =
+                |it: &Value| manifests.lifecycle(it).is_some_and(|it| it.phase == lifecycle.phase);
+            let peers =
+                manifests.objects.iter().filter(|it| it.object.as_ref().is_some_and(in_phase));
+            let base = if runs_first { before } else { after };
+            let cluster = store_all(base, &Vec::from_iter(peers.cloned()))
+                .map_or_else(|_| base.clone(), |it| it.0);
+            let mut needed = references::of_object(hook).into_iter().filter(Reference::is_config);
+            let missing = needed.find_map(|Reference { id, .. }| {
+                let written = manifests.documents().find(|it| ObjectId::of(it) == id);
+                if written.is_some_and(in_phase) {
+                    None
+                } else if runs_first {
+                    manifests
+                        .is_new(before, written?)
+                        .then(|| format!("{id} is created only after the hook"))
+                } else {
+                    deleted
+                        .iter()
+                        .any(|it| it.is_final() && it.id == id)
+                        .then(|| format!("the change deletes {id}"))
+                }
+            });
             key.name.push_str(str_or_empty(&hook["metadata"]["generateName"]));
             match hooks::pod_template(hook).map(from_json) {
                 Some(Ok(template)) => {
-                    self.hooks.push(Hook { key, template, runs_first, cluster: cluster.clone() });
+                    self.effects.hooks.push(Hook { key, template, runs_first, missing, cluster });
                 }
                 _ => {
                     let what = format!("whether hook {} runs", key.name);
@@ -147,6 +326,31 @@ impl Account {
     }
 }
 
-fn required_config(workload: &Value) -> Vec<(&'static str, &str)> {
-    other_kinds::required_config(&workload["spec"]["template"]["spec"])
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn a_left_over_hook_must_have_ended() {
+        let gap = |status: &str| {
+            let job = format!(
+                "{{apiVersion: batch/v1, kind: Job, metadata: {{name: a, namespace: app}}, status: {status}}}"
+            );
+            unfinished_hook_gap(&snapshot(&job), &ObjectId::new("batch", "Job", "app", "a"))
+        };
+        assert!(gap("{}").is_some());
+        assert!(gap("{conditions: [{type: Complete, status: 'True'}]}").is_none());
+    }
+
+    #[test]
+    fn a_changed_object_of_an_unlisted_kind_is_unchecked() {
+        let rule = ObjectId::new("resource.k8s.io", "DeviceTaintRule", "", "a");
+        assert!(kind_coverage(&rule, true).gap().is_some_and(|gap| gap.decisive));
+        assert_eq!(kind_coverage(&rule, false), Coverage::Harmless(Reason::Unchanged));
+        for (group, kind) in [("", "ConfigMap"), ("autoscaling.k8s.io", "VerticalPodAutoscaler")] {
+            let id = ObjectId::new(group, kind, "app", "a");
+            assert_eq!(kind_coverage(&id, true), Coverage::Harmless(Reason::ListedKind));
+        }
+    }
 }

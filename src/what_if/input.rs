@@ -20,7 +20,7 @@ use super::helm::{Release, output};
 pub(super) const STDIN: &str = "-";
 
 /// Size limit of one input. The largest public charts render to a few MiB.
-const MAX_BYTES: u64 = 64 << 20;
+pub(super) const MAX_BYTES: u64 = 64 << 20;
 
 /// Contents of the pipes that were read, by path. A pipe can be read only once, but `--watch`
 /// applies the changes again for every answer.

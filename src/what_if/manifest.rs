@@ -4,17 +4,19 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause, ServerAnswer};
+use crate::cluster::change_lookups::{ObjectId, Presence, Rejection, RejectionCause, ServerAnswer};
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::HELM;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::edit::{ObjectEdit, str_or_empty, was_read};
 
-use super::helm::Release;
-use super::hooks::{self, Phase};
+use super::deletions::{self, Deleted};
+use super::helm::{self, Release};
+use super::hooks::{self, Lifecycle, Phase};
 use super::input::Input;
-use super::{merge, other_kinds, validation};
+use super::{claims, merge};
 
 /// API versions that no supported server has.
 const REMOVED_VERSIONS: [&str; 6] = [
@@ -77,6 +79,19 @@ pub(super) struct KubectlApply {
     pub force_conflicts: bool,
 }
 
+/// The program that writes an object, and how it does.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) enum Applier {
+    /// A server-side apply.
+    Server {
+        manager: String,
+        force: bool,
+    },
+    HelmClient,
+    #[default]
+    KubectlClient,
+}
+
 /// The objects of some manifests, each with its namespace filled in.
 #[derive(Debug, Default)]
 pub(super) struct Manifests {
@@ -84,13 +99,17 @@ pub(super) struct Manifests {
     pub objects: Vec<ObjectEdit>,
     /// The objects of other kinds.
     pub others: Vec<Value>,
-    /// The Jobs and Pods that are hooks, and all hooks that are never created.
+    /// The Jobs and Pods that are hooks, and all hooks of other operations.
     pub hooks: Vec<Value>,
     pub releases: Vec<Release>,
     pub skipped: SkippedObjects,
     /// The workloads whose namespace neither the manifest nor `-n` names.
     pub without_namespace: Vec<WorkloadKey>,
     pub kubectl: Option<KubectlApply>,
+    /// Whether the operation is a first install.
+    pub is_install: bool,
+    /// The applier that the marks of the existing objects suggest.
+    pub likely_applier: Applier,
 }
 
 /// What the API server does with some manifests.
@@ -98,6 +117,9 @@ pub(super) struct Manifests {
 pub(super) struct Applied {
     pub edits: Vec<ObjectEdit>,
     pub rejected: Vec<(WorkloadKey, Rejection)>,
+    pub deleted: Vec<Deleted>,
+    /// The new claims that are assumed to get a volume.
+    pub provisioned: Vec<String>,
 }
 
 impl Applied {
@@ -109,33 +131,65 @@ impl Applied {
 
 /// Returns the name of an object of any kind.
 pub(super) fn key_of(object: &Value) -> WorkloadKey {
-    let ObjectId { kind, namespace, name, .. } = ObjectId::of(object);
-    WorkloadKey { kind: kind.as_str().into(), namespace, name }
+    deletions::key_of_id(&ObjectId::of(object))
+}
+
+/// Returns a manifest with `namespace`, unless it names its own.
+fn placed(document: &Value, namespace: &str) -> Value {
+    let mut object = document.clone();
+    if str_or_empty(&document["metadata"]["namespace"]).is_empty() {
+        json_patch::merge(&mut object, &serde_json::json!({"metadata": {"namespace": namespace}}));
+    }
+    object
+}
+
+/// Returns whether an input is a first install, and who probably applies it.
+fn infer_operation(snapshot: &Snapshot, input: &Input, namespace: &str) -> (bool, Applier) {
+    let ordinary = input.objects.iter().filter(|it| !hooks::is_hook(it));
+    let keys = Vec::from_iter(ordinary.filter_map(|object| {
+        let mut id = ObjectId::of(object);
+        if id.namespace.is_empty() {
+            namespace.clone_into(&mut id.namespace);
+        }
+        Some((deletions::kind_of(&id)?, deletions::key_of_id(&id)))
+    }));
+    let live = Vec::from_iter(keys.iter().filter_map(|(kind, key)| {
+        snapshot
+            .objects
+            .metas(*kind)
+            .find(|it| it.name == key.name && *it.namespace == key.namespace)
+    }));
+    let is_chart = !input.releases.is_empty()
+        || live.iter().any(|it| helm::is_managed_meta(it))
+        || input.objects.iter().any(|it| {
+            hooks::is_helm_hook(it)
+                || it["metadata"]["labels"]["app.kubernetes.io/managed-by"] == "Helm"
+        });
+    let applier = match live.iter().any(|it| it.managed_fields.is_applied_by_helm()) {
+        true => Applier::Server { manager: HELM.to_owned(), force: false },
+        false if is_chart => Applier::HelmClient,
+        false => Applier::KubectlClient,
+    };
+    (input.releases.first().map_or(live.is_empty(), |it| it.is_install), applier)
 }
 
 impl Manifests {
     /// Sorts the objects of an input. Those without a namespace get `namespace`.
-    pub(super) fn new(input: &Input, namespace: &str) -> Result<Self, String> {
-        let mut all = Self { releases: input.releases.clone(), ..Self::default() };
+    pub(super) fn new(snapshot: &Snapshot, input: &Input, namespace: &str) -> Result<Self, String> {
+        let (is_install, likely_applier) = infer_operation(snapshot, input, namespace);
+        let releases = input.releases.clone();
+        let mut all = Self { releases, is_install, likely_applier, ..Self::default() };
         let no_hooks = all.releases.iter().any(|it| it.options.no_hooks);
         for document in input.objects.iter().filter(|it| !no_hooks || !hooks::is_hook(it)) {
             let (version, kind_name) =
                 (str_or_empty(&document["apiVersion"]), str_or_empty(&document["kind"]));
             let has_namespace = !str_or_empty(&document["metadata"]["namespace"]).is_empty();
-            let placed = || {
-                let mut object = document.clone();
-                if !has_namespace {
-                    let patch = serde_json::json!({"metadata": {"namespace": namespace}});
-                    json_patch::merge(&mut object, &patch);
-                }
-                object
-            };
-            let phases = [true, false].map(|is_install| hooks::phase(document, is_install));
-            if phases == [Some(Phase::Never); 2]
-                || hooks::is_hook(document) && hooks::pod_template(document).is_some()
-            {
+            let hook = hooks::lifecycle(document, is_install);
+            if hook.is_some_and(|it| {
+                it.phase == Phase::Never || hooks::pod_template(document).is_some()
+            }) {
                 all.skipped.hooks += 1;
-                all.hooks.push(placed());
+                all.hooks.push(placed(document, namespace));
             } else if version.is_empty() {
                 return Err(format!("a {kind_name} has no apiVersion"));
             } else if let Some(kind) = Kind::from_type_meta(version, kind_name) {
@@ -146,7 +200,7 @@ impl Manifests {
                 all.objects.push(edit);
             } else {
                 *all.skipped.by_kind.entry(kind_name.to_owned()).or_default() += 1;
-                all.others.push(placed());
+                all.others.push(placed(document, namespace));
             }
         }
         Ok(all)
@@ -166,8 +220,102 @@ impl Manifests {
         self.objects.iter().filter_map(|it| it.object.as_ref()).chain(&self.others)
     }
 
+    /// Returns the Jobs and Pods that the operation creates as hooks.
+    pub(super) fn running_hooks(&self) -> impl Iterator<Item = (&Value, Lifecycle)> {
+        let hooks = self.hooks.iter().filter_map(|it| Some((it, self.lifecycle(it)?)));
+        hooks.filter(|(_, lifecycle)| lifecycle.phase != Phase::Never)
+    }
+
+    /// Returns all objects that the operation writes, except [`Self::definitions`].
+    pub(super) fn written(&self) -> impl Iterator<Item = &Value> {
+        self.documents().chain(self.running_hooks().map(|(hook, _)| hook))
+    }
+
+    /// Returns the objects in the `crds` directories that Helm installs.
+    pub(super) fn definitions(&self) -> impl Iterator<Item = &Value> {
+        self.releases.iter().flat_map(|it| &it.definitions)
+    }
+
+    /// Returns the objects of the previous manifests that are no ordinary objects any more.
+    pub(super) fn dropped(&self) -> Vec<&Value> {
+        let kept = self.documents().filter(|it| !hooks::is_hook(it));
+        let kept = Vec::from_iter(kept.map(ObjectId::of));
+        self.releases.iter().flat_map(|it| it.dropped(&kept)).collect()
+    }
+
+    /// Returns the release of an object. Hooks and definitions have no marks, so theirs is assumed.
     pub(super) fn release_of(&self, object: &Value) -> Option<&Release> {
-        self.releases.iter().find(|it| it.owns(object))
+        let is_unmarked = || {
+            hooks::is_helm_hook(object)
+                || self.definitions().any(|it| ObjectId::of(it) == ObjectId::of(object))
+        };
+        self.releases
+            .iter()
+            .find(|it| it.owns(object))
+            .or_else(|| self.releases.first().filter(|_| is_unmarked()))
+    }
+
+    pub(super) fn previous_manifest(&self, object: &Value) -> Option<&Value> {
+        self.release_of(object)?.previous_manifest(&ObjectId::of(object))
+    }
+
+    /// Returns the previous manifest of an object, or else the new one.
+    pub(super) fn last_known_manifest(&self, id: &ObjectId) -> Option<&Value> {
+        let previous = self.releases.iter().find_map(|it| it.previous_manifest(id));
+        previous.or_else(|| self.documents().find(|it| ObjectId::of(it).is_same(id)))
+    }
+
+    /// Returns whether an object is known not to exist yet.
+    pub(super) fn is_new(&self, snapshot: &Snapshot, object: &Value) -> bool {
+        match deletions::presence(snapshot, &ObjectId::of(object)) {
+            Some(presence) => presence == Presence::Absent,
+            None => self.release_of(object).is_some_and(|release| {
+                !hooks::is_hook(object)
+                    && (release.is_install
+                        || release.previous.is_some() && self.previous_manifest(object).is_none())
+            }),
+        }
+    }
+
+    /// Returns the life cycle of a hook. kubectl treats a hook as an ordinary object.
+    pub(super) fn lifecycle(&self, object: &Value) -> Option<Lifecycle> {
+        let hook = hooks::lifecycle(object, self.is_install)?;
+        if self.kubectl.is_some() {
+            return hooks::pod_template(object).map(|_| hook);
+        }
+        // Helm deletes an object that becomes a hook before it runs the last phase.
+        let was_deleted = hook.phase == Phase::After && self.previous_manifest(object).is_some();
+        Some(Lifecycle { is_recreated: hook.is_recreated || was_deleted, ..hook })
+    }
+
+    /// Returns who writes an object, as far as the input and the snapshot tell.
+    pub(super) fn applier(&self, object: &Value) -> Applier {
+        let release = self.release_of(object);
+        let force = release.is_some_and(|it| it.options.force_conflicts) && !hooks::is_hook(object);
+        match (self.kubectl, release.and_then(|it| it.applies_on_server)) {
+            (Some(KubectlApply { server_side: true, force_conflicts }), _) => {
+                Applier::Server { manager: "kubectl".to_owned(), force: force_conflicts }
+            }
+            (Some(_), _) => Applier::KubectlClient,
+            (None, Some(true)) => Applier::Server { manager: HELM.to_owned(), force },
+            (None, Some(false)) => Applier::HelmClient,
+            (None, None) => self.likely_applier.clone(),
+        }
+    }
+
+    /// Returns whether the namespace of an object is created before the object. Helm stores a
+    /// release and runs its first hooks before it applies a Namespace of the manifest.
+    pub(super) fn creates_namespace_for(&self, object: &Value) -> bool {
+        let name = str_or_empty(&object["metadata"]["namespace"]);
+        let runs_first =
+            |it: &Value| self.lifecycle(it).is_some_and(|it| it.phase == Phase::Before);
+        if let Some(release) = self.releases.iter().find(|it| it.namespace == name) {
+            // The flags of a piped dry run are not known.
+            if release.previous.is_some() || !self.documents().any(|it| is_namespace(it, name)) {
+                return release.options.create_namespace;
+            }
+        }
+        self.documents().any(|it| is_namespace(it, name) && (runs_first(it) || !runs_first(object)))
     }
 
     /// Says which workload exists only in another namespace than the one that it defaults to.
@@ -187,24 +335,22 @@ impl Manifests {
         })
     }
 
-    /// Returns a namespace that the objects need, and that neither exists nor is created.
+    /// Returns a namespace that the objects need, and that neither exists nor is created in time.
     pub(super) fn missing_namespace(&self, snapshot: &Snapshot) -> Option<&str> {
         // Every cluster has `default`. Files without it list only some namespaces.
-        snapshot
-            .namespaces
-            .find("", "default")
-            .filter(|_| was_read(snapshot, Kind::Namespace, ""))?;
-        let is_created = |name: &str| {
-            self.objects.iter().any(|it| it.kind == Kind::Namespace && it.name == name)
-                || self
-                    .releases
-                    .iter()
-                    .any(|it| it.options.create_namespace && it.namespace == name)
-        };
-        let mut names = self.objects.iter().map(|it| it.namespace.as_str());
-        names.find(|it| {
-            !it.is_empty() && snapshot.namespaces.find("", it).is_none() && !is_created(it)
-        })
+        let has_all = snapshot.complete || snapshot.namespaces.find("", "default").is_some();
+        if !has_all || !was_read(snapshot, Kind::Namespace, "") {
+            return None;
+        }
+        let inhabited = snapshot.objects.namespaces();
+        let namespaces = self.written().map(|it| (it, str_or_empty(&it["metadata"]["namespace"])));
+        let mut missing = namespaces.filter(|(object, name)| {
+            !matches!(*name, "" | "default")
+                && !inhabited.contains(name)
+                && snapshot.namespaces.find("", name).is_none()
+                && !self.creates_namespace_for(object)
+        });
+        missing.next().map(|(_, name)| name)
     }
 
     /// Returns the objects as the API server stores them, and the deletions of the releases. The
@@ -214,9 +360,43 @@ impl Manifests {
         snapshot: &Snapshot,
         omitted: OmittedFields,
     ) -> Result<Applied, String> {
-        let answer = |object| snapshot.change_lookups.answers.get(&ObjectId::of(object));
-        let mut results: BTreeMap<_, (WorkloadKey, Result<ObjectEdit, Rejection>)> =
-            BTreeMap::new();
+        let mut applied = Applied { deleted: self.deletions(snapshot), ..Applied::default() };
+        let failures = self.releases.iter().filter_map(|it| Some((it.key(), it.failure()?)));
+        applied.rejected.extend(failures);
+        for (document, result) in self.store_objects(snapshot, omitted)? {
+            match result {
+                Ok(edit) => applied.edits.push(edit),
+                Err(rejection) => applied.rejected.push(self.masked(document, rejection)),
+            }
+        }
+        let hooks = self.running_hooks().map(|(hook, _)| hook);
+        for object in self.others.iter().chain(hooks).chain(self.definitions()) {
+            let rejection = match snapshot.change_lookups.answers.get(&ObjectId::of(object)) {
+                Some(ServerAnswer::Rejected(rejection)) => Some(rejection.clone()),
+                Some(ServerAnswer::Stored { .. }) => self.failed_hook(snapshot, object),
+                Some(ServerAnswer::NotValidated(_)) | None => {
+                    self.imitate_other(snapshot, object).err()
+                }
+            };
+            applied.rejected.extend(rejection.map(|it| self.masked(object, it)));
+        }
+        let Applied { edits, deleted, .. } = &mut applied;
+        let gone = Vec::from_iter(
+            deleted.iter().filter(|it| it.is_final()).map(|it| deletions::key_of_id(&it.id)),
+        );
+        edits.retain(|edit| !gone.contains(&edit.workload_key()));
+        edits.extend(deleted.iter().filter_map(|it| it.edit(snapshot)));
+        applied.provisioned = claims::provision(snapshot, &mut applied.edits);
+        Ok(applied)
+    }
+
+    /// Returns the result for each object of a simulated kind.
+    fn store_objects(
+        &self,
+        snapshot: &Snapshot,
+        omitted: OmittedFields,
+    ) -> Result<Vec<(&Value, Stored)>, String> {
+        let mut results: BTreeMap<_, (&Value, Stored)> = BTreeMap::new();
         for manifest in &self.objects {
             let Some(document) = &manifest.object else { continue };
             let key = (manifest.kind, manifest.namespace.as_str(), manifest.name.as_str());
@@ -224,7 +404,7 @@ impl Manifests {
             let earlier = results.remove(&key).and_then(|(_, it)| it.ok()?.object);
             let current = earlier.or_else(|| manifest.current_object(snapshot));
             let imitate = || self.imitate(snapshot, manifest, current.clone(), omitted);
-            let result = match answer(document) {
+            let result = match snapshot.change_lookups.answers.get(&ObjectId::of(document)) {
                 Some(ServerAnswer::Stored { live, object }) => {
                     Ok(merge::from_server(manifest, current.as_ref(), live.as_ref(), object))
                 }
@@ -236,50 +416,26 @@ impl Manifests {
                     .unwrap_or_else(|| rejection.clone())),
                 Some(ServerAnswer::NotValidated(_)) | None => imitate()?,
             };
-            results.insert(key, (manifest.workload_key(), result));
+            results.insert(key, (document, result));
         }
-        let mut applied = Applied::default();
-        for (key, result) in results.into_values() {
-            match result {
-                Ok(edit) => applied.edits.push(edit),
-                Err(rejection) => applied.rejected.push((key, rejection)),
-            }
-        }
-        for object in &self.others {
-            let rejection = match answer(object) {
-                Some(ServerAnswer::Rejected(rejection)) => Some(rejection.clone()),
-                _ => other_kinds::is_unknown(&ObjectId::of(object))
-                    .then(|| validation::unknown_kind(object)),
-            };
-            applied.rejected.extend(rejection.map(|it| (key_of(object), it)));
-        }
-        let kept = Vec::from_iter(self.documents().map(ObjectId::of));
-        applied.edits.extend(self.releases.iter().flat_map(|it| it.deletions(snapshot, &kept)));
-        Ok(applied)
+        Ok(results.into_values().collect())
     }
 
-    /// Merges and validates a manifest without an API server.
-    fn imitate(
-        &self,
-        snapshot: &Snapshot,
-        manifest: &ObjectEdit,
-        current: Option<Value>,
-        omitted: OmittedFields,
-    ) -> Result<Result<ObjectEdit, Rejection>, String> {
-        let document = manifest.object.as_ref().unwrap_or(&Value::Null);
-        let release = self.release_of(document);
-        let checked = validation::check_manifest(manifest).and_then(|()| match &current {
-            Some(live) if self.kubectl.is_none() => {
-                merge::check_helm_apply(manifest, live, release)
-            }
-            _ => Ok(()),
-        });
-        if let Err(rejection) = checked {
-            return Ok(Err(rejection));
+    /// Names a rejected object, and removes the values of its release from the reason.
+    fn masked(&self, object: &Value, mut rejection: Rejection) -> (WorkloadKey, Rejection) {
+        let key = key_of(object);
+        for release in &self.releases {
+            rejection.why = release.mask(&key, &rejection.why);
         }
-        let object = merge::with_current(snapshot, manifest, current, release, omitted)?;
-        Ok(validation::admit(snapshot, ObjectEdit { object: Some(object), ..manifest.clone() }))
+        (key, rejection)
     }
+}
+
+/// An object as the API server stores it, or its rejection.
+pub(super) type Stored = Result<ObjectEdit, Rejection>;
+
+fn is_namespace(object: &Value, name: &str) -> bool {
+    object["kind"] == "Namespace" && object["metadata"]["name"] == name
 }
 
 /// Returns whether objects of a kind make the API server call a Service.
@@ -293,7 +449,7 @@ pub(super) fn kind_intercepts_api_requests(kind: Kind) -> bool {
 }
 
 /// Resolves the name and namespace of a manifest.
-fn resolve_name_and_namespace(
+pub(super) fn resolve_name_and_namespace(
     kind: Kind,
     document: &Value,
     default_namespace: &str,

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
-    LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, SETS_REPLICAS, from_json,
+    LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, RESTARTED_AT, SETS_REPLICAS, from_json,
 };
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{self, find_autoscaler};
@@ -76,7 +76,7 @@ pub(super) fn check_helm_apply(
         {
             let field = field.trim_start_matches('.');
             let why = format!("{name} has a conflict with \"{manager}\" in {field}");
-            return Err(Rejection { why, cause: RejectionCause::Conflict });
+            return Err(Rejection::new(RejectionCause::Conflict, why));
         }
     }
     let strategy = &manifest["spec"]["strategy"];
@@ -87,7 +87,7 @@ pub(super) fn check_helm_apply(
         && !managers.creator_owns_rolling_update()
     {
         let why = format!("{name} is invalid: rollingUpdate stays set, which Recreate forbids");
-        return Err(Rejection { why, cause: RejectionCause::LeftoverRollingUpdate });
+        return Err(Rejection::new(RejectionCause::LeftoverRollingUpdate, why));
     }
     Ok(())
 }
@@ -170,6 +170,14 @@ fn template_with_manifest_digest(
     }
     let mut template: PodTemplate = from_json(&merged).ok()?;
     template.metadata.digest = old.metadata.digest.of_manifest(manifest);
+    template.metadata.restarted_at.clone_from(&old.metadata.restarted_at);
+    // The digest skips this annotation, because it is usually set by hand.
+    if manifest["metadata"]["annotations"][RESTARTED_AT]
+        .as_str()
+        .is_some_and(|it| it != old.metadata.restarted_at)
+    {
+        template.metadata.digest = old.metadata.digest.changed();
+    }
     from_json(&template).ok()
 }
 

@@ -3,25 +3,35 @@
 //! Each change passes through three stages, and the next change starts from the result:
 //!
 //! 1. `kubectl`, `helm` and `manifest` turn a command or a file into object edits.
-//! 2. `server` asks the API server what it would store. Without its answer, `merge` and `validation`
-//!    imitate it, on the fields that snapshots hold.
+//! 2. `server` asks the API server what it would store. Without its answer, `imitation` decides.
+//!    `deletions` adds what Helm and the garbage collector delete.
 //! 3. [`apply`] stores them, and runs the controllers and the scheduler until nothing moves.
 
 mod account;
 mod actions;
+mod claims;
+mod config;
+mod definitions;
+mod deletions;
 mod helm;
 mod hooks;
+mod imitation;
 mod input;
 mod kubectl;
 mod manifest;
 mod merge;
 mod other_kinds;
 mod patch;
+mod references;
+mod schema;
 mod server;
 mod staging;
+mod usage;
 mod validation;
+mod waiting;
 
 pub use actions::{apply_actions, is_simulatable_change};
+pub use helm::flags::{HELM_FLAGS, HelmFlag};
 
 use crate::cluster::change_lookups::HelmUpgrade;
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -83,19 +93,21 @@ pub(crate) fn runs_helm(changes: &[String]) -> bool {
     changes.iter().flat_map(|it| Step::split(it)).any(|it| matches!(it, Step::Helm(_)))
 }
 
-/// Runs the Helm commands among the changes as dry runs, in the given kubeconfig context.
+/// Runs the Helm commands among the changes as dry runs, in the cluster that was read.
 ///
 /// # Errors
 /// Fails if a command is refused, or if Helm is missing or fails.
 pub(crate) async fn dry_run_helm(
     changes: &[String],
     connection: &ConnectionFlags,
-    context: Option<&str>,
+    cluster: &Snapshot,
+    default_namespace: &str,
 ) -> Result<BTreeMap<String, HelmUpgrade>, String> {
     let mut upgrades = BTreeMap::new();
     for step in changes.iter().flat_map(|it| Step::split(it)) {
         let Step::Helm(line) = &step else { continue };
-        let upgrade = async { HelmCommand::parse(line)?.dry_run(connection, context).await };
+        let command = HelmCommand::parse(line).map_err(|why| step.error(&why))?;
+        let upgrade = helm::dry_run::dry_run(&command, connection, cluster, default_namespace);
         upgrades.insert(line.clone(), upgrade.await.map_err(|why| step.error(&why))?);
     }
     Ok(upgrades)
@@ -181,7 +193,7 @@ impl Invocation {
             }
         };
         let namespace = self.manifest_namespace.as_deref().unwrap_or(self.namespace());
-        let mut manifests = Manifests::new(&input, namespace)?;
+        let mut manifests = Manifests::new(snapshot, &input, namespace)?;
         if self.manifest_namespace.is_some() {
             manifests.without_namespace.clear();
         }

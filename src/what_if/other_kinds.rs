@@ -7,9 +7,51 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::array_items;
 
-/// The kinds of the core, `apps` and `batch` groups that are not simulated.
-const BUILT_IN: [&str; 7] =
-    ["ConfigMap", "ControllerRevision", "CronJob", "Endpoints", "Event", "PodTemplate", "Secret"];
+/// The groups of the API server itself that have a dot. Any other is that of a custom resource.
+const BUILT_IN_GROUPS: [&str; 17] = [
+    "admissionregistration.k8s.io",
+    "apiextensions.k8s.io",
+    "apiregistration.k8s.io",
+    "authentication.k8s.io",
+    "authorization.k8s.io",
+    "certificates.k8s.io",
+    "coordination.k8s.io",
+    "discovery.k8s.io",
+    "events.k8s.io",
+    "flowcontrol.apiserver.k8s.io",
+    "networking.k8s.io",
+    "node.k8s.io",
+    "rbac.authorization.k8s.io",
+    "resource.k8s.io",
+    "scheduling.k8s.io",
+    "storage.k8s.io",
+    "storagemigration.k8s.io",
+];
+
+/// The built-in kinds that are not simulated, and that neither stop a pod nor keep one from
+/// starting. They include all such kinds of the groups without a dot.
+const HARMLESS_KINDS: [&str; 20] = [
+    "CertificateSigningRequest",
+    "ClusterRole",
+    "ClusterRoleBinding",
+    "ClusterTrustBundle",
+    "ConfigMap",
+    "ControllerRevision",
+    "CronJob",
+    "Endpoints",
+    "Event",
+    "FlowSchema",
+    "Ingress",
+    "IngressClass",
+    "NetworkPolicy",
+    "PodTemplate",
+    "PriorityLevelConfiguration",
+    "ResourceClaimTemplate",
+    "Role",
+    "RoleBinding",
+    "Secret",
+    "VolumeAttributesClass",
+];
 
 /// Custom resources that deploy other manifests, by group and kind.
 const DEPLOYERS: [(&str, &str); 5] = [
@@ -22,12 +64,16 @@ const DEPLOYERS: [(&str, &str); 5] = [
 
 /// Returns whether no API server has the kind. The group of a custom resource has a dot.
 pub(super) fn is_unknown(id: &ObjectId) -> bool {
-    !id.group.contains('.') && !BUILT_IN.contains(&id.kind.as_str())
+    !id.group.contains('.') && !HARMLESS_KINDS.contains(&id.kind.as_str())
 }
 
-/// Returns whether lists of a kind are replaced, and not merged by their keys.
 pub(super) fn is_custom_resource(id: &ObjectId) -> bool {
-    id.group.contains('.') && !id.group.ends_with(".k8s.io") || id.group.starts_with("gateway.")
+    id.group.contains('.') && !BUILT_IN_GROUPS.contains(&id.group.as_str())
+}
+
+/// Returns whether an object that runs no pods is known not to affect any.
+pub(super) fn is_harmless(id: &ObjectId) -> bool {
+    is_custom_resource(id) || HARMLESS_KINDS.contains(&id.kind.as_str())
 }
 
 /// Returns whether a custom resource has a pod template, owns pods, or deploys manifests.
@@ -52,28 +98,4 @@ fn has_containers(value: &Value) -> bool {
         }
         _ => array_items(value).iter().any(has_containers),
     }
-}
-
-/// Returns the kind and name of each Secret and ConfigMap without which a pod does not start.
-pub(super) fn required_config(pod_spec: &Value) -> Vec<(&'static str, &str)> {
-    let mut found = Vec::new();
-    let mut pending = vec![pod_spec];
-    while let Some(value) = pending.pop() {
-        pending.extend(array_items(value));
-        for (field, child) in value.as_object().into_iter().flatten() {
-            let kind = match field.as_str() {
-                "secret" | "secretRef" | "secretKeyRef" => "Secret",
-                "configMap" | "configMapRef" | "configMapKeyRef" => "ConfigMap",
-                _ => {
-                    pending.push(child);
-                    continue;
-                }
-            };
-            let name = child["name"].as_str().or(child["secretName"].as_str());
-            // Every namespace has `kube-root-ca.crt`.
-            let name = name.filter(|it| child["optional"] != true && *it != "kube-root-ca.crt");
-            found.extend(name.map(|name| (kind, name)));
-        }
-    }
-    found
 }

@@ -58,6 +58,16 @@ pub(super) fn remove_dropped(kind: Option<Kind>, live: &mut Value, previous: &Va
     StrategicMerger { kind, is_manifest: true }.remove_dropped("", live, previous, new);
 }
 
+/// Returns whether a list changes in which another key stands between two entries with one key.
+/// The order of such a patch may contradict its `$setElementOrder`, which the server refuses.
+pub(super) fn changes_scattered_duplicate(
+    kind: Option<Kind>,
+    previous: &Value,
+    new: &Value,
+) -> bool {
+    StrategicMerger { kind, is_manifest: true }.changes_scattered_duplicate("", previous, new)
+}
+
 /// Returns the JSON merge patch that turns one object into another.
 pub(super) fn merge_patch_between(old: &Value, new: &Value) -> Value {
     let (Some(old), Some(new)) = (old.as_object(), new.as_object()) else { return new.clone() };
@@ -141,6 +151,25 @@ impl StrategicMerger {
         }
     }
 
+    fn changes_scattered_duplicate(&self, field: &str, previous: &Value, new: &Value) -> bool {
+        if let Value::Object(fields) = new {
+            return fields
+                .iter()
+                .any(|(field, it)| self.changes_scattered_duplicate(field, &previous[field], it));
+        }
+        let Some(key) = self.merge_key(field).filter(|_| previous.is_array() && previous != new)
+        else {
+            return false;
+        };
+        let mut keys = Vec::from_iter(array_items(new).iter().map(|it| &it[key]));
+        keys.dedup();
+        keys.iter().enumerate().any(|(at, it)| keys[..at].contains(it))
+            || array_items(new).iter().any(|item| {
+                let old = array_items(previous).iter().find(|it| it[key] == item[key]);
+                old.is_some_and(|old| self.changes_scattered_duplicate("", old, item))
+            })
+    }
+
     /// Returns whether a map in the patch replaces the old map instead of being merged into it.
     fn patch_replaces_map(&self, field: &str, patch: &Map<String, Value>) -> bool {
         match field {
@@ -215,15 +244,16 @@ impl StrategicMerger {
         let Some(key) = key else { return Ok(patch.to_vec()) };
         let (directives, elements): (Vec<&Value>, Vec<&Value>) =
             patch.iter().partition(|item| item.get("$patch").is_some());
-        // A manifest may repeat a key, such as one port for TCP and UDP. Merging would lose one.
-        let repeats_key = elements
+        // A new list is stored as it is. So is one that repeats a key already, such as one port for
+        // TCP and UDP.
+        let repeats_key = old
             .iter()
             .enumerate()
-            .any(|(index, item)| elements[..index].iter().any(|other| other[key] == item[key]));
+            .any(|(at, it)| old[..at].iter().any(|other| other[key] == it[key]));
         if directives.iter().any(|item| item["$patch"] == "replace")
-            || self.is_manifest && repeats_key
+            || self.is_manifest && (old.is_empty() || repeats_key)
         {
-            return Ok(elements.into_iter().cloned().collect());
+            return Ok(elements.into_iter().map(without_nulls).collect());
         }
         if patch.iter().any(|item| item.get(key).is_none()) {
             return Err(format!("an element of {field} lacks its merge key, {key}"));
@@ -242,6 +272,17 @@ impl StrategicMerger {
             self.merge(field, &mut merged[index], element)?;
         }
         Ok(order_list_like_api_server(merged, old, &elements, key))
+    }
+}
+
+fn without_nulls(value: &Value) -> Value {
+    match value {
+        Value::Object(fields) => {
+            let set = fields.iter().filter(|(_, it)| !it.is_null());
+            set.map(|(field, it)| (field, without_nulls(it))).collect()
+        }
+        Value::Array(items) => items.iter().map(without_nulls).collect(),
+        other => other.clone(),
     }
 }
 
@@ -269,4 +310,20 @@ fn order_list_like_api_server(
     }
     ordered.extend(untouched);
     ordered
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn only_a_changed_list_with_separated_duplicates_is_doubtful() {
+        let list = |names: &str| json!({"env": Value::from_iter(names.chars().map(|it| json!({"name": it})))});
+        let is_doubtful = |old, new| changes_scattered_duplicate(None, &list(old), &list(new));
+        assert!(is_doubtful("ab", "aba"));
+        assert!(!is_doubtful("ab", "abb"));
+        assert!(!is_doubtful("aba", "aba"));
+    }
 }

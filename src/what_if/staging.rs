@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::rollout::{Change, LoweredReplicas};
+use crate::checks::rollout::{Change, DeletionCause, LoweredReplicas, LoweringCause};
 use crate::cluster::change_lookups::{ObjectId, Rejection, ServerAnswer};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
@@ -10,9 +10,10 @@ use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, singular_or_plural};
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
-use crate::simulation::rollout::{Rollout, Workload};
+use crate::simulation::rollout::{PodDeletion, Rollout, Workload};
 
 use super::account::Account;
+use super::deletions::{self, Deleted};
 use super::manifest::{self, Applied, Manifests, OmittedFields};
 use super::{Effect, Invocation, Step, kubectl, merge, validation};
 use crate::simulation::apply::edit::ObjectEdit;
@@ -33,7 +34,7 @@ impl Invocation {
             });
             staged.map_err(|why| step.error(&why))?;
         }
-        Ok(staging.finish())
+        staging.finish()
     }
 }
 
@@ -45,14 +46,31 @@ struct Staging<'a> {
     /// The workloads whose manifest replaced their template.
     replaced: BTreeSet<WorkloadKey>,
     rejected: Vec<(WorkloadKey, Rejection)>,
-    lowered: Vec<LoweredReplicas>,
+    /// The workloads whose pods Helm deletes itself.
+    recreated: BTreeMap<WorkloadKey, PodDeletion>,
+    /// The new webhooks and APIs.
+    withheld: Vec<ObjectEdit>,
+    /// The new claims that are assumed to get a volume.
+    provisioned: Vec<String>,
     account: Account,
 }
 
 impl<'a> Staging<'a> {
     fn new(original: &'a Snapshot) -> Self {
-        let (edited, replaced, rejected, lowered, account) = Default::default();
-        Self { original, snapshot: original.clone(), edited, replaced, rejected, lowered, account }
+        let (edited, replaced, rejected, recreated, withheld, provisioned, account) =
+            Default::default();
+        let snapshot = original.clone();
+        Self {
+            original,
+            snapshot,
+            edited,
+            replaced,
+            rejected,
+            recreated,
+            withheld,
+            provisioned,
+            account,
+        }
     }
 
     fn apply(&mut self, manifests: &Manifests) -> Result<(), String> {
@@ -65,38 +83,66 @@ impl<'a> Staging<'a> {
         };
         self.replaced
             .extend(manifests.objects.iter().filter(is_imitated).map(ObjectEdit::workload_key));
-        let Applied { mut edits, rejected } =
+        let Applied { edits, rejected, deleted, provisioned } =
             manifests.apply_to(&before, OmittedFields::Removed)?;
         // Helm creates new webhooks last, when the pods that serve them exist.
-        edits.retain(|it| {
-            !manifest::kind_intercepts_api_requests(it.kind) || it.current_object(&before).is_some()
+        let (withheld, mut edits): (Vec<_>, Vec<_>) = edits.into_iter().partition(|it| {
+            manifest::kind_intercepts_api_requests(it.kind) && it.current_object(&before).is_none()
         });
         for edit in &mut edits {
-            self.lowered.extend(lowered_replicas(&before, manifests, edit));
+            self.account.effects.lowered.extend(lowered_replicas(&before, Some(manifests), edit));
             merge::restore_autoscaled_replicas(&before, edit);
+            if edit
+                .object
+                .as_ref()
+                .and_then(|it| manifests.release_of(it))
+                .is_some_and(|it| it.options.recreate_pods)
+            {
+                self.recreated.insert(edit.workload_key(), PodDeletion::Flag);
+            }
         }
+        let hooks = deleted.iter().filter(|it| it.cause == DeletionCause::Recreated);
+        self.recreated.extend(hooks.map(|it| (deletions::key_of_id(&it.id), PodDeletion::Hook)));
         self.store(&edits)?;
-        self.account.add(manifests, &before, &self.snapshot);
-        self.account.summary.deleted += edits.iter().filter(|it| it.object.is_none()).count();
+        self.account.add(manifests, &deleted, (&before, &self.snapshot));
+        let dropped = deleted.iter().filter(|it| it.cause == DeletionCause::Requested);
+        self.account.summary.deleted += dropped.filter_map(|it| it.edit(&before)).count();
         self.rejected.extend(rejected);
-        let Account { summary, hooks, .. } = &self.account;
-        match self.rejected.is_empty() && hooks.is_empty() && summary.custom_resources == 0 {
+        self.withheld.extend(withheld);
+        self.provisioned.extend(provisioned);
+        let Account { summary, effects, gaps, .. } = &self.account;
+        match self.rejected.is_empty()
+            && effects.hooks.is_empty()
+            && gaps.is_empty()
+            && summary.custom_resources == 0
+        {
             true => manifests.check_not_empty(),
             false => Ok(()),
         }
     }
 
     fn edit(&mut self, edits: Vec<ObjectEdit>) -> Result<(), String> {
+        let before = self.snapshot.clone();
         self.account.add_edits(&edits);
-        let mut admitted = Vec::new();
+        let deleted = edits.iter().filter(|it| deletes(&before, it)).map(|it| Deleted {
+            id: ObjectId::new(it.kind.info().group, it.kind.info().kind, &it.namespace, &it.name),
+            cause: DeletionCause::Requested,
+        });
+        let deleted = deletions::with_contents(&before, deleted.collect());
+        let contents = deleted.iter().filter(|it| it.cause != DeletionCause::Requested);
+        let mut admitted = Vec::from_iter(contents.filter_map(|it| it.edit(&before)));
         for edit in edits {
             let key = edit.workload_key();
-            match validation::admit(&self.snapshot, edit) {
+            match validation::admit(&before, edit) {
                 Ok(edit) => admitted.push(edit),
                 Err(why) => self.rejected.push((key, why)),
             }
         }
-        self.store(&admitted)
+        let lowered = admitted.iter().filter_map(|edit| lowered_replicas(&before, None, edit));
+        self.account.effects.lowered.extend(lowered);
+        self.store(&admitted)?;
+        self.account.add_deletions(&Manifests::default(), &deleted, (&before, &self.snapshot));
+        Ok(())
     }
 
     fn store(&mut self, admitted: &[ObjectEdit]) -> Result<(), String> {
@@ -111,31 +157,38 @@ impl<'a> Staging<'a> {
         Ok(())
     }
 
-    fn finish(mut self) -> Change {
+    fn finish(mut self) -> Result<Change, String> {
         let (mut rollouts, mut unchanged, mut not_created) = (Vec::new(), Vec::new(), Vec::new());
         for (key, restart) in std::mem::take(&mut self.edited) {
             let previous = Workload::find(self.original, &key);
+            let deleted_by = self.recreated.get(&key).copied();
+            let restart = restart || deleted_by.is_some();
             let update = rollout::requested(self.original, &self.snapshot, &key, restart);
             // A Deployment scales its old ReplicaSet first, even if its template changes, too
             // (`pkg/controller/deployment/deployment_controller.go`, syncDeployment).
             let is_new = previous.is_none() && Workload::find(&self.snapshot, &key).is_some();
             let scales = !is_new && (update.is_none() || key.kind == WorkloadKind::Deployment);
-            let scaled = match self.lowered.iter().find(|it| it.key == key) {
-                // An autoscaler restores the replicas only after the pods are gone.
-                Some(lowered) => {
-                    apply::pods::set_replicas(&mut self.snapshot, &key, lowered.to);
-                    if scales {
-                        apply::scale(self.original, &mut self.snapshot, &key, 0)
-                    } else {
-                        Ok(())
+            let mut lowered = self.account.effects.lowered.iter();
+            let scaled =
+                match lowered.find(|it| it.key == key && it.cause != LoweringCause::Requested) {
+                    // An autoscaler restores the replicas only after the pods are gone.
+                    Some(lowered) => {
+                        apply::pods::set_replicas(&mut self.snapshot, &key, lowered.to);
+                        if scales {
+                            apply::scale(self.original, &mut self.snapshot, &key, 0)
+                        } else {
+                            Ok(())
+                        }
                     }
-                }
-                None => apply::prepare(self.original, &mut self.snapshot, &key, scales),
-            };
+                    None => {
+                        apply::check_replica_limit(self.original, &self.snapshot, &key)?;
+                        apply::prepare(self.original, &mut self.snapshot, &key, scales)
+                    }
+                };
             let Some(workload) = Workload::find(&self.snapshot, &key) else { continue };
             match (previous, update) {
                 (None, _) => rollouts.push(Rollout::update(None, workload)),
-                (_, Some(update)) => rollouts.push(Rollout { workload, ..update }),
+                (_, Some(update)) => rollouts.push(Rollout { workload, deleted_by, ..update }),
                 (Some(previous), None) => {
                     not_created.extend(scaled.err().map(|why| (key.clone(), why)));
                     if workload.replicas() > previous.replicas() {
@@ -145,21 +198,24 @@ impl<'a> Staging<'a> {
                 }
             }
         }
+        for rollout in &mut rollouts {
+            let missing = self.account.missing.iter().find(|(key, _)| *key == rollout.key());
+            rollout.missing = missing.map(|(_, why)| why.clone());
+        }
         let assumed = self.assumptions(&rollouts);
         self.snapshot.assumptions.extend(assumed);
-        let Account { summary, hooks, custom, gaps, .. } = self.account;
-        Change {
+        let Account { summary, mut effects, gaps, .. } = self.account;
+        effects.configured = apply::store_all(&self.snapshot, &self.withheld)?.0;
+        Ok(Change {
             summary: Some(summary),
-            hooks,
-            custom,
+            effects,
             gaps,
-            lowered: self.lowered,
             snapshot: self.snapshot,
             rollouts,
             unchanged,
             rejected: self.rejected,
             not_created,
-        }
+        })
     }
 
     /// Returns assumptions for workloads where the snapshot cannot show what a manifest changes.
@@ -177,11 +233,9 @@ impl<'a> Staging<'a> {
                 may_keep_fields.push(rollout.key().name);
             }
         }
-        let restarts = |id: &ObjectId| {
-            let mut keys = rollouts.iter().filter(|it| it.replaces_pods()).map(Rollout::key);
-            keys.any(|it| it.name == id.name && it.namespace == id.namespace)
-        };
-        let config = self.account.missing_config.iter().filter(|(workload, _)| restarts(workload));
+        let restarts =
+            |key: &WorkloadKey| rollouts.iter().any(|it| it.replaces_pods() && it.key() == *key);
+        let config = self.account.assumed_config.iter().filter(|(workload, _)| restarts(workload));
         let config = Vec::from_iter(BTreeSet::from_iter(config.map(|(_, it)| it.clone())));
         let notes = [
             (!config.is_empty()).then(|| {
@@ -189,6 +243,21 @@ impl<'a> Staging<'a> {
                 let why = "new pods need it, and the change does not contain it";
                 (format!("{} {exist}", config.join(", ")), why.to_owned())
             }),
+            format_assumption_for_names(
+                &self.account.unread_policies,
+                "the resource policy of {} is that of the previous manifest",
+                "the live object was not read",
+            ),
+            format_assumption_for_names(
+                &self.account.unread_users,
+                "no workload outside the change needs {}",
+                "snapshots do not hold such references",
+            ),
+            format_assumption_for_names(
+                &self.provisioned,
+                "every node can use the new volume of claim {}",
+                "its class provisions it before a pod has a node",
+            ),
             format_assumption_for_names(
                 &may_not_restart,
                 "a restart of {}",
@@ -213,25 +282,32 @@ impl<'a> Staging<'a> {
     }
 }
 
-/// Returns the replicas that an edit removes, unless its manifest asks for that and no autoscaler
-/// disagrees.
+/// Returns whether an edit of a kubectl command deletes its object.
+fn deletes(snapshot: &Snapshot, edit: &ObjectEdit) -> bool {
+    let is_terminating =
+        |object: &serde_json::Value| !object["metadata"]["deletionTimestamp"].is_null();
+    edit.object.as_ref().is_none_or(is_terminating)
+        && edit.current_object(snapshot).is_some_and(|it| !is_terminating(&it))
+}
+
+/// Returns the replicas that an edit removes. `manifests` is `None` for a kubectl command.
 fn lowered_replicas(
     snapshot: &Snapshot,
-    manifests: &Manifests,
+    manifests: Option<&Manifests>,
     edit: &ObjectEdit,
 ) -> Option<LoweredReplicas> {
     let key = edit.workload_key();
     let from = Workload::find(snapshot, &key)?.replicas()?;
     let to = edit.object.as_ref()?["spec"]["replicas"].as_i64().unwrap_or(1);
-    let manifest = manifests.objects.iter().rfind(|it| it.workload_key() == key)?;
-    let is_omitted = manifest.object.as_ref()?["spec"]["replicas"].is_null();
-    let is_autoscaled = to > 0 && find_autoscaler(snapshot, &key).is_some();
-    (to < from && (is_omitted || is_autoscaled)).then_some(LoweredReplicas {
-        key,
-        from,
-        to,
-        is_omitted,
-    })
+    let manifest = manifests.and_then(|it| it.objects.iter().rfind(|it| it.workload_key() == key));
+    let cause = match manifest.and_then(|it| it.object.as_ref()) {
+        _ if to == 0 => LoweringCause::Requested,
+        Some(it) if it["spec"]["replicas"].is_null() => LoweringCause::Omitted,
+        Some(_) if find_autoscaler(snapshot, &key).is_some() => LoweringCause::OverwritesAutoscaler,
+        Some(_) => LoweringCause::Requested,
+        None => return None,
+    };
+    (to < from).then_some(LoweredReplicas { key, from, to, cause })
 }
 
 /// Returns `what`, with the names in place of its `{}`, and `why`. Returns `None` without names.

@@ -550,3 +550,23 @@ fn rejects_what_kubectl_or_the_api_server_rejects() {
         assert!(error.contains(why), "{change}: {error}");
     }
 }
+
+#[test]
+fn a_manifest_over_the_limits_of_the_parser_says_which() {
+    let levels =
+        (1..12).map(|it| format!("a{it}: &a{it} [{}]\n", format!("*a{},", it - 1).repeat(9)));
+    let aliases = format!("a0: &a0 x\n{}", String::from_iter(levels));
+    let nested = format!("a: {}{}", "[".repeat(200), "]".repeat(200));
+    for (text, expected) in [(aliases, "its aliases (*) expand"), (nested, "nested more than")] {
+        let error = helm::output::parse(&text).unwrap_err();
+        assert!(error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn a_command_continues_after_a_windows_line_end() {
+    assert_eq!(
+        kubectl::split_commands("helm upgrade \\\r\n  app ./chart\r\n"),
+        ["helm upgrade app ./chart"]
+    );
+}

@@ -11,8 +11,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::simulation::apply::normalize::{normalize_spec, parse_quantity};
 
-use super::hooks;
-use crate::cluster::change_lookups::{Rejection, RejectionCause};
+use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::kubernetes::scheduling::class_of_new_claim;
 use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 use std::cmp::Ordering;
@@ -23,7 +22,33 @@ pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "
 ///
 /// # Errors
 /// Fails if the API server would reject it.
-pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectEdit, Rejection> {
+pub(super) fn admit(snapshot: &Snapshot, edit: ObjectEdit) -> Result<ObjectEdit, Rejection> {
+    let edit = admit_recreated(snapshot, edit)?;
+    let (Some(old), Some(object)) = (edit.current_object(snapshot), &edit.object) else {
+        return Ok(edit);
+    };
+    let mut scratch = Snapshot::default();
+    let stored = scratch.objects.upsert(edit.kind, object.clone()).ok();
+    let Some(new) = stored.and_then(|()| edit.current_object(&scratch)) else { return Ok(edit) };
+    if let Some(field) = changed_immutable_field(edit.kind, &old, &new) {
+        let cause = match field.as_str() {
+            "volumeClaimTemplates" => RejectionCause::ClaimTemplates,
+            "selector" => RejectionCause::Selector,
+            _ => RejectionCause::Immutable,
+        };
+        return Err(Rejection { cause, ..invalid(&edit, &format!("spec.{field} is immutable")) });
+    }
+    match forbidden_storage_change(snapshot, edit.kind, &old, &new) {
+        Some(why) => Err(invalid(&edit, why)),
+        None => Ok(edit),
+    }
+}
+
+/// Like [`admit`], for an object that is deleted first, so that any field may change.
+pub(super) fn admit_recreated(
+    snapshot: &Snapshot,
+    mut edit: ObjectEdit,
+) -> Result<ObjectEdit, Rejection> {
     let current = edit.current_object(snapshot);
     let Some(mut object) = edit.object.take() else { return Ok(edit) };
     let invalid = |why: &str| invalid(&edit, why);
@@ -54,20 +79,6 @@ pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectE
         };
         return Err(Rejection { cause, ..invalid(problem) });
     }
-    if let (Some(old), Some(new)) = (&current, edit.current_object(&scratch))
-        && !hooks::is_hook(&object)
-    {
-        if let Some(field) = changed_immutable_field(edit.kind, old, &new) {
-            let cause = match field.as_str() {
-                "volumeClaimTemplates" => RejectionCause::ClaimTemplates,
-                _ => RejectionCause::Immutable,
-            };
-            return Err(Rejection { cause, ..invalid(&format!("spec.{field} is immutable")) });
-        }
-        if let Some(why) = forbidden_storage_change(snapshot, edit.kind, old, &new) {
-            return Err(invalid(why));
-        }
-    }
     edit.object = Some(object);
     Ok(edit)
 }
@@ -82,14 +93,19 @@ pub(super) fn admit_all(
 
 fn invalid(edit: &ObjectEdit, why: &str) -> Rejection {
     let why = format!("{} {} is invalid: {why}", edit.kind.info().kind, edit.name);
-    Rejection { why, cause: RejectionCause::Invalid }
+    Rejection::new(RejectionCause::Invalid, why)
+}
+
+pub(super) fn leftover_hook(id: &ObjectId) -> Rejection {
+    let why = format!("{id} already exists, and this hook's delete policy leaves it in place");
+    Rejection::new(RejectionCause::LeftoverHook, why)
 }
 
 pub(super) fn unknown_kind(object: &Value) -> Rejection {
     let [kind, version] = ["kind", "apiVersion"].map(|it| str_or_empty(&object[it]));
     let name = str_or_empty(&object["metadata"]["name"]);
     let why = format!("{name} is a {kind} of {version}, which the cluster does not serve");
-    Rejection { why, cause: RejectionCause::Invalid }
+    Rejection::new(RejectionCause::UnknownKind, why)
 }
 
 /// Checks the fields of a workload's manifest that snapshots drop.
@@ -222,13 +238,17 @@ fn claim_templates_differ(old: &Value, new: &Value) -> bool {
 }
 
 fn claim_template_differs(old: &Value, new: &Value) -> bool {
-    let fields =
-        ["/metadata/name", "/spec/accessModes", "/spec/resources", "/spec/storageClassName"];
-    // Files may hold abridged objects, so only the fields that the old claim has are compared.
-    old["metadata"]["labels"] != new["metadata"]["labels"]
-        || fields
-            .iter()
-            .any(|field| old.pointer(field).is_some_and(|it| new.pointer(field) != Some(it)))
+    let spec = |template: &Value| {
+        let mut spec = template["spec"].as_object().cloned().unwrap_or_default();
+        spec.retain(|field, value| field != "volumeMode" || value != "Filesystem");
+        spec
+    };
+    let (old_spec, new_spec) = (spec(old), spec(new));
+    // Files may hold abridged objects, of which only the present fields are compared.
+    let is_whole = ["accessModes", "resources"].iter().all(|it| old_spec.contains_key(*it));
+    ["name", "labels"].iter().any(|field| old["metadata"][field] != new["metadata"][field])
+        || old_spec.iter().any(|(field, value)| new_spec.get(field) != Some(value))
+        || is_whole && new_spec.len() != old_spec.len()
 }
 
 /// Follows `ValidatePodUpdate`.
@@ -574,14 +594,14 @@ pub(super) fn is_qualified_name(key: &str) -> bool {
     prefix.is_none_or(is_subdomain) && !name.is_empty() && is_label_value(name)
 }
 
-fn is_label_value(value: &str) -> bool {
+pub(super) fn is_label_value(value: &str) -> bool {
     const PUNCTUATION: [char; 3] = ['-', '_', '.'];
     value.len() <= 63
         && value.trim_matches(PUNCTUATION) == value
         && value.chars().all(|it| it.is_ascii_alphanumeric() || PUNCTUATION.contains(&it))
 }
 
-fn is_subdomain(name: &str) -> bool {
+pub(super) fn is_subdomain(name: &str) -> bool {
     name.len() <= 253
         && name.split('.').all(|label| {
             !label.is_empty()

@@ -29,6 +29,8 @@ mod browser;
 mod busy;
 mod faults;
 #[cfg(target_os = "linux")]
+mod helm;
+#[cfg(target_os = "linux")]
 mod kubectl;
 mod more_seeds;
 #[cfg(target_os = "linux")]

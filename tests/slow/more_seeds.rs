@@ -4,7 +4,7 @@ use crate::runner::Input;
 use crate::{laws, seeded};
 
 /// The number of further seeds, unless `LAWS` gives another.
-const DEFAULT_SEEDS: u64 = 10;
+const DEFAULT_SEEDS: u64 = 11;
 
 #[test]
 fn laws_hold_for_seeded_clusters() {

@@ -136,6 +136,14 @@ fn deletion_cost((lost, volume): &DeletedEmptyDir<'_, '_>) -> DeletionCost {
     match volume.content {
         EmptyDirContent::Scratch => DeletionCost::Scratch,
         EmptyDirContent::Unknown => DeletionCost::Unknown,
+        // The replicas of a Deployment are interchangeable, so none has data of its own.
+        EmptyDirContent::Data
+            if lost.has_peer
+                && lost.workload.is_some_and(|it| it.kind == WorkloadKind::Deployment)
+                && data_directories::is_generic(&lost.pod.spec, volume) =>
+        {
+            DeletionCost::Unknown
+        }
         EmptyDirContent::ReplicatedData if lost.has_peer => DeletionCost::Resync,
         EmptyDirContent::ReplicatedData | EmptyDirContent::Data => DeletionCost::Data,
     }

@@ -1,9 +1,9 @@
 //! The input of `rollout-preflight`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::change_lookups::Rejection;
-use crate::cluster::objects::PodTemplate;
+use crate::cluster::change_lookups::{HelmOptions, Rejection};
+use crate::cluster::objects::{PodTemplate, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::document::rollout::ChangeSummary;
@@ -21,9 +21,7 @@ pub(crate) struct Change {
     pub rejected: Vec<(WorkloadKey, Rejection)>,
     /// The workloads that cannot create their additional replicas, with the reason.
     pub not_created: Vec<(WorkloadKey, String)>,
-    pub lowered: Vec<LoweredReplicas>,
-    pub hooks: Vec<Hook>,
-    pub custom: Vec<CustomResource>,
+    pub effects: SideEffects,
     pub gaps: BTreeSet<Gap>,
     /// `None` without `--with`.
     pub summary: Option<ChangeSummary>,
@@ -45,13 +43,72 @@ impl Change {
     }
 }
 
-/// Replicas that fall because a manifest omits them, or overwrites those of an autoscaler.
+/// What a change does besides starting rollouts.
+#[derive(Debug, Default)]
+pub(crate) struct SideEffects {
+    /// The deleted objects that something may depend on.
+    pub deletions: Vec<Deletion>,
+    pub lowered: Vec<LoweredReplicas>,
+    pub hooks: Vec<Hook>,
+    /// The changed custom resources that run pods.
+    pub custom: Vec<WorkloadKey>,
+    pub late_writes: Vec<LateWrite>,
+    /// The webhook configurations that get another `caBundle`.
+    pub new_bundles: Vec<String>,
+    pub releases: Vec<HelmRun>,
+    /// The changed cluster with its new webhooks and APIs, which the rollouts do not see.
+    pub configured: Snapshot,
+}
+
+#[derive(Debug)]
+pub(crate) struct Deletion {
+    pub key: WorkloadKey,
+    pub cause: DeletionCause,
+    pub usage: Usage,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum DeletionCause {
+    /// A release drops it, or a command deletes it.
+    Requested,
+    /// It is a hook that is deleted after its phase.
+    AfterHook,
+    /// It is a hook that is deleted and created again.
+    Recreated,
+    /// It goes with this namespace, definition or owner.
+    With(WorkloadKey),
+    /// Only this key of a Secret or a ConfigMap is deleted.
+    Key(String),
+}
+
+/// What depends on a deleted object.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Usage {
+    /// It is a workload or a claim, so the snapshot shows that.
+    Simulated,
+    /// It is a Namespace or a definition.
+    Container,
+    /// The next pods of these workloads need it.
+    NeededBy(BTreeSet<WorkloadKey>),
+    /// Its deletion has this consequence.
+    Other(String),
+}
+
+/// Replicas that a change lowers.
 #[derive(Debug)]
 pub(crate) struct LoweredReplicas {
     pub key: WorkloadKey,
     pub from: i64,
     pub to: i64,
-    pub is_omitted: bool,
+    pub cause: LoweringCause,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LoweringCause {
+    /// The manifest no longer sets them.
+    Omitted,
+    OverwritesAutoscaler,
+    Requested,
 }
 
 /// A Job or a Pod that an upgrade creates and waits for.
@@ -61,13 +118,41 @@ pub(crate) struct Hook {
     pub template: PodTemplate,
     /// Whether it runs before the ordinary objects are applied.
     pub runs_first: bool,
+    /// The clause that says which Secret or ConfigMap its pod lacks.
+    pub missing: Option<String>,
     /// The cluster at the time when it is created.
     pub cluster: Snapshot,
 }
 
-/// A changed custom resource that runs pods.
+/// An object that Helm writes after the workloads.
 #[derive(Debug)]
-pub(crate) struct CustomResource {
+pub(crate) struct LateWrite {
     pub key: WorkloadKey,
-    pub is_deleted: bool,
+    pub api_version: String,
+    pub labels: StringMap,
+    /// `None` if that is not known.
+    pub exists: Option<bool>,
+    /// Whether webhook configurations take their turn in alphabetical order, as in Helm 3.
+    pub is_sorted_by_kind: bool,
+}
+
+/// The real run of a `helm upgrade`.
+#[derive(Debug)]
+pub(crate) struct HelmRun {
+    pub options: HelmOptions,
+    pub is_install: bool,
+    pub awaited: BTreeMap<WorkloadKey, Awaited>,
+}
+
+/// An object that Helm waits for.
+#[derive(Debug)]
+pub(crate) enum Awaited {
+    /// The values are in seconds. Only a Deployment has a progress deadline.
+    Workload {
+        min_ready: u32,
+        progress_deadline: Option<u32>,
+    },
+    /// A claim that never binds, with the reason.
+    UnboundClaim(&'static str),
+    Job,
 }

@@ -63,6 +63,10 @@ pub(super) fn verb_for_certainty(
     }
 }
 
+pub(super) fn certainty_of(rejection: &Rejection) -> Certainty {
+    if rejection.unless.is_some() { Certainty::Possible } else { Certainty::Certain }
+}
+
 /// Describes a violated spread constraint.
 pub(crate) fn describe_spread_violation(
     name: &str,
@@ -135,19 +139,30 @@ impl Assessment<'_> {
         key: &WorkloadKey,
         rejection: &Rejection,
     ) -> Finding {
-        let message = format!("the API server rejects the change: {}", rejection.why);
-        new_finding(
-            Code::RolloutRejected,
-            Severity::Unsafe,
-            Certainty::Certain,
-            workload_ref(key),
-            message,
-        )
-        .with_evidence(vec![rejection.why.clone()])
-        .with_consequence(
-            "the object stays as it is, and the upgrade fails after it has changed others",
-        )
-        .with_remedy(self.rejection_remedy(key, rejection.cause))
+        let certainty = certainty_of(rejection);
+        let subject = match (rejection.cause, certainty) {
+            (RejectionCause::HelmFlag | RejectionCause::HelmStorage, _) => "Helm fails",
+            (_, Certainty::Certain) => "the API server rejects the change",
+            (_, Certainty::Possible) => "the API server may reject the change",
+        };
+        let severity =
+            if certainty == Certainty::Certain { Severity::Unsafe } else { Severity::AtRisk };
+        let consequence = match rejection.cause {
+            RejectionCause::HelmStorage => "nothing is upgraded",
+            RejectionCause::HelmFlag => "the upgrade fails after its first hooks have run",
+            _ => "the object stays as it is, and the upgrade fails after it has changed others",
+        };
+        let reaction =
+            self.releases.iter().find(|it| it.options.rolls_back || it.options.cleans_up);
+        let reaction = reaction.filter(|_| rejection.cause != RejectionCause::HelmStorage);
+        let reaction =
+            reaction.map(|it| format!(". {}", it.describe_failure())).unwrap_or_default();
+        let unless = rejection.unless.iter().map(|it| format!("it is accepted if {it}"));
+        let message = format!("{subject}: {}", rejection.why);
+        new_finding(Code::RolloutRejected, severity, certainty, workload_ref(key), message)
+            .with_evidence([rejection.why.clone()].into_iter().chain(unless).collect())
+            .with_consequence(format!("{consequence}{reaction}"))
+            .with_remedy(self.rejection_remedy(key, rejection.cause))
     }
 
     fn rejection_remedy(&self, key: &WorkloadKey, cause: RejectionCause) -> Remedy {
@@ -168,7 +183,24 @@ impl Assessment<'_> {
                 "keep the old volumeClaimTemplates. Otherwise resize the existing claims yourself, and delete \
                     the StatefulSet with --cascade=orphan before the upgrade, which keeps its pods and claims"
             }
-            (_, "PersistentVolumeClaim") => {
+            (RejectionCause::Selector, _) => {
+                "keep the old selector. Otherwise delete the workload with --cascade=orphan before the upgrade, \
+                    which keeps its pods, and delete those that it does not adopt afterwards"
+            }
+            (RejectionCause::LeftoverHook, _) => {
+                "add before-hook-creation to its delete policy, or delete it before the upgrade"
+            }
+            (RejectionCause::WebhookDown, _) => {
+                "upgrade the webhook's workload first, and the objects that need it afterwards"
+            }
+            (RejectionCause::HelmFlag, _) => "remove that flag",
+            (RejectionCause::HelmStorage, _) => {
+                "correct the labels, or exclude large files from the chart with .helmignore"
+            }
+            (
+                RejectionCause::Immutable | RejectionCause::Invalid | RejectionCause::Denied,
+                "PersistentVolumeClaim",
+            ) => {
                 "keep the old value, or copy the data to a claim with a new name. Deleting the claim may delete its data"
             }
             (RejectionCause::Immutable, "Job") => {
@@ -180,7 +212,16 @@ impl Assessment<'_> {
             (RejectionCause::Immutable, _) => {
                 "keep the old value. An immutable field can change only if you create the object again"
             }
-            (RejectionCause::Invalid | RejectionCause::Denied, _) => "correct the change",
+            (RejectionCause::UnknownKind, _) => {
+                "correct its apiVersion and kind, or install its definition first"
+            }
+            (
+                RejectionCause::Invalid
+                | RejectionCause::InvalidMetadata
+                | RejectionCause::Schema
+                | RejectionCause::Denied,
+                _,
+            ) => "correct the change",
         })
     }
 
@@ -200,10 +241,20 @@ impl Assessment<'_> {
             verb_for_certainty(certainty, "stalls", "may stall")
         );
         let object = workload_ref(&key);
+        let reaction = match self.run_awaiting(&key) {
+            Some(run) => format!(", until the timeout. {}", run.describe_failure()),
+            None => ", and is not rolled back. Helm notices that only with --wait".to_owned(),
+        };
+        let manual = match (&rollout.missing, stall) {
+            (Some(_), Stall::NotRunning(_)) => {
+                "keep that object in the change, or create it first".to_owned()
+            }
+            _ => manual_remedy(stall),
+        };
         let mut finding = new_finding(Code::RolloutStalls, severity, certainty, object, message)
             .with_evidence(stall.evidence())
             .with_consequence(format!(
-                "it stops with {} of {} pods Ready, and is not rolled back. Helm notices that only with --wait",
+                "it stops with {} of {} pods Ready{reaction}",
                 predicted.after.start(),
                 predicted.replicas
             ));
@@ -213,9 +264,11 @@ impl Assessment<'_> {
             finding =
                 finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        Some(finding.with_remedy(
-            fix.map_or_else(|| Remedy::new(manual_remedy(stall)), |fix| self.remedy(rollout, fix)),
-        ))
+        Some(
+            finding.with_remedy(
+                fix.map_or_else(|| Remedy::new(manual), |fix| self.remedy(rollout, fix)),
+            ),
+        )
     }
 
     fn remedy(&self, rollout: &Rollout, Fix { patch, action, result }: &Fix) -> Remedy {

@@ -2,11 +2,13 @@
 //!
 //! The rollouts of one change form a group that is simulated together. With `-A`, each workload is
 //! a group of its own. `fixes` searches for patches that let stalled rollouts finish. `findings`
-//! reports how the rollouts end, `outages` what they take down, and `side_effects` what else the
-//! change does.
+//! reports how the rollouts end, `outages` what they take down, and `waiting` whether Helm waits
+//! long enough. `deletions`, `callers` and `side_effects` report what else the change does.
 
+mod callers;
 mod change;
 mod coverage;
+mod deletions;
 mod dependencies;
 mod findings;
 pub(crate) mod fixes;
@@ -14,6 +16,7 @@ mod outages;
 mod side_effects;
 #[cfg(test)]
 mod tests;
+mod waiting;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,7 +55,10 @@ use super::impact::conclusion::{Conclusion, keep_worst_per_object};
 use super::results::{self, ViewOptions};
 use super::{object_ref, workload_ref};
 
-pub(crate) use change::{Change, CustomResource, Hook, LoweredReplicas};
+pub(crate) use change::{
+    Awaited, Change, Deletion, DeletionCause, HelmRun, Hook, LateWrite, LoweredReplicas,
+    LoweringCause, SideEffects, Usage,
+};
 pub(crate) use coverage::rollout_coverage;
 pub(crate) use findings::{describe_spread_violation, manual_remedy};
 use fixes::Fix;
@@ -75,6 +81,9 @@ struct Assessment<'a> {
     installs: Vec<Install<'a>>,
     providers: ProviderIndex,
     options: &'a Options<'a>,
+    releases: &'a [HelmRun],
+    /// The namespace and name of each Service behind a webhook or an API that loses its endpoints.
+    unserved: BTreeSet<(String, String)>,
     rows: Vec<RolloutRow>,
     findings: Vec<Finding>,
     gaps: BTreeSet<Gap>,
@@ -86,34 +95,42 @@ pub(crate) fn assess(
     change: Change,
     options: &Options<'_>,
 ) -> RolloutPreflight {
-    let Change {
-        snapshot,
-        rollouts,
-        unchanged,
-        rejected,
-        not_created,
+    let Change { snapshot, rollouts, mut unchanged, rejected, not_created, effects, gaps, summary } =
+        change;
+    let SideEffects {
+        deletions,
         lowered,
         hooks,
         custom,
-        gaps,
-        summary,
-    } = change;
+        late_writes,
+        new_bundles,
+        releases,
+        configured,
+    } = effects;
     let simulator = Simulator::new(Placement::new(&snapshot));
-    let mut assessment =
-        Assessment { gaps, ..Assessment::new(original, &snapshot, &simulator, options) };
+    let mut assessment = Assessment {
+        gaps,
+        releases: &releases,
+        ..Assessment::new(original, &snapshot, &simulator, options)
+    };
     let mut taken: BTreeSet<WorkloadKey> = rollouts.iter().map(Rollout::key).collect();
     if summary.is_some() {
-        assessment.add_deletions();
-        assessment.add_lost_endpoints(&rollouts);
+        let stopped = assessment.stopped_workloads((&deletions, &lowered), &rollouts);
+        unchanged.retain(|key| !stopped.contains(key));
+        assessment.add_deletions(&deletions);
+        assessment.add_lowered(&lowered, &stopped);
+        assessment.add_lost_endpoints(&rollouts, &stopped);
+        assessment.add_new_callers(&configured, !custom.is_empty());
+        assessment.add_awaited(&Vec::from_iter(taken.iter().cloned()));
     }
     assessment.add_group(rollouts);
-    assessment.findings.extend(lowered.iter().map(|it| it.finding(&snapshot)));
-    assessment.findings.extend(custom.iter().map(CustomResource::finding));
+    assessment.findings.extend(custom.iter().map(side_effects::custom_resource_finding));
     hooks.iter().for_each(|hook| assessment.add_hook(hook));
     for (key, why) in &rejected {
         assessment.add_rejected(key, why);
         taken.insert(key.clone());
     }
+    assessment.add_late_writes(&late_writes, &new_bundles, &configured);
     assessment
         .findings
         .extend(not_created.iter().map(|(key, why)| findings::pods_not_created_finding(key, why)));
@@ -203,9 +220,21 @@ impl<'a> Assessment<'a> {
             Installations::Several(installs) => installs,
             Installations::None | Installations::Unknown(_) => Vec::new(),
         };
-        let (providers, (rows, findings, gaps)) =
+        let (providers, (releases, unserved, rows, findings, gaps)) =
             (ProviderIndex::new(original), Default::default());
-        Self { original, snapshot, simulator, installs, providers, options, rows, findings, gaps }
+        Self {
+            original,
+            snapshot,
+            simulator,
+            installs,
+            providers,
+            options,
+            releases,
+            unserved,
+            rows,
+            findings,
+            gaps,
+        }
     }
 
     fn startup_duration(&self, rollout: &Rollout) -> Option<DurationRange> {
@@ -233,6 +262,7 @@ impl<'a> Assessment<'a> {
         dependencies::adjust_prediction(&facts, &rollouts, &mut prediction);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
             self.add_gaps(rollout, predicted.goes_down);
+            self.findings.extend(self.timeout_finding(rollout, predicted, prediction.is_contended));
             if !rollout.replaces_pods() && predicted.stalls == Frequency::Never {
                 continue;
             }
@@ -255,6 +285,9 @@ impl<'a> Assessment<'a> {
             self.findings.extend(self.loss_findings(rollout, predicted, criticality, &facts));
         }
         for outage in &prediction.outages {
+            let services = outage.callers.iter().map(|it| it.service);
+            self.unserved
+                .extend(services.map(|(namespace, name)| (namespace.to_owned(), name.to_owned())));
             let new_findings =
                 self.unserved_backend_findings(&rollouts, &prediction.rollouts, outage);
             self.findings.extend(new_findings);
@@ -374,7 +407,7 @@ impl<'a> Assessment<'a> {
             name: key.name.clone(),
             strategy: String::new(),
             outcome: RolloutOutcome::Rejected,
-            certainty: Certainty::Certain,
+            certainty: findings::certainty_of(rejection),
             why: Some(rejection.why.clone()),
             replicas: self.simulator.pods_of(key).len(),
             before: ready,
@@ -395,7 +428,7 @@ impl<'a> Assessment<'a> {
         unchanged: Vec<ObjectRef>,
         change: Option<ChangeSummary>,
     ) -> RolloutPreflight {
-        let request = self.options.request;
+        let (request, timeout_assumption) = (self.options.request, self.timeout_assumption());
         keep_worst_per_object(&mut self.findings, &request.accept);
         let about = match self.rows.as_slice() {
             [row] => object_ref(&row.kind, &row.namespace, &row.name),
@@ -419,6 +452,7 @@ impl<'a> Assessment<'a> {
             why: "a manifest does not tell whether its image exists and works".to_owned(),
             basis: AssumptionBasis::Unknowable,
         }));
+        header.assumed.extend(timeout_assumption);
         let verdict = Verdict::from_findings(&findings);
         RolloutPreflight {
             header,
@@ -488,6 +522,7 @@ fn count_range(range: &RangeInclusive<usize>) -> CountRange {
 fn describe_strategy(rollout: &Rollout, strategy: Strategy) -> String {
     match strategy {
         _ if rollout.previous.is_none() => "new".to_owned(),
+        _ if rollout.deleted_by.is_some() => "deleted by Helm".to_owned(),
         Strategy::Rolling { surge, unavailable: 0 } => format!("surge {surge}"),
         Strategy::Rolling { surge: 0, unavailable }
         | Strategy::Ordered { partition: 0, unavailable } => {

@@ -18,13 +18,15 @@ use crate::kubernetes::api_extensions::ExtensionKind;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Rollout, ServiceOutage, Strategy, Workload};
+use crate::simulation::rollout::{
+    PodDeletion, Predicted, Rollout, ServiceOutage, Strategy, Workload,
+};
 
 use super::Assessment;
 use super::findings::verb_for_certainty;
 
 /// Returns the time for which a new pod waits for an old one to stop.
-fn shutdown_duration(rollout: &Rollout, predicted: &Predicted) -> DurationRange {
+pub(super) fn shutdown_duration(rollout: &Rollout, predicted: &Predicted) -> DurationRange {
     let Some(spec) = rollout.previous.as_ref().map(|it| &it.template().spec) else {
         return DurationRange::default();
     };
@@ -53,9 +55,17 @@ impl<'a> Assessment<'a> {
         stays_down: Frequency,
     ) -> String {
         let delay = startup::initial_delay(&rollout.workload.template().spec);
+        let old_spec = &rollout.previous.as_ref().unwrap_or(&rollout.workload).template().spec;
         let at_least = delay.saturating_add(shutdown_duration(rollout, predicted).least);
         match self.downtime(rollout, predicted) {
             _ if stays_down != Frequency::Never => "until you fix the rollout".to_owned(),
+            // Most processes exit long before a raised grace period ends.
+            Some(seconds)
+                if startup::has_raised_grace_period(old_spec)
+                    && seconds.most / 2 < startup::shutdown_seconds(old_spec) =>
+            {
+                format!("for {}, if it uses its whole grace period", seconds.format_long())
+            }
             Some(seconds) => format!("for {}", seconds.format_long()),
             None if at_least > 0 => {
                 format!("for at least {}", DurationRange::format_seconds(at_least))
@@ -122,6 +132,12 @@ impl<'a> Assessment<'a> {
             self.describe_downtime(rollout, predicted, stays_down)
         );
         let cause = match predicted.strategy {
+            _ if rollout.deleted_by == Some(PodDeletion::Hook) => {
+                "it is a hook, which Helm deletes and creates again".to_owned()
+            }
+            _ if rollout.deleted_by.is_some() => {
+                "--recreate-pods deletes all of its pods".to_owned()
+            }
             Strategy::Recreate => {
                 "strategy Recreate: all old pods stop before a new one starts".to_owned()
             }
@@ -134,9 +150,15 @@ impl<'a> Assessment<'a> {
             ),
         };
         let ends = stays_down == Frequency::Never;
-        let remedy = match ends {
-            true => self.outage_remedy(&key, Code::SingleReplica),
-            false => {
+        let remedy = match (ends, rollout.deleted_by) {
+            (true, Some(PodDeletion::Hook)) => Remedy::new(
+                "it is a hook, which Helm deletes first. Make it an ordinary object of the chart",
+            ),
+            (true, Some(PodDeletion::Flag)) => {
+                Remedy::new("remove --recreate-pods, and use kubectl rollout restart afterwards")
+            }
+            (true, None) => self.outage_remedy(&key, Code::SingleReplica),
+            (false, _) => {
                 Remedy::new("do not start the rollout before the cause of its stall is removed")
             }
         };

@@ -29,6 +29,8 @@ mod text;
 mod walk;
 mod yaml;
 
+pub(crate) use yaml::exceeded_limit;
+
 use std::collections::BTreeSet;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};

@@ -172,14 +172,35 @@ fn parse(text: &str, start: Position, sink: &mut Sink<'_>) -> Result<(), InputEr
     sink.add_document(document, items)
 }
 
-/// Converts a parser error into an input error. Rewords messages that would mention parser options.
-fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> InputError {
+fn root_cause(error: &Error) -> &Error {
     let mut cause = error.without_snippet();
     while let Error::AliasError { error, .. } = cause {
         cause = error;
     }
-    let input_error = match cause {
-        Error::SerdeInvalidType { unexpected, expected, .. } => {
+    cause
+}
+
+/// Says which limit of the parser a document exceeds, if that is the error.
+pub(crate) fn exceeded_limit(error: &Error) -> Option<String> {
+    match root_cause(error) {
+        Error::Budget { breach: BudgetBreach::Depth { depth, .. }, .. } => {
+            Some(format!("nested more than {} deep", depth.saturating_sub(1)))
+        }
+        Error::Budget { .. }
+        | Error::AliasExpansionLimitExceeded { .. }
+        | Error::AliasReplayLimitExceeded { .. }
+        | Error::AliasReplayStackDepthExceeded { .. } => {
+            Some("its aliases (*) expand to more than any manifest needs".to_owned())
+        }
+        _ => None,
+    }
+}
+
+/// Converts a parser error into an input error. Rewords messages that would mention parser options.
+fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> InputError {
+    let input_error = match (root_cause(error), exceeded_limit(error)) {
+        (_, Some(limit)) => InputError::new(limit),
+        (Error::SerdeInvalidType { unexpected, expected, .. }, _) => {
             let found = match (unexpected.as_str(), unexpected.strip_prefix("string ")) {
                 ("sequence", _) => "a list".to_owned(),
                 ("map", _) => "an object".to_owned(),
@@ -189,19 +210,11 @@ fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> Inp
             InputError::new(format!("expected {expected}, found {found}"))
                 .with_hint(MISSING_KIND_HINT)
         }
-        Error::Budget { breach: BudgetBreach::Depth { .. }, .. } => {
-            InputError::new(format!("nested more than {MAX_DEPTH} deep"))
-        }
-        Error::Budget { .. }
-        | Error::AliasReplayLimitExceeded { .. }
-        | Error::AliasReplayStackDepthExceeded { .. } => {
-            InputError::new("its aliases (*) expand to more than any manifest needs")
-        }
-        Error::DuplicateMappingKey { key, .. } => InputError::new(format!(
+        (Error::DuplicateMappingKey { key, .. }, _) => InputError::new(format!(
             "the field {} is there twice",
             sanitize(key.as_deref().unwrap_or_default())
         )),
-        other => {
+        (other, _) => {
             let message = other.to_string();
             let message =
                 message.split_once(" at line ").map_or(message.as_str(), |(message, _)| message);
@@ -216,7 +229,9 @@ fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> Inp
     let lines = text.lines().skip((position.line - start.line).saturating_sub(1) as usize).take(3);
     let input_error = match lines.filter_map(paste_artifact_hint).next() {
         Some(hint) => input_error.with_hint(hint),
-        None if matches!(cause, Error::DuplicateMappingKey { .. }) && position.column == 1 => {
+        None if matches!(root_cause(error), Error::DuplicateMappingKey { .. })
+            && position.column == 1 =>
+        {
             input_error.with_hint("does a second object begin here? Put a line `---` before it")
         }
         None if text.ends_with('\n') => input_error.with_hint(super::SYNTAX_HINT),

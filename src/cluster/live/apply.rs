@@ -3,20 +3,22 @@
 use http::{Method, StatusCode};
 use serde_json::{Value, json};
 
-use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause, ServerAnswer};
-use crate::cluster::connect::sanitize;
+use crate::cluster::change_lookups::{NotValidated, ObjectId, ServerAnswer};
 
 use super::ApiReader;
-use super::decode::BufferedJson;
+use super::decode::{BufferedJson, MAX_OBJECT_BYTES};
 use super::dry_run::DryRun;
-use super::fault::{ErrorResponse, RequestError, StatusCause};
+use super::fault::RequestError;
 use super::paths::percent_encode;
+use super::refusal::{self, Refusal};
 
 /// How an object is written.
-#[derive(Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Write {
     pub verb: WriteVerb,
     pub manager: String,
+    /// Whether the server refuses unknown fields, instead of dropping them.
+    pub is_strict: bool,
     pub body: Value,
 }
 
@@ -25,7 +27,16 @@ pub(crate) enum WriteVerb {
     Create,
     Replace,
     MergePatch,
-    Apply { force: bool },
+    Apply(Force),
+}
+
+/// The conflicts that a server-side apply overrides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Force {
+    None,
+    /// Those with the manager's own earlier updates.
+    OwnFields,
+    All,
 }
 
 /// The resources of one API version, as discovery lists them.
@@ -63,6 +74,38 @@ impl Endpoint {
     fn path(&self) -> String {
         format!("{}/{}", self.collection, percent_encode(&self.id.name))
     }
+
+    fn request(&self, Write { verb, manager, is_strict, body }: &Write) -> DryRun {
+        let (path, mut body) = (self.path(), body.clone());
+        if self.id.namespace.is_empty()
+            && let Some(metadata) = body.get_mut("metadata").and_then(Value::as_object_mut)
+        {
+            metadata.remove("namespace");
+        }
+        let request = match verb {
+            WriteVerb::Create => DryRun::new(Method::POST, &self.collection, body),
+            WriteVerb::Replace => DryRun::new(Method::PUT, &path, body),
+            WriteVerb::MergePatch => DryRun::patch(&path, "application/merge-patch+json", body),
+            WriteVerb::Apply(force) => DryRun::patch(&path, "application/apply-patch+yaml", body)
+                .with_parameter("force", &(*force == Force::All).to_string()),
+        };
+        let validation = if *is_strict { "Strict" } else { "Ignore" };
+        request
+            .with_parameter("fieldManager", manager)
+            .with_parameter("fieldValidation", validation)
+    }
+}
+
+impl WriteVerb {
+    /// Returns the RBAC verbs that the request needs.
+    fn permissions(self, exists: bool) -> &'static [&'static str] {
+        match self {
+            Self::Create => &["create"],
+            Self::Replace => &["update"],
+            Self::Apply(_) if !exists => &["patch", "create"],
+            Self::MergePatch | Self::Apply(_) => &["patch"],
+        }
+    }
 }
 
 impl ApiReader {
@@ -70,14 +113,17 @@ impl ApiReader {
     ///
     /// # Errors
     /// Says why the list cannot be read.
-    pub(crate) async fn api_resources(&self, api_version: &str) -> Result<ApiResources, String> {
+    pub(crate) async fn api_resources(
+        &self,
+        api_version: &str,
+    ) -> Result<ApiResources, NotValidated> {
         let path = match api_version.split_once('/') {
             Some((group, it)) => format!("/apis/{}/{}", percent_encode(group), percent_encode(it)),
             None => format!("/api/{}", percent_encode(api_version)),
         };
         match self.get_optional(&path).await? {
             None if api_version == "v1" || api_version == "apps/v1" => {
-                Err("the server has no API discovery".to_owned())
+                Err(NotValidated::NoVerdict("the server has no API discovery".to_owned()))
             }
             list => Ok(ApiResources { list: list.unwrap_or_default(), path }),
         }
@@ -87,18 +133,31 @@ impl ApiReader {
     ///
     /// # Errors
     /// Says why it cannot be read.
-    pub(crate) async fn get_object(&self, endpoint: &Endpoint) -> Result<Option<Value>, String> {
+    pub(crate) async fn get_object(
+        &self,
+        endpoint: &Endpoint,
+    ) -> Result<Option<Value>, NotValidated> {
         match endpoint.id.name.is_empty() {
             true => Ok(None),
             false => self.get_optional(&endpoint.path()).await,
         }
     }
 
-    async fn get_optional(&self, path: &str) -> Result<Option<Value>, String> {
-        match self.get_with_retries(path, BufferedJson::<Value>::default).await {
+    /// Lists the whole pods of a namespace. Returns `None` if they cannot be read.
+    pub(crate) async fn whole_pods(&self, namespace: &str) -> Option<Vec<Value>> {
+        let path = format!("/api/v1/namespaces/{}/pods", percent_encode(namespace));
+        let mut list = self.get_optional(&path).await.ok()??;
+        list.get_mut("items")?.as_array_mut().map(std::mem::take)
+    }
+
+    async fn get_optional(&self, path: &str) -> Result<Option<Value>, NotValidated> {
+        match self.get_with_retries(path, || BufferedJson::with_limit(MAX_OBJECT_BYTES)).await {
             Ok(value) => Ok(Some(value)),
             Err(fault) if fault.response_with_status(StatusCode::NOT_FOUND).is_some() => Ok(None),
-            Err(fault) => Err(describe_failure(&fault)),
+            Err(fault) if fault.response_with_status(StatusCode::FORBIDDEN).is_some() => {
+                Err(NotValidated::Forbidden)
+            }
+            Err(fault) => Err(no_verdict(&fault)),
         }
     }
 
@@ -106,36 +165,36 @@ impl ApiReader {
     pub(crate) async fn dry_run_write(
         &self,
         endpoint: &Endpoint,
-        live: Option<Value>,
-        Write { verb, manager, mut body }: Write,
+        live: Option<&Value>,
+        mut write: Write,
     ) -> ServerAnswer {
-        if endpoint.id.namespace.is_empty() {
-            json_patch::merge(&mut body, &json!({"metadata": {"namespace": null}}));
-        }
-        let path = endpoint.path();
-        let (request, rbac_verb) = match verb {
-            WriteVerb::Create => (DryRun::new(Method::POST, &endpoint.collection, body), "create"),
-            WriteVerb::Replace => (DryRun::new(Method::PUT, &path, body), "update"),
-            WriteVerb::MergePatch => {
-                (DryRun::patch(&path, "application/merge-patch+json", body), "patch")
-            }
-            WriteVerb::Apply { force } => {
-                let request = DryRun::patch(&path, "application/apply-patch+yaml", body);
-                (request.with_parameter("force", &force.to_string()), "patch")
-            }
-        };
-        let refusal =
-            match self.send_dry_run(&request.with_parameter("fieldManager", &manager)).await {
-                Ok(object) => return ServerAnswer::Stored { live, object },
-                Err(RequestError::Refused(refusal)) if refusal.from_api_server => refusal,
-                Err(fault) => return ServerAnswer::NotValidated(describe_failure(&fault)),
+        loop {
+            let response = match self.send_dry_run(&endpoint.request(&write)).await {
+                Ok(object) => return ServerAnswer::Stored { live: live.cloned(), object },
+                Err(RequestError::Refused(response)) if response.from_api_server => response,
+                Err(fault) => return ServerAnswer::NotValidated(no_verdict(&fault)),
             };
-        // Admission answers 403, too.
-        let is_forbidden =
-            refusal.status == StatusCode::FORBIDDEN && !self.is_allowed(endpoint, rbac_verb).await;
-        match rejection(&endpoint.id, &refusal).filter(|_| !is_forbidden) {
-            Some(rejection) => ServerAnswer::Rejected(rejection),
-            None => ServerAnswer::NotValidated(describe_failure(&RequestError::Refused(refusal))),
+            // Admission answers 403, too.
+            if response.status == StatusCode::FORBIDDEN {
+                for verb in write.verb.permissions(live.is_some()) {
+                    if !self.is_allowed(endpoint, verb).await {
+                        return ServerAnswer::NotValidated(NotValidated::Forbidden);
+                    }
+                }
+            }
+            let transfers = write.verb == WriteVerb::Apply(Force::OwnFields);
+            let transferred = transfers.then_some(write.manager.as_str());
+            return match refusal::classify(&endpoint.id, &response, transferred) {
+                Refusal::Rejected(rejection) => ServerAnswer::Rejected(rejection),
+                Refusal::TransferredConflict => {
+                    write.verb = WriteVerb::Apply(Force::All);
+                    continue;
+                }
+                Refusal::NotFound => ServerAnswer::NotValidated(NotValidated::NotFound),
+                Refusal::NoVerdict => {
+                    ServerAnswer::NotValidated(no_verdict(&RequestError::Refused(response)))
+                }
+            };
         }
     }
 
@@ -155,45 +214,9 @@ impl ApiReader {
 }
 
 /// Says why the server gave no verdict. Its own message may quote the object.
-fn describe_failure(fault: &RequestError) -> String {
-    match fault {
-        RequestError::Refused(refusal) => match refusal.status {
-            StatusCode::FORBIDDEN => "you lack the permission for a dry run".to_owned(),
-            StatusCode::NOT_FOUND => "the namespace does not exist yet".to_owned(),
-            status => format!("the server answers {status}"),
-        },
+fn no_verdict(fault: &RequestError) -> NotValidated {
+    NotValidated::NoVerdict(match fault {
+        RequestError::Refused(refusal) => format!("the server answers {}", refusal.status),
         _ => "the server does not answer".to_owned(),
-    }
-}
-
-/// Returns the rejection that a response means, or `None` if it is no verdict on the object.
-fn rejection(ObjectId { kind, name, .. }: &ObjectId, refusal: &ErrorResponse) -> Option<Rejection> {
-    let first = refusal.causes.iter().find(|it| !it.field.is_empty());
-    let (cause, why) = match (refusal.status.as_u16(), first) {
-        (409, Some(it)) if it.reason == "FieldManagerConflict" => {
-            let field = it.field.trim_start_matches('.');
-            (RejectionCause::Conflict, format!("has a {} in {field}", it.message))
-        }
-        (422, Some(it)) => {
-            let why = format!("is invalid: {}: {}", it.field, without_value(it));
-            (RejectionCause::of_field(kind, &it.field), why)
-        }
-        // `k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go`
-        (400, _) if refusal.message.contains("does not support dry run") => return None,
-        (400 | 403 | 422, _) => (RejectionCause::Denied, format!("is denied: {}", refusal.message)),
-        _ => return None,
-    };
-    Some(Rejection { why: sanitize(&format!("{kind} {name} {why}")), cause })
-}
-
-/// Returns the reason of a field error, whose message has the form `TYPE: VALUE: DETAIL`
-/// (`k8s.io/apimachinery/pkg/util/validation/field/errors.go`).
-fn without_value(cause: &StatusCause) -> &str {
-    let message = cause.message.as_str();
-    match cause.reason.as_str() {
-        "FieldValueForbidden" | "FieldValueRequired" => message.lines().next(),
-        "FieldValueInvalid" | "FieldValueTypeInvalid" => message.rsplit(": ").next(),
-        _ => message.split(':').next(),
-    }
-    .unwrap_or_default()
+    })
 }

@@ -11,7 +11,7 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotReadReason, Scope};
 
 use super::ApiReader;
-use super::decode::BufferedJson;
+use super::decode::{BufferedJson, MAX_OBJECT_BYTES};
 use super::fault::{ErrorResponse, MAX_RETRIES, RequestError};
 use super::paths::{list_path, percent_encode};
 
@@ -141,7 +141,10 @@ impl ApiReader {
         let mut attempt = 0;
         loop {
             let fault = match self
-                .send(ReadOnlyRequest::DryRun(dry_run), BufferedJson::<Value>::default())
+                .send(
+                    ReadOnlyRequest::DryRun(dry_run),
+                    BufferedJson::<Value>::with_limit(MAX_OBJECT_BYTES),
+                )
                 .await
             {
                 // Do not retry a rejection by the API server, because admission would repeat it.

@@ -54,6 +54,7 @@ pub use pods::*;
 pub use services::*;
 pub use start_times::*;
 pub use storage::*;
+pub(crate) use template_digest::RESTARTED_AT;
 pub use template_digest::{DigestedTemplate, TemplateDigest};
 pub use volumes::*;
 pub use workload_kind::WorkloadKind;

@@ -20,7 +20,7 @@ const UNKNOWN: &str = "unknown";
 /// The prefix of digests of [`Rule::Current`].
 const VERSION: &str = "v2:";
 
-const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
+pub(crate) const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
 /// Which fields are hashed. A manifest is hashed by the rule of the digest it is compared with.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -181,6 +181,9 @@ impl<'de> Deserialize<'de> for DigestedTemplate {
         let json = Value::deserialize(deserializer)?;
         let mut template =
             shared::from_parsed(|| PodTemplate::deserialize(&json)).map_err(D::Error::custom)?;
+        if let Some(time) = json["metadata"]["annotations"][RESTARTED_AT].as_str() {
+            time.clone_into(&mut template.metadata.restarted_at);
+        }
         if template.metadata.digest.value.is_empty() {
             template.metadata.digest.source = Some(Box::new(json));
         }
@@ -210,9 +213,31 @@ fn digest(rule: Rule, value: &Value, field: &str, image: &str) -> Option<u64> {
         _ if rule == Rule::Current && field == "pullPolicy" => {
             (value != default_pull_policy(image)).then(|| mix(0, value.to_string().as_bytes()))
         }
+        _ if matches!(field, "sizeLimit" | "divisor") => {
+            let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+            Some(mix(0, canonical_quantity(&text).unwrap_or(text).as_bytes()))
+        }
         Value::String(text) => Some(mix(0, text.as_bytes())),
         other => Some(mix(0, other.to_string().as_bytes())),
     }
+}
+
+/// Formats a whole quantity as the API server does, with the largest suffix of its kind that leaves
+/// no fraction (`k8s.io/apimachinery/pkg/api/resource/quantity.go`, CanonicalizeBytes).
+fn canonical_quantity(text: &str) -> Option<String> {
+    let (number, suffix) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
+    let (base, suffixes) = match suffix.ends_with('i') {
+        true => (1024_u128, ["", "Ki", "Mi", "Gi", "Ti", "Pi"]),
+        false => (1000, ["", "k", "M", "G", "T", "P"]),
+    };
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let power = u32::try_from(suffixes.iter().position(|it| *it == suffix)?).ok()?;
+    let scaled = format!("{whole}{fraction}").parse::<u128>().ok()?.checked_mul(base.pow(power))?;
+    let divisor = 10_u128.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+    let amount = Some(scaled / divisor).filter(|it| *it > 0 && scaled % divisor == 0)?;
+    let mut units = (0..).zip(suffixes).map(|(power, suffix)| (base.pow(power), suffix));
+    let (unit, suffix) = units.by_ref().filter(|(unit, _)| amount % unit == 0).last()?;
+    Some(format!("{}{suffix}", amount / unit))
 }
 
 /// Continues an FNV-1a hash, which is the same in every release and on every machine.
@@ -255,6 +280,16 @@ fn default_pull_policy(image: &str) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn quantities_get_their_largest_suffix() {
+        for (text, expected) in
+            [("2048Mi", "2Gi"), ("1.5Gi", "1536Mi"), ("1000M", "1G"), ("1", "1")]
+        {
+            assert_eq!(canonical_quantity(text).as_deref(), Some(expected));
+        }
+        assert_eq!(canonical_quantity("1m"), None);
+    }
 
     fn digest_of(container: &str, more: &str) -> TemplateDigest {
         let yaml = format!("{{spec: {{containers: [{{name: c, {container}}}], {more}}}}}");

@@ -14,6 +14,8 @@ slim! {
         labels: Shared<StringMap>,
         /// Not a field of the API: a checksum of what is dropped from a workload's template.
         digest: TemplateDigest,
+        /// The time of the last `kubectl rollout restart`; empty if there was none.
+        restarted_at: String,
     }
 
     /// A pod template.

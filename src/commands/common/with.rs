@@ -45,16 +45,17 @@ pub(super) async fn read_cluster(
     namespace_applies_to_commands: bool,
 ) -> Result<Snapshot, Failure> {
     let (reader, mut snapshot) = all_kinds::read_and_keep_reader(connection).await?;
-    let upgrades = what_if::dry_run_helm(changes, connection, snapshot.context.as_deref()).await;
-    Arc::make_mut(&mut snapshot.change_lookups).upgrades =
-        upgrades.map_err(|why| Failure::usage(why, None))?;
+    let by_flag = invocation(&snapshot, connection).with_default_command_namespace();
+    let upgrades = what_if::dry_run_helm(changes, connection, &snapshot, by_flag.namespace()).await;
+    let upgrades = upgrades.map_err(|why| Failure::usage(why, None))?;
+    // The admin of a release's namespace cannot list the whole cluster.
+    let namespaces = upgrades.values().map(|it| it.namespace.clone()).collect();
+    all_kinds::read_forbidden_kinds(&reader, &mut snapshot, &namespaces).await?;
+    Arc::make_mut(&mut snapshot.change_lookups).upgrades = upgrades;
     if asks_server {
-        let mut invocation = invocation(&snapshot, connection);
-        if namespace_applies_to_commands {
-            invocation = invocation.with_default_command_namespace();
-        }
-        let answers = invocation.ask_server(&reader, &snapshot, changes).await;
-        Arc::make_mut(&mut snapshot.change_lookups).answers = answers;
+        let invocation =
+            if namespace_applies_to_commands { by_flag } else { invocation(&snapshot, connection) };
+        snapshot.change_lookups = invocation.ask_server(&reader, &snapshot, changes).await.into();
     }
     Ok(snapshot)
 }

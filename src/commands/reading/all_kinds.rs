@@ -48,27 +48,10 @@ pub(crate) async fn read_and_keep_reader(
 ) -> Result<(ApiReader, Snapshot), Failure> {
     let all: Vec<_> = common_kinds().map(|kind| (kind, Scope::Cluster)).collect();
     let (reader, mut snapshot) = connect_and_read(connection, &all).await?;
-    let forbidden: Vec<Kind> = Kind::ALL
-        .iter()
-        .copied()
-        .filter(|kind| kind.info().namespaced)
-        .filter(|kind| {
-            let mut coverage = snapshot.objects.coverage(*kind);
-            coverage.any(|(_, outcome)| {
-                matches!(outcome, Err(NotRead { reason: NotReadReason::Forbidden, .. }))
-            })
-        })
-        .collect();
     let mut namespaces: BTreeSet<String> = extension_namespaces(&snapshot);
     namespaces.insert(fallback_namespace(connection));
     namespaces.extend(snapshot.pods.loaded().iter().map(|pod| pod.metadata.namespace.to_string()));
-    let per_namespace: Vec<_> = forbidden
-        .iter()
-        .flat_map(|kind| {
-            namespaces.iter().map(|namespace| (*kind, Scope::Namespace(namespace.clone())))
-        })
-        .collect();
-    reader.read(&per_namespace, &mut snapshot).await?;
+    read_forbidden_kinds(&reader, &mut snapshot, &namespaces).await?;
     control_plane::read_installer_data(&reader, &mut snapshot).await?;
     let nodes: Vec<String> =
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
@@ -84,4 +67,26 @@ pub(crate) async fn read_and_keep_reader(
     }
     print_request_stats(&reader);
     Ok((reader, snapshot))
+}
+
+/// Lists the kinds that are forbidden cluster-wide in each namespace that was not tried yet.
+///
+/// # Errors
+/// Same as [`read`].
+pub(crate) async fn read_forbidden_kinds(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+    namespaces: &BTreeSet<String>,
+) -> Result<(), Failure> {
+    let mut lists = Vec::new();
+    for kind in Kind::ALL.iter().copied().filter(|kind| kind.info().namespaced) {
+        let tried = Vec::from_iter(snapshot.objects.coverage(kind));
+        let is_forbidden = tried.iter().any(|(_, outcome)| {
+            matches!(outcome, Err(NotRead { reason: NotReadReason::Forbidden, .. }))
+        });
+        let scopes = namespaces.iter().cloned().map(Scope::Namespace);
+        let scopes = scopes.filter(|scope| is_forbidden && tried.iter().all(|it| it.0 != scope));
+        lists.extend(scopes.map(|scope| (kind, scope)));
+    }
+    Ok(reader.read(&lists, snapshot).await?)
 }

@@ -216,7 +216,16 @@ fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Resu
         }
         pods::set_replicas(new, key, within_autoscaler_bounds(new, key, after));
     }
-    match desired_replicas(new, key) > before.max(MAX_REPLICAS) {
+    check_replica_limit(old, new, key)
+}
+
+/// Fails if a workload gets more replicas than are simulated.
+pub(crate) fn check_replica_limit(
+    old: &Snapshot,
+    new: &Snapshot,
+    key: &WorkloadKey,
+) -> Result<(), String> {
+    match desired_replicas(new, key) > desired_replicas(old, key).max(MAX_REPLICAS) {
         true => Err(format!(
             "{} would have more than {MAX_REPLICAS} replicas, which is not simulated",
             key.name

@@ -14,7 +14,7 @@ pub(crate) fn normalize_spec(value: &Value) -> Value {
         Value::Object(fields) => {
             let set = fields.iter().filter(|(field, value)| !is_default(field, value));
             let canonical = set.map(|(field, value)| match (field.as_str(), value.as_object()) {
-                ("requests" | "limits", Some(amounts)) => {
+                ("requests" | "limits" | "overhead", Some(amounts)) => {
                     let amounts = amounts
                         .iter()
                         .map(|(name, it)| (name, format!("{:?}", parse_quantity(it))));

@@ -31,7 +31,9 @@ use crate::kubernetes::scheduling::{SpreadCounts, depends_on_other_pods};
 use super::frequency::Frequency;
 
 pub(crate) use model::Simulator;
-pub(crate) use plan::{Replaces, Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
+pub(crate) use plan::{
+    PodDeletion, Replaces, Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash,
+};
 pub(crate) use run::likely_seed;
 pub(crate) use stall::Stall;
 
@@ -52,6 +54,8 @@ pub(crate) struct Prediction<'a> {
     pub rollouts: Vec<Predicted>,
     pub outages: Vec<ServiceOutage<'a>>,
     pub gaps: BTreeSet<Gap>,
+    /// Whether a new pod may have to wait for room.
+    pub is_contended: bool,
 }
 
 /// The results of all runs of one rollout. Counts are of Ready pods.
@@ -136,7 +140,7 @@ impl<'a> Simulator<'a> {
         };
         let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
         let mut results = vec![Vec::new(); plans.len()];
-        let mut endpoints = Vec::new();
+        let (mut endpoints, mut is_contended) = (Vec::new(), false);
         // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
         let mut templates = plans.iter().map(|plan| &plan.template.spec);
         let mut contended =
@@ -147,6 +151,7 @@ impl<'a> Simulator<'a> {
             }
             let run = GroupRun::simulate(&model, seed);
             contended |= run.contended;
+            is_contended |= run.contended;
             for (index, results) in results.iter_mut().enumerate() {
                 results.push(run.result(index));
             }
@@ -165,6 +170,7 @@ impl<'a> Simulator<'a> {
             outages: outages.collect(),
             rollouts: plans.iter().zip(results).filter_map(summarize).collect(),
             gaps: model.gaps.take(),
+            is_contended,
         }
     }
 

@@ -576,6 +576,7 @@ fn never_ready(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<String> {
     readiness::gate_controller_down(snapshot, &plan.template.spec)
         .or_else(|| readiness::container_config_error(siblings))
         .map(|it| it.reason)
+        .or_else(|| plan.rollout.missing.clone())
 }
 
 fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoubt> {

@@ -48,6 +48,15 @@ pub(crate) enum Replaces {
     All,
 }
 
+/// The reason why Helm deletes all pods of a workload, whatever its strategy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PodDeletion {
+    /// The workload is a hook.
+    Hook,
+    /// `--recreate-pods`.
+    Flag,
+}
+
 /// A request to replace the pods of a workload.
 #[derive(Clone, Debug)]
 pub(crate) struct Rollout {
@@ -59,6 +68,9 @@ pub(crate) struct Rollout {
     pub replaces: Replaces,
     /// How long a new pod takes to become Ready. It affects only the timeline.
     pub startup_seconds: Option<u64>,
+    pub deleted_by: Option<PodDeletion>,
+    /// The clause that says which Secret or ConfigMap the new pods lack.
+    pub missing: Option<String>,
 }
 
 /// An update strategy, with percentages resolved to pods.
@@ -169,7 +181,8 @@ impl Rollout {
 
     /// Builds the rollout of a changed template, or of a new workload.
     pub(crate) fn update(previous: Option<Workload>, workload: Workload) -> Self {
-        Self { workload, previous, replaces: Replaces::All, startup_seconds: None }
+        let (startup_seconds, deleted_by, missing) = Default::default();
+        Self { workload, previous, replaces: Replaces::All, startup_seconds, deleted_by, missing }
     }
 
     /// Builds the wait for the additional replicas of a workload, whose pods must already exist.
@@ -197,6 +210,7 @@ impl Rollout {
         let wanted = i64::try_from(replicas).unwrap_or(0);
         match (&self.workload, strategy.kind.as_str()) {
             _ if !self.replaces_pods() => Strategy::ScaleUp,
+            _ if self.deleted_by.is_some() => Strategy::Recreate,
             _ if self.workload.is_paused() => Strategy::Paused,
             (Workload::Deployment(it), _) => {
                 surge::fenceposts(it).map_or(Strategy::Recreate, |(surge, unavailable)| {

@@ -1,26 +1,24 @@
-//! Runs the user's `helm upgrade` as a dry run. The command may hold passwords, so no error from
-//! this module repeats its values.
+//! Parses the user's `helm upgrade`, and builds the commands that run instead of it. The command
+//! may hold passwords, so no error from this module repeats its values.
 
+use std::fs::File;
+use std::io::Read;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::time::Duration;
 
-use serde_json::Value;
-use tokio::process::Command;
-
-use crate::cluster::change_lookups::{HelmOptions, HelmUpgrade};
+use crate::cluster::change_lookups::{HelmOptions, Readiness};
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::connect::sanitize;
-use crate::simulation::apply::edit::array_items;
+use crate::text::duration::parse_go_duration;
+use crate::what_if::input::MAX_BYTES;
 
-use super::output;
+use super::flags::{self, Argument, REMOVE_DRY_RUN, Treatment};
+use super::mask;
 
 /// It must directly follow `upgrade`. Further back, a flag that lacks its value would take it as
 /// that, and Helm would really upgrade.
 const DRY_RUN: &str = "--dry-run=server";
 
-/// Flags whose values are replaced in Helm's errors.
-const SECRET_FLAGS: [&str; 6] =
-    ["--set", "--set-string", "--set-json", "--set-literal", "--password", "--kube-token"];
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Returns whether a line runs Helm, under a name such as `helm`, `helm3` or `/opt/helm`.
 pub(in crate::what_if) fn is_helm(line: &str) -> bool {
@@ -35,7 +33,7 @@ pub(in crate::what_if) fn is_helm(line: &str) -> bool {
 pub(in crate::what_if) struct HelmCommand {
     program: String,
     /// All arguments except `upgrade`.
-    args: Vec<String>,
+    args: Vec<Argument>,
 }
 
 /// Returns whether a shell would do more with a line than split it into words.
@@ -61,43 +59,150 @@ impl HelmCommand {
         if needs_shell(line) {
             return Err("no shell runs it, so write out variables and ~, and remove pipes".into());
         }
-        let mut words = shlex::split(line).ok_or("a quote is not closed")?.into_iter();
-        let (program, mut args) = (words.next().unwrap_or_default(), Vec::from_iter(words));
-        // Global flags, each with at most one value, may precede the subcommand.
-        let is_flag = |at: usize| args[at].starts_with('-');
-        let subcommand = args.iter().position(|it| it == "upgrade");
-        let subcommand =
-            subcommand.filter(|end| (0..*end).all(|at| is_flag(at) || at > 0 && is_flag(at - 1)));
-        args.remove(subcommand.ok_or("only `helm upgrade` is supported, also with --install")?);
-        let command = Self { program, args };
-        // Of two such flags, the last one wins.
-        if command.args.iter().any(|it| it.starts_with("--dry-run")) {
-            return Err("remove --dry-run; the command always runs as a dry run".to_owned());
+        let words = shlex::split(line).ok_or("a quote is not closed")?;
+        // Of two such flags, the last one wins. An unknown flag could hide one from the parser.
+        if words.iter().any(|it| it.starts_with("--dry-run")) {
+            return Err(REMOVE_DRY_RUN.to_owned());
         }
-        let has_stdin = |list: &str| list.split(',').any(|it| it == "-" || it == "/dev/stdin");
-        if command.values("--values").chain(command.values("-f")).any(has_stdin) {
+        let mut words = words.into_iter();
+        let (program, mut args) = (words.next().unwrap_or_default(), flags::parse(words)?);
+        let subcommand = args.iter().position(|it| matches!(it, Argument::Positional(_)));
+        let subcommand = subcommand.filter(|at| args[*at].to_word() == "upgrade");
+        args.remove(subcommand.ok_or("only `helm upgrade` is supported, also with --install")?);
+        for argument in &args {
+            if let Argument::Flag(flag, _) = argument
+                && let Treatment::Refused(why) = flag.treatment
+            {
+                return Err(why.to_owned());
+            }
+        }
+        let command = Self { program, args };
+        if command.files().any(|(_, path)| path == "-" || path == "/dev/stdin") {
             return Err("Helm cannot read standard input here; put the values in a file".into());
         }
         Ok(command)
     }
 
-    /// Returns the values of a flag, given as `FLAG VALUE` or as `FLAG=VALUE`.
-    fn values(&self, flag: &'static str) -> impl Iterator<Item = &str> {
-        self.args.iter().enumerate().filter_map(move |(at, it)| match it.strip_prefix(flag)? {
-            "" => self.args.get(at + 1).map(String::as_str),
-            attached if !flag.starts_with("--") => Some(attached.trim_start_matches('=')),
-            attached => attached.strip_prefix('='),
+    pub(super) fn program(&self) -> &str {
+        &self.program
+    }
+
+    /// Returns the value of each use of a flag. A switch without one is `true`.
+    fn values(&self, name: &'static str) -> impl Iterator<Item = &str> {
+        self.args.iter().filter_map(move |argument| match argument {
+            Argument::Flag(flag, value) if flag.name == name => value.as_deref().or(Some("true")),
+            _ => None,
         })
     }
 
-    fn is_set(&self, flag: &str) -> bool {
-        let rest = self.args.iter().filter_map(|it| it.strip_prefix(flag));
-        let last = rest.rev().find(|it| it.is_empty() || it.starts_with('='));
-        last.is_some_and(|it| !matches!(it.to_lowercase().as_str(), "=false" | "=f" | "=0"))
+    fn is_set(&self, name: &'static str) -> bool {
+        self.values(name).last().is_some_and(|it| !is_false(it))
+    }
+
+    /// Returns the files of values, each with whether it is YAML.
+    fn files(&self) -> impl Iterator<Item = (bool, String)> {
+        let yaml = self.values("values").flat_map(|it| it.split(',')).map(|it| (true, it.into()));
+        yaml.chain(self.values("set-file").flat_map(mask::assigned_values).map(|it| (false, it)))
+    }
+
+    pub(super) fn release_name(&self) -> Option<&str> {
+        self.args.iter().find_map(|argument| match argument {
+            Argument::Positional(word) if word != "--" => Some(word.as_str()),
+            _ => None,
+        })
+    }
+
+    pub(super) fn namespace(&self) -> Option<&str> {
+        self.values("namespace").last()
+    }
+
+    pub(super) fn labels(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.values("labels").flat_map(|it| it.split(',')).filter_map(|it| it.split_once('='))
+    }
+
+    /// Returns whether Helm installs the `crds` directories if the release does not exist.
+    pub(super) fn installs_definitions(&self) -> bool {
+        self.is_set("install") && !self.is_set("skip-crds")
+    }
+
+    pub(super) fn disables_server_side(&self) -> bool {
+        self.values("server-side").last().is_some_and(is_false)
+    }
+
+    /// Returns the names of the flags that the prediction does not cover.
+    pub(super) fn unchecked_flags(&self) -> impl Iterator<Item = String> {
+        self.args.iter().filter_map(|argument| match argument {
+            Argument::Unknown(word) if word.starts_with("--") => {
+                word.split('=').next().map(Into::into)
+            }
+            Argument::Unknown(word) => Some(word.chars().take(2).collect()),
+            Argument::Flag(..) | Argument::Positional(_) => None,
+        })
+    }
+
+    pub(super) fn options(&self, is_helm4: bool) -> HelmOptions {
+        let rolls_back = self.is_set("atomic") || self.is_set("rollback-on-failure");
+        let strategy = self.values("wait").last().filter(|it| !is_false(it) && *it != "hookOnly");
+        let is_legacy = !is_helm4 || strategy == Some("legacy");
+        let readiness = if is_legacy { Readiness::Legacy } else { Readiness::Watcher };
+        let timeout = self.values("timeout").last().and_then(parse_go_duration);
+        HelmOptions {
+            force_conflicts: self.is_set("force-conflicts"),
+            force_replace: self.is_set("force-replace") || self.is_set("force"),
+            no_hooks: self.is_set("no-hooks"),
+            create_namespace: self.is_set("create-namespace"),
+            recreate_pods: self.is_set("recreate-pods"),
+            wait: (strategy.is_some() || rolls_back).then_some(readiness),
+            wait_for_jobs: self.is_set("wait-for-jobs"),
+            timeout: timeout.unwrap_or(DEFAULT_TIMEOUT),
+            rolls_back,
+            cleans_up: self.is_set("cleanup-on-fail"),
+            is_helm4,
+        }
+    }
+
+    /// Returns the values of the command and of its local files.
+    pub(super) fn values_to_mask(&self) -> Vec<String> {
+        let all = |names: [&'static str; 2]| names.into_iter().flat_map(|it| self.values(it));
+        let mut values = Vec::from_iter(all(["password", "kube-token"]).map(str::to_owned));
+        values.extend(all(["set", "set-string"]).flat_map(mask::assigned_values));
+        values.extend(self.values("set-json").flat_map(mask::json_values));
+        let literals = self.values("set-literal").filter_map(|it| it.split_once('='));
+        values.extend(literals.map(|(_, value)| value.to_owned()));
+        for (is_yaml, path) in self.files() {
+            let Some(text) = read_regular_file(&path) else { continue };
+            values.extend(if is_yaml { mask::yaml_values(&text) } else { vec![text] });
+        }
+        values
+    }
+
+    /// Returns the arguments of the dry run.
+    pub(super) fn dry_run_args(&self, connection: &[String]) -> Vec<String> {
+        let first = ["upgrade", DRY_RUN, "--output=json"];
+        self.args_after(&first, connection, |it| it != Treatment::Dropped)
+    }
+
+    /// Returns the arguments that render the chart and its `crds` without a cluster.
+    pub(super) fn template_args(&self, flags: &[String]) -> Vec<String> {
+        self.args_after(&["template", "--include-crds"], flags, |it| it == Treatment::Renders)
+    }
+
+    fn args_after(
+        &self,
+        first: &[&str],
+        flags: &[String],
+        keeps: fn(Treatment) -> bool,
+    ) -> Vec<String> {
+        let own = self.args.iter().filter(|argument| match argument {
+            Argument::Flag(flag, _) => keeps(flag.treatment),
+            Argument::Unknown(_) | Argument::Positional(_) => true,
+        });
+        let first = first.iter().map(|it| (*it).to_owned());
+        first.chain(flags.iter().cloned()).chain(own.map(Argument::to_word)).collect()
     }
 
     /// Returns the flags with which Helm reaches the cluster that the plugin read.
-    fn connection_args(
+    pub(super) fn connection_args(
         &self,
         flags: &ConnectionFlags,
         context: Option<&str>,
@@ -106,9 +211,9 @@ impl HelmCommand {
         let used = kubeconfig.clone().or_else(|| std::env::var_os("KUBECONFIG").map(PathBuf::from));
         let used = used.and_then(|it| it.canonicalize().ok());
         let is_other = |path: &str| used.is_none() || Path::new(path).canonicalize().ok() != used;
-        if self.values("--kubeconfig").any(is_other)
-            || self.values("--kube-context").any(|it| Some(it) != context)
-            || self.values("--kube-apiserver").any(|it| Some(it) != flags.server.as_deref())
+        if self.values("kubeconfig").any(is_other)
+            || self.values("kube-context").any(|it| Some(it) != context)
+            || self.values("kube-apiserver").any(|it| Some(it) != flags.server.as_deref())
         {
             return Err("it names another cluster; give --kubeconfig and --context to the plugin \
                 instead, which passes them on"
@@ -134,63 +239,91 @@ impl HelmCommand {
         let passed = passed.into_iter().chain(groups);
         Ok(passed.filter_map(|(flag, value)| Some(format!("{flag}={}", value?))).collect())
     }
-
-    /// Runs the upgrade as a dry run, and fetches the manifest that it replaces.
-    pub(in crate::what_if) async fn dry_run(
-        &self,
-        flags: &ConnectionFlags,
-        context: Option<&str>,
-    ) -> Result<HelmUpgrade, String> {
-        let connection = self.connection_args(flags, context)?;
-        let run = |first: &[&str], last: &[String]| {
-            let mut command = Command::new(&self.program);
-            command.args(first).args(&connection).args(last).env_remove("HELM_KUBEAPISERVER");
-            command.envs(flags.token.iter().map(|token| ("HELM_KUBETOKEN", token)));
-            self.run(command)
-        };
-        let output = run(&["upgrade", DRY_RUN, "--output=json"], &self.args).await?;
-        let mut previous_manifest = String::new();
-        if let Some(release) = output::parse(&output)?.releases.pop().filter(|it| !it.is_install) {
-            let name = [format!("--namespace={}", release.namespace), "--".into(), release.name];
-            let history = run(&["history", "--output=json"], &name).await?;
-            let revision = format!("--revision={}", replaced_revision(&history)?);
-            previous_manifest = run(&["get", "manifest", &revision], &name).await?;
-        }
-        let options = HelmOptions {
-            force_conflicts: self.is_set("--force-conflicts"),
-            force_replace: self.is_set("--force-replace") || self.is_set("--force"),
-            no_hooks: self.is_set("--no-hooks"),
-            create_namespace: self.is_set("--create-namespace"),
-        };
-        Ok(HelmUpgrade { output, previous_manifest, options })
-    }
-
-    async fn run(&self, mut command: Command) -> Result<String, String> {
-        let output = command.stdin(Stdio::null()).kill_on_drop(true).output().await;
-        let output = output.map_err(|error| {
-            format!("cannot run {}: {error}; install Helm 3.13 or later", self.program)
-        })?;
-        if output.status.success() {
-            return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
-        }
-        let errors = String::from_utf8_lossy(&output.stderr);
-        let mut error = errors.split_once("Error: ").map_or(&*errors, |(_, it)| it).to_owned();
-        let values = SECRET_FLAGS.into_iter().flat_map(|flag| self.values(flag));
-        let values = values
-            .flat_map(|it| it.split(','))
-            .map(|it| it.split_once('=').map_or(it, |(_, it)| it));
-        // A short value, such as `3`, is no secret, and would match all over the message.
-        for value in values.filter(|it| it.len() > 3) {
-            error = error.replace(value, "…");
-        }
-        Err(format!("Helm fails: {}", sanitize(&error)))
-    }
 }
 
-/// Returns the last deployed revision, or else the last one (`pkg/action/upgrade.go`).
-fn replaced_revision(history: &str) -> Result<u64, String> {
-    let history: Value = serde_json::from_str(history).unwrap_or_default();
-    let revisions = array_items(&history).iter();
-    let last = revisions.map(|it| (it["status"] == "deployed", it["revision"].as_u64())).max();
-    last.and_then(|(_, it)| it).ok_or_else(|| "`helm history` printed no revision".to_owned())
+/// Follows Go's `strconv.ParseBool`.
+fn is_false(value: &str) -> bool {
+    matches!(value.to_lowercase().as_str(), "false" | "f" | "0")
+}
+
+/// Reads a file, unless it is a pipe that only Helm may consume.
+fn read_regular_file(path: &str) -> Option<String> {
+    let file = Path::new(path).is_file().then(|| File::open(path))?.ok()?;
+    let mut text = String::new();
+    file.take(MAX_BYTES).read_to_string(&mut text).ok()?;
+    Some(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn command(flags: &str) -> Result<HelmCommand, String> {
+        HelmCommand::parse(&format!("helm upgrade app ./chart {flags}"))
+    }
+
+    #[test]
+    fn the_dry_run_flag_directly_follows_the_subcommand() {
+        let command = HelmCommand::parse("helm -n upgrade upgrade app ./chart --new").unwrap();
+        assert_eq!(
+            command.dry_run_args(&["--kube-context=a".to_owned()]).join(" "),
+            "upgrade --dry-run=server --output=json --kube-context=a --namespace=upgrade app ./chart --new"
+        );
+    }
+
+    #[test]
+    fn the_users_dry_run_flag_is_refused() {
+        for flags in
+            ["--dry-run", "--dry-run=none", "--description --dry-run=server", "'--dry-run'=false"]
+        {
+            assert_eq!(command(flags).unwrap_err(), REMOVE_DRY_RUN, "{flags}");
+        }
+    }
+
+    #[test]
+    fn other_subcommands_and_shell_syntax_are_refused() {
+        for line in [
+            "helm uninstall upgrade",
+            "helm --debug install upgrade ./chart",
+            "helm upgrade app ./chart; helm uninstall app",
+            "helm upgrade app $CHART",
+            "helm upgrade app ./chart -if -",
+            "helm upgrade app ./chart --hide-secret",
+        ] {
+            assert!(HelmCommand::parse(line).is_err(), "{line}");
+        }
+    }
+
+    #[test]
+    fn the_users_output_format_is_dropped() {
+        let args = command("-io yaml --output=table").unwrap().dry_run_args(&[]);
+        assert_eq!(args[2..], ["--output=json", "app", "./chart", "--install"]);
+    }
+
+    #[test]
+    fn a_template_gets_only_the_flags_that_render() {
+        let args = command("-i --set a=1 --atomic --history-max 2").unwrap().template_args(&[]);
+        assert_eq!(args, ["template", "--include-crds", "app", "./chart", "--set=a=1"]);
+    }
+
+    #[test]
+    fn helm_waits_with_wait_or_a_rollback() {
+        for (flags, is_helm4, expected) in [
+            ("--timeout 1s", true, None),
+            ("--wait=false", false, None),
+            ("--wait=hookOnly", true, None),
+            ("--atomic", false, Some(Readiness::Legacy)),
+            ("--wait=legacy", true, Some(Readiness::Legacy)),
+            ("--wait", true, Some(Readiness::Watcher)),
+            ("--wait=hookOnly --rollback-on-failure", true, Some(Readiness::Watcher)),
+        ] {
+            assert_eq!(command(flags).unwrap().options(is_helm4).wait, expected, "{flags}");
+        }
+    }
+
+    #[test]
+    fn an_unknown_flag_is_named_without_its_value() {
+        let command = command("--wait --new=hunter2 -zhunter2").unwrap();
+        assert_eq!(Vec::from_iter(command.unchecked_flags()), ["--new", "-z"]);
+    }
 }

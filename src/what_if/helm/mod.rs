@@ -2,19 +2,28 @@
 //! deletes.
 
 pub(super) mod command;
+pub(super) mod dry_run;
+pub(super) mod flags;
+mod mask;
 pub(super) mod output;
+mod process;
 
 use serde_json::{Value, json};
 
-use crate::cluster::change_lookups::{HelmOptions, ObjectId};
+use crate::cluster::change_lookups::{
+    HelmOptions, ObjectId, Presence, RESOURCE_POLICY, Rejection, RejectionCause, UncheckedPart,
+};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
 use crate::cluster::snapshot::Snapshot;
-use crate::simulation::apply::edit::{ObjectEdit, str_or_empty};
+use crate::document::gap::Gap;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::apply::edit::str_or_empty;
+
+use super::deletions;
 
 const RELEASE_NAME: &str = "meta.helm.sh/release-name";
 const RELEASE_NAMESPACE: &str = "meta.helm.sh/release-namespace";
-const RESOURCE_POLICY: &str = "helm.sh/resource-policy";
 
 /// A release that a change installs or upgrades.
 #[derive(Clone, Debug, Default)]
@@ -26,20 +35,23 @@ pub(super) struct Release {
     pub applies_on_server: Option<bool>,
     /// The objects of the manifest that it replaces, if they are known.
     pub previous: Option<Vec<Value>>,
+    /// The objects in `crds` that Helm installs first.
+    pub definitions: Vec<Value>,
     pub options: HelmOptions,
-}
-
-/// Returns whether two objects are the same. A cluster-scoped one may have a default namespace.
-pub(super) fn is_same_object(one: &ObjectId, other: &ObjectId) -> bool {
-    (&one.name, &one.kind, &one.group) == (&other.name, &other.kind, &other.group)
-        && (one.namespace == other.namespace
-            || one.namespace.is_empty()
-            || other.namespace.is_empty())
+    /// The values that the user supplied.
+    values: Vec<String>,
+    storage_error: Option<&'static str>,
+    unchecked: Vec<UncheckedPart>,
 }
 
 /// Returns whether an object belongs to any release.
 pub(super) fn is_managed(object: &Value) -> bool {
     object["metadata"]["annotations"][RELEASE_NAME].is_string()
+}
+
+/// Like [`is_managed`], for an object of a snapshot.
+pub(super) fn is_managed_meta(meta: &Meta) -> bool {
+    meta.annotations.contains_key(RELEASE_NAME)
 }
 
 impl Release {
@@ -65,55 +77,91 @@ impl Release {
 
     /// Returns the previous manifest of an object.
     pub(super) fn previous_manifest(&self, id: &ObjectId) -> Option<&Value> {
-        self.previous.iter().flatten().find(|it| is_same_object(&ObjectId::of(it), id))
+        self.previous.iter().flatten().find(|it| ObjectId::of(it).is_same(id))
     }
 
-    fn had(&self, id: &ObjectId, meta: &Meta) -> bool {
-        let namespace = meta.annotations.get_str(RELEASE_NAMESPACE).unwrap_or(&meta.namespace);
-        match self.previous {
-            Some(_) => self.previous_manifest(id).is_some(),
-            // ReplicaSets inherit the annotations of their Deployment.
-            None => {
-                meta.annotations.get_str(RELEASE_NAME) == Some(&self.name)
-                    && namespace == self.namespace
-                    && meta.controller().is_none()
-                    && !self.is_install
-            }
+    pub(super) fn key(&self) -> WorkloadKey {
+        WorkloadKey::new("Release", &self.namespace, &self.name)
+    }
+
+    /// Removes the user's values from a message. The name of the object stays.
+    pub(super) fn mask(&self, key: &WorkloadKey, message: &str) -> String {
+        let name = format!("{} {} ", key.kind, key.name);
+        match message.strip_prefix(&name) {
+            Some(rest) => name + &mask::mask(rest, &self.values),
+            None => mask::mask(message, &self.values),
         }
     }
 
-    /// Returns the deletions of the objects that only the previous manifest has
-    /// (`pkg/kube/client.go`, update). `kept` are the objects of the new one.
-    pub(super) fn deletions(&self, snapshot: &Snapshot, kept: &[ObjectId]) -> Vec<ObjectEdit> {
-        let mut edits = Vec::new();
-        for kind in Kind::ALL.iter().copied() {
-            for meta in snapshot.objects.metas(kind) {
-                if !meta.annotations.contains_key(RELEASE_NAME)
-                    || meta.annotations.get_str(RESOURCE_POLICY) == Some("keep")
-                {
-                    continue;
-                }
-                let id = ObjectId {
-                    group: kind.info().group.to_owned(),
-                    kind: kind.info().kind.to_owned(),
-                    namespace: meta.namespace.to_string(),
-                    name: meta.name.clone(),
-                };
-                if self.had(&id, meta) && !kept.iter().any(|it| is_same_object(it, &id)) {
-                    let ObjectId { namespace, name, .. } = id;
-                    edits.push(ObjectEdit { kind, namespace, name, object: None });
-                }
-            }
-        }
-        edits
+    /// Returns why Helm fails by itself, although its dry run passes (`pkg/kube/client.go`, Update).
+    pub(super) fn failure(&self) -> Option<Rejection> {
+        let HelmOptions { force_replace, force_conflicts, .. } = self.options;
+        let (cause, why) = match (self.storage_error, self.applies_on_server) {
+            (Some(why), _) => (RejectionCause::HelmStorage, why),
+            _ if self.is_install => return None,
+            (_, Some(true)) if force_replace => (
+                RejectionCause::HelmFlag,
+                "is applied on the server, where --force-replace and --force are not allowed",
+            ),
+            (_, Some(false)) if force_conflicts => (
+                RejectionCause::HelmFlag,
+                "is applied by the client, where --force-conflicts is not allowed",
+            ),
+            _ => return None,
+        };
+        Some(Rejection::new(cause, format!("release {} {why}", self.name)))
     }
 
-    /// Returns the objects of the previous manifest that Helm deletes, of any kind.
-    pub(super) fn dropped<'a>(&'a self, kept: &'a [ObjectId]) -> impl Iterator<Item = &'a Value> {
+    /// Returns a gap for each part of the command that was not checked.
+    pub(super) fn gaps(&self) -> impl Iterator<Item = Gap> {
+        self.unchecked.iter().filter_map(|part| {
+            let (what, why) = match part {
+                UncheckedPart::Flag(flag) => return flags::coverage(flag).gap().cloned(),
+                UncheckedPart::Rendering => (
+                    "what the chart renders once its definitions exist",
+                    "Helm's dry run needs the definitions in crds/; apply them first for a full answer",
+                ),
+                UncheckedPart::Definitions => {
+                    ("the definitions in the chart's crds/", "`helm template` fails for this chart")
+                }
+            };
+            Some(Gap::undecided(what, why).decisive())
+        })
+    }
+
+    /// Returns the objects that only the previous manifest has. `kept` are those of the new one.
+    pub(super) fn dropped(&self, kept: &[ObjectId]) -> impl Iterator<Item = &Value> {
         self.previous.iter().flatten().filter(|object| {
             let id = ObjectId::of(object);
-            object["metadata"]["annotations"][RESOURCE_POLICY] != "keep"
-                && !kept.iter().any(|it| is_same_object(it, &id))
+            !kept.iter().any(|it| it.is_same(&id))
         })
+    }
+
+    /// Returns the objects that the upgrade deletes (`pkg/kube/client.go`, update). Only the live
+    /// object's policy protects it, so the manifest counts only if that was not read.
+    pub(super) fn deletions(&self, snapshot: &Snapshot, kept: &[ObjectId]) -> Vec<ObjectId> {
+        if self.previous.is_none() {
+            let marked = Kind::ALL.iter().flat_map(|kind| {
+                let metas = snapshot.objects.metas(*kind).filter(|meta| self.may_delete(meta));
+                metas.map(|meta| deletions::id_of(*kind, meta))
+            });
+            return marked.filter(|id| !kept.iter().any(|it| it.is_same(id))).collect();
+        }
+        let deleted = self.dropped(kept).filter(|object| {
+            let live = deletions::presence(snapshot, &ObjectId::of(object));
+            live.unwrap_or(Presence::of(Some(object))) == Presence::Present
+        });
+        deleted.map(ObjectId::of).collect()
+    }
+
+    /// Returns whether an object's annotations tie it to the release, and do not protect it.
+    fn may_delete(&self, meta: &Meta) -> bool {
+        let annotation = |name| meta.annotations.get_str(name);
+        annotation(RELEASE_NAME) == Some(&self.name)
+            && annotation(RELEASE_NAMESPACE).unwrap_or(&meta.namespace) == self.namespace
+            && annotation(RESOURCE_POLICY) != Some("keep")
+            // ReplicaSets inherit the annotations of their Deployment.
+            && meta.controller().is_none()
+            && !self.is_install
     }
 }

@@ -3,14 +3,18 @@
 //!
 //! Charts contain Secrets, so no error from this module quotes its input.
 
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use serde_saphyr::options::DuplicateKeyPolicy;
 
-use crate::cluster::change_lookups::HelmUpgrade;
+use crate::cluster::change_lookups::{HelmUpgrade, ObjectId};
+use crate::cluster::files::exceeded_limit;
+use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
+use crate::what_if::definitions;
 use crate::what_if::input::Input;
 
-use super::Release;
+use super::{Release, mask};
 
 /// Lines that Helm prints between the manifests of several charts.
 const HELM_MESSAGES: [&str; 4] = ["Pulled: ", "Digest: ", "WARNING: ", "Release \""];
@@ -37,9 +41,24 @@ pub(in crate::what_if) fn parse_upgrade(upgrade: &HelmUpgrade) -> Result<Input, 
     let mut previous = parse_objects(&upgrade.previous_manifest, 0)?;
     previous.iter_mut().for_each(|object| release.adopt(object));
     (release.previous, release.options) = (Some(previous), upgrade.options);
+    // After `helm uninstall --keep-history`, an install has a later revision.
+    release.is_install |= upgrade.is_install;
+    release.definitions = parse_objects(&upgrade.definitions, 0)?;
+    release.values.extend_from_slice(&upgrade.values);
+    (release.storage_error, release.unchecked) = (upgrade.storage_error, upgrade.unchecked.clone());
     // Helm 3 does not print the method.
     release.applies_on_server.get_or_insert(false);
     Ok(input)
+}
+
+/// Returns whether a manifest has an object whose kind only one of the definitions provides.
+pub(super) fn needs_new_definition(snapshot: &Snapshot, definitions: &str, manifest: &str) -> bool {
+    let [mut new, objects] =
+        [definitions, manifest].map(|it| parse(it).map(|it| it.objects).unwrap_or_default());
+    new.retain(|it| snapshot.custom_resources.find("", &ObjectId::of(it).name).is_none());
+    objects
+        .iter()
+        .any(|object| new.iter().any(|it| definitions::defines(it, &ObjectId::of(object))))
 }
 
 /// Parses any number of manifests and dry runs.
@@ -149,18 +168,32 @@ impl Input {
             namespace: str_or_empty(&printed["namespace"]).to_owned(),
             is_install: printed["version"] == 1,
             applies_on_server: printed["apply_method"].as_str().map(|it| it == "ssa"),
+            values: mask::leaves(&printed["config"]),
             ..Release::default()
         };
         self.add(Some(release), objects)
     }
 }
 
+/// A document whose definitions are compacted as soon as it is read.
+struct Document(Value);
+
+impl<'de> Deserialize<'de> for Document {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let mut document = Value::deserialize(deserializer)?;
+        let items = document.get_mut("items").and_then(Value::as_array_mut);
+        items.into_iter().flatten().for_each(definitions::compact);
+        definitions::compact(&mut document);
+        Ok(Self(document))
+    }
+}
+
 /// Parses JSON values or YAML documents, and flattens lists. `offset` lines precede the text.
 fn parse_objects(text: &str, offset: usize) -> Result<Vec<Value>, String> {
-    let json: Result<Vec<Value>, _> =
+    let json: Result<Vec<Document>, _> =
         serde_json::Deserializer::from_str(text).into_iter().collect();
     let mut objects = Vec::new();
-    for mut document in json.or_else(|_| parse_yaml(text, offset))? {
+    for Document(mut document) in json.or_else(|_| parse_yaml(text, offset))? {
         match (document.get_mut("items").map(Value::take), document) {
             (Some(Value::Array(items)), _) | (_, Value::Array(items)) => objects.extend(items),
             (_, Value::Null) => {}
@@ -170,7 +203,7 @@ fn parse_objects(text: &str, offset: usize) -> Result<Vec<Value>, String> {
     Ok(objects)
 }
 
-fn parse_yaml(text: &str, offset: usize) -> Result<Vec<Value>, String> {
+fn parse_yaml(text: &str, offset: usize) -> Result<Vec<Document>, String> {
     if let Some(index) = find_missing_separator(text) {
         return Err(format!(
             "line {} belongs to a second object, which hides the first; put `---` between them",
@@ -191,13 +224,11 @@ fn parse_yaml(text: &str, offset: usize) -> Result<Vec<Value>, String> {
         with_snippet: false,
     };
     serde_saphyr::from_multiple_with_options(text, options).map_err(|error| {
-        match error.location() {
-            Some(at) => {
-                let line = at.line() + offset as u64;
-                format!("invalid YAML at line {line}, column {}", at.column())
-            }
-            None => "invalid YAML".to_owned(),
-        }
+        let place = error
+            .location()
+            .map(|at| format!(" at line {}, column {}", at.line() + offset as u64, at.column()));
+        let limit = exceeded_limit(&error).map(|why| format!(": {why}"));
+        format!("invalid YAML{}{}", place.unwrap_or_default(), limit.unwrap_or_default())
     })
 }
 

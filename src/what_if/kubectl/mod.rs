@@ -34,7 +34,7 @@ const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 /// Splits a script into commands. A pasted plan ends at its `kubectl drain`, since the drain is
 /// what is being predicted.
 pub(super) fn split_commands(script: &str) -> Vec<String> {
-    let joined = script.replace("\\\n", " ");
+    let joined = script.replace("\\\r\n", " ").replace("\\\n", " ");
     let lines = joined.lines().map(|line| line.trim().trim_start_matches("$ "));
     let mut lines =
         Vec::from_iter(lines.filter(|line| !line.starts_with('#')).flat_map(split_at_and_operator));
@@ -110,7 +110,7 @@ pub(super) fn unvalidated_effect(
 ) -> Result<Effect, String> {
     let flag = command.connection.namespace.as_deref().filter(|it| !it.is_empty());
     let targets = TargetResolver { snapshot, namespace: flag.unwrap_or(invocation.namespace()) };
-    let read = |files: &FileArgs| read_manifests(files, flag, invocation);
+    let read = |files: &FileArgs| read_manifests(snapshot, files, flag, invocation);
     let edits = match command.verb {
         Verb::Scale { objects, replicas, current_replicas, .. } => {
             edits_for_scale(&targets, &objects, replicas, current_replicas)?
@@ -147,7 +147,7 @@ pub(super) fn unvalidated_effect(
                 Some(CreateCommand::Budget(it)) => {
                     let input =
                         Input { objects: vec![budget_manifest(&it)?], releases: Vec::new() };
-                    Manifests::new(&input, targets.namespace)?
+                    Manifests::new(snapshot, &input, targets.namespace)?
                 }
                 None => read(&files)?,
             };
@@ -182,6 +182,7 @@ pub(super) fn unvalidated_effect(
 
 /// Reads the files of `-f`. `flag` is the command's `-n`.
 fn read_manifests(
+    snapshot: &Snapshot,
     files: &FileArgs,
     flag: Option<&str>,
     invocation: &Invocation,
@@ -193,7 +194,8 @@ fn read_manifests(
     for path in &files.paths {
         documents.extend(Input::clone(&*invocation.inputs.read(path, files.recursive)?));
     }
-    let mut manifests = Manifests::new(&documents, flag.unwrap_or(invocation.namespace()))?;
+    let mut manifests =
+        Manifests::new(snapshot, &documents, flag.unwrap_or(invocation.namespace()))?;
     manifests.check_not_empty()?;
     // The command does what it says, even if its -n was forgotten.
     manifests.without_namespace.clear();

@@ -1,3 +1,5 @@
+mod helm;
+
 use serde_json::{Value, json};
 
 use crate::cluster::files;

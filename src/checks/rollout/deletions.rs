@@ -1,0 +1,243 @@
+//! Reports the objects that a change deletes, and the workloads that it scales down.
+
+use std::collections::BTreeSet;
+
+use crate::checks::{join_names, new_finding, workload_ref};
+use crate::cluster::objects::WorkloadKind;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::harm::HarmClass;
+use crate::document::phrasing::{pluralize, singular_or_plural};
+use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
+use crate::simulation::rollout::{Rollout, Workload, daemon_set};
+
+use super::{Assessment, Deletion, DeletionCause, LoweredReplicas, LoweringCause, Usage};
+
+impl Deletion {
+    pub(crate) fn name(&self) -> String {
+        let WorkloadKey { kind, name, .. } = &self.key;
+        match &self.cause {
+            DeletionCause::Key(key) => format!("key {key} of {kind} {name}"),
+            _ => format!("{kind} {name}"),
+        }
+    }
+
+    /// Builds the finding. `what` names the object, and `advice` is for one that the change drops.
+    fn finding(&self, what: &str, consequence: &str, advice: Option<&str>) -> Finding {
+        const AS_HOOK: &str =
+            "make it an ordinary object of the chart, or a hook of the install only";
+        let dropped = advice
+            .unwrap_or("keep it in the change, or use --accept change-deletes if that is intended");
+        let (message, remedy) = match &self.cause {
+            DeletionCause::Requested | DeletionCause::Key(_) => {
+                (format!("the change deletes {what}"), dropped.to_owned())
+            }
+            DeletionCause::AfterHook => {
+                (format!("Helm deletes {what}, because it is a hook"), AS_HOOK.to_owned())
+            }
+            DeletionCause::Recreated => {
+                (format!("Helm deletes {what}, and creates it again as a hook"), AS_HOOK.to_owned())
+            }
+            DeletionCause::With(WorkloadKey { kind, name, .. }) => (
+                format!("the change deletes {what}, together with {kind} {name}"),
+                format!(
+                    "keep {kind} {name} in the change, or first annotate it with helm.sh/resource-policy=keep"
+                ),
+            ),
+        };
+        new_finding(
+            Code::ChangeDeletes,
+            Severity::AtRisk,
+            Certainty::Certain,
+            workload_ref(&self.key),
+            message,
+        )
+        .with_consequence(consequence)
+        .with_remedy(Remedy::new(remedy))
+    }
+}
+
+const KEEP: &str = "keep it in the change, or first annotate it with helm.sh/resource-policy=keep";
+
+impl Assessment<'_> {
+    pub(super) fn add_deletions(&mut self, deletions: &[Deletion]) {
+        let mut found = Vec::from_iter(
+            deletions.iter().filter_map(|it| Some((it, self.deletion_finding(it)?))),
+        );
+        for container in deletions.iter().filter(|it| it.usage == Usage::Container) {
+            let cause = DeletionCause::With(container.key.clone());
+            let contents = found.iter().filter(|(it, _)| it.cause == cause);
+            let finding = container_finding(container, &Vec::from_iter(contents.map(|(_, it)| it)));
+            found.insert(0, (container, finding));
+        }
+        self.findings.extend(found.into_iter().map(|(_, finding)| finding));
+    }
+
+    fn deletion_finding(&self, deletion: &Deletion) -> Option<Finding> {
+        match &deletion.usage {
+            Usage::Simulated if deletion.key.kind.as_str() == "PersistentVolumeClaim" => {
+                self.claim_finding(deletion)
+            }
+            // Its rollout shows the outage.
+            Usage::Simulated if deletion.cause == DeletionCause::Recreated => None,
+            Usage::Simulated => {
+                let ready = Some(self.ready_pod_nodes_before_change(&deletion.key).len())
+                    .filter(|it| *it > 0)?;
+                let what =
+                    format!("{}, which has {}", deletion.name(), pluralize(ready, "Ready pod"));
+                let consequence = "its pods stop immediately. If it is renamed, nothing serves until a new pod is Ready";
+                let mut finding = deletion.finding(&what, consequence, None);
+                finding.harm.class = HarmClass::Outage;
+                Some(finding)
+            }
+            Usage::NeededBy(users) => {
+                let names = Vec::from_iter(users.iter().map(|it| it.name.clone()));
+                let need = singular_or_plural(names.len(), "needs", "need");
+                let what = format!("{}, which {} {need}", deletion.name(), join_names(&names));
+                Some(deletion.finding(&what, "the running pods go on, but no new pod starts", None))
+            }
+            Usage::Other(consequence) => {
+                Some(deletion.finding(&deletion.name(), consequence, None))
+            }
+            Usage::Container => None,
+        }
+    }
+
+    fn claim_finding(&self, deletion: &Deletion) -> Option<Finding> {
+        let WorkloadKey { namespace, name, .. } = &deletion.key;
+        let claim = self.original.claims.find(namespace, name)?;
+        let volume = Some(&claim.spec.volume_name).filter(|it| !it.is_empty())?;
+        let policy = self
+            .original
+            .volumes
+            .find("", volume)
+            .map(|it| &it.spec.persistent_volume_reclaim_policy);
+        let (severity, fate) = match policy.map(String::as_str) {
+            Some("Delete") => (Severity::Unsafe, "is deleted with its data"),
+            Some("Retain") => (Severity::AtRisk, "keeps its data, but no new claim binds to it"),
+            _ => (Severity::AtRisk, "may be deleted with its data"),
+        };
+        let mut finding = deletion.finding(
+            &format!("claim {name}"),
+            &format!("volume {volume} {fate}"),
+            Some(KEEP),
+        );
+        (finding.severity, finding.harm.class) = (severity, HarmClass::DataLoss);
+        Some(finding)
+    }
+
+    /// Returns the workloads that have Ready pods, and that the change deletes or leaves no pod.
+    pub(super) fn stopped_workloads(
+        &self,
+        (deletions, lowered): (&[Deletion], &[LoweredReplicas]),
+        rollouts: &[Rollout],
+    ) -> BTreeSet<WorkloadKey> {
+        let deleted = deletions.iter().map(|it| it.key.clone());
+        let deleted = deleted.filter(|key| Workload::find(self.snapshot, key).is_none());
+        let scaled = lowered.iter().filter(|it| it.to == 0).map(|it| it.key.clone());
+        let without_nodes =
+            rollouts.iter().filter(|it| self.selects_no_node(&it.workload)).map(Rollout::key);
+        let all = deleted.chain(scaled).chain(without_nodes);
+        all.filter(|key| !self.ready_pod_nodes_before_change(key).is_empty()).collect()
+    }
+
+    fn selects_no_node(&self, workload: &Workload) -> bool {
+        let (Workload::DaemonSet(set), Ok(nodes)) = (workload, self.snapshot.nodes.all()) else {
+            return false;
+        };
+        !nodes.iter().any(|node| daemon_set::selects(set, node))
+    }
+
+    pub(super) fn add_lowered(
+        &mut self,
+        lowered: &[LoweredReplicas],
+        stopped: &BTreeSet<WorkloadKey>,
+    ) {
+        let findings = Vec::from_iter(
+            lowered
+                .iter()
+                .filter(|it| !stopped.contains(&it.key))
+                .map(|it| self.lowered_finding(it)),
+        );
+        self.findings.extend(findings);
+        for key in stopped.iter().filter(|key| Workload::find(self.snapshot, key).is_some()) {
+            let (because, remedy) = match key.kind {
+                WorkloadKind::DaemonSet => {
+                    ("it selects no node any more", "correct its node selector")
+                }
+                _ => ("the change scales it to zero", "keep at least one replica"),
+            };
+            let message = format!("{} has no Ready pod until you act, because {because}", key.name);
+            let remedy = format!("{remedy}, or use --accept replicas-lowered if that is intended");
+            let mut finding = new_finding(
+                Code::ReplicasLowered,
+                Severity::AtRisk,
+                Certainty::Certain,
+                workload_ref(key),
+                message,
+            )
+            .with_consequence("its pods stop immediately, and nothing starts them again")
+            .with_remedy(Remedy::new(remedy));
+            finding.harm.class = HarmClass::NeedsAction;
+            self.findings.push(finding);
+        }
+    }
+
+    fn lowered_finding(
+        &self,
+        LoweredReplicas { key, from, to, cause }: &LoweredReplicas,
+    ) -> Finding {
+        let (severity, because, remedy) = match cause {
+            LoweringCause::Omitted => (
+                Severity::AtRisk,
+                "no longer sets replicas",
+                "keep replicas in the manifest, or upgrade when that many pods are enough",
+            ),
+            LoweringCause::OverwritesAutoscaler => (
+                Severity::AtRisk,
+                "overwrites the replicas of its autoscaler",
+                "set replicas to the current number for this upgrade",
+            ),
+            LoweringCause::Requested => (
+                Severity::Info,
+                "has fewer replicas",
+                "if you scaled it by hand, put that number in its manifest",
+            ),
+        };
+        let message =
+            format!("{} falls to {to} of {from} pods, because its manifest {because}", key.name);
+        new_finding(Code::ReplicasLowered, severity, Certainty::Certain, workload_ref(key), message)
+            .with_consequence(match find_autoscaler(self.snapshot, key) {
+                Some(_) => {
+                    "the other pods stop immediately, and the autoscaler has to start them again"
+                }
+                None => "the other pods stop immediately, and nothing starts them again",
+            })
+            .with_remedy(Remedy::new(remedy))
+    }
+}
+
+/// Reports a Namespace or a definition, as severely as the worst of its contents.
+fn container_finding(container: &Deletion, contents: &[&Finding]) -> Finding {
+    let (all, consequence) = match container.key.kind.as_str() {
+        "Namespace" => ("everything in it", "this includes the objects of other releases"),
+        _ => {
+            ("all of its resources", "the garbage collector also deletes what those resources own")
+        }
+    };
+    let names =
+        Vec::from_iter(contents.iter().map(|it| format!("{} {}", it.object.kind, it.object.name)));
+    let named = if names.is_empty() {
+        String::new()
+    } else {
+        format!(", including {}", join_names(&names))
+    };
+    let mut finding = container.finding(
+        &format!("{} and {all}{named}", container.name()),
+        consequence,
+        Some(KEEP),
+    );
+    finding.harm.class = HarmClass::DataLoss;
+    finding.severity = contents.iter().map(|it| it.severity).fold(finding.severity, Severity::max);
+    finding
+}
