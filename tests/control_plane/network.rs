@@ -49,6 +49,8 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
         .map_err(|error| format!("cannot run setpriv and unshare ({error}): install util-linux"))?;
     // With the default timers, a controller's backoff alone can take a quarter of an hour.
     let deadline = if std::env::var_os("TIMERS").is_some() { DEADLINE * 4 } else { DEADLINE };
+    let is_upgrade = environment.iter().any(|(name, _)| *name == crate::upgrades::HELM_ENV_VAR);
+    let deadline = if is_upgrade { deadline + crate::upgrades::extra_time() } else { deadline };
     let start = Instant::now();
     let status = loop {
         if let Some(status) = child.try_wait().map_err(|error| error.to_string())? {

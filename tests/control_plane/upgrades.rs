@@ -1,26 +1,37 @@
-//! Predicts seeded upgrades of a chart, and compares each with what the real Helm then does.
+//! Predicts upgrades of a chart, and compares each with what the real Helm then does.
 
-mod generate;
+mod derive;
+mod guards;
+mod observe;
+mod release;
+mod scenarios;
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::sync::Mutex;
+use std::thread;
+use std::time::Duration;
 
 use libtest_mimic::Trial;
-use serde_json::{Value, json};
 
-use crate::api::str_at;
-use crate::harness::{self, Harness, plugin_binary};
+use crate::harness::{self, Harness};
 use crate::sample;
 use crate::third_party::ThirdPartyProgram;
+
+use derive::Upgrade;
+use observe::Outcome;
+use release::{Prediction, Site};
 
 /// The variable that names the Helm binary in the trial's own process.
 pub const HELM_ENV_VAR: &str = "CONTROL_PLANE_HELM";
 
-const TEMPLATE: &str = "{{ range .Values.objects }}\n---\n{{ toYaml . }}\n{{ end }}\n";
+/// The number of upgrades that run together. Each waits for pods most of the time.
+const THREADS: usize = 4;
 
-const WORKLOADS: [&str; 3] = ["deployments", "statefulsets", "daemonsets"];
+/// The share of the harmless upgrades that must be `safe`, in percent.
+const MIN_SAFE_PERCENT: usize = 95;
+
+/// The number of harmless upgrades from which that share is checked.
+const MIN_SAMPLE: usize = 40;
 
 pub fn trials() -> [Trial; 2] {
     [("helm3", "helm.sh/helm/v3", "v3.22.1"), ("helm4", "helm.sh/helm/v4", "v4.3.2")].map(
@@ -38,245 +49,155 @@ pub fn trials() -> [Trial; 2] {
     )
 }
 
-/// What an upgrade does. A rejected one has nothing else, because Helm stops halfway.
-#[derive(Debug, Default, PartialEq)]
-struct Effects {
-    rejected: bool,
-    restarted: BTreeSet<String>,
-    lowered: BTreeSet<String>,
-    deleted: BTreeSet<String>,
+/// More than the number of derived upgrades.
+const MAX_UPGRADES: usize = 5000;
+
+struct Comparison {
+    title: String,
+    predicted: Prediction,
+    real: Outcome,
 }
 
-struct Release<'a> {
-    harness: &'a Harness,
-    helm: &'a Path,
-    namespace: String,
+impl Comparison {
+    fn is_safe(&self) -> bool {
+        self.predicted.verdict == "safe"
+    }
+
+    fn describe(&self) -> String {
+        let Self { title, predicted: Prediction { verdict, reasons }, real } = self;
+        format!("{title}: {real:?}, and predicted {verdict} ({reasons})")
+    }
 }
 
 pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
     let state =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane/upgrades/cluster.yaml");
-    Harness::run(&state, components, |harness| {
-        let chart = harness.cluster.file_path("chart");
-        fs::create_dir_all(chart.join("templates")).unwrap();
-        fs::write(chart.join("Chart.yaml"), "{apiVersion: v2, name: app, version: 1.0.0}").unwrap();
-        fs::write(chart.join("templates/all.yaml"), TEMPLATE).unwrap();
-        let default = if sample::is_exhaustive() { 50 } else { 5 };
-        let count = std::env::var("UPGRADES").map_or(default, |it| it.parse().expect("a number"));
-        let release = |namespace| Release { harness, helm, namespace };
-        let mut problems = release("guards".to_owned()).check_guards();
-        // Each version of Helm gets its own changes.
-        let version = release(String::new()).run(helm, &["version", "--short"]).stdout;
-        let first = if version.starts_with(b"v3") { 0 } else { 1000 };
-        let mut totals = BTreeMap::new();
-        for seed in first..first + count {
-            problems.extend(release(format!("seed-{seed}")).compare(seed, &mut totals));
+    Harness::run(&state, components, |Harness { cluster, .. }| {
+        let site = Site {
+            helm: helm.to_owned(),
+            kubectl: components.join("kubectl"),
+            kubeconfig: cluster.kubeconfig.clone(),
+            folder: cluster.file_path(""),
+            ca_bundle: cluster.ca_bundle(),
+        };
+        let text = |args| String::from_utf8_lossy(&site.run(helm, args).stdout).into_owned();
+        let (help, version) = (text(&["upgrade", "--help"]), text(&["version", "--short"]));
+        let is_helm4 = !version.starts_with("v3");
+        let mut problems = guards::check_flags(&help);
+        let only = std::env::var("UPGRADE").ok();
+        if only.is_none() {
+            problems.extend(guards::check_commands(&site));
+            problems.extend(guards::check_first_install(&site));
+            problems.extend(guards::check_namespace_admin(&site));
+            problems.extend(check_scenarios(&site, is_helm4));
         }
-        println!("{} of {count} upgrades: {totals:?}", String::from_utf8_lossy(&version).trim());
+        // Each version of Helm gets its own sample.
+        let mut upgrades = derive::all(u64::from(is_helm4), &help);
+        upgrades.retain(|it| {
+            only.as_ref().is_none_or(|only| only.split('|').any(|part| it.title.contains(part)))
+        });
+        println!("{}: {} derived upgrades", version.trim(), upgrades.len());
+        upgrades.truncate(sample_size());
+        problems.extend(check_derived(&compare_all(&site, "derived", &upgrades)));
         problems
     })
 }
 
-impl Release<'_> {
-    /// Runs a program in the cluster's directory, with its kubeconfig.
-    fn run(&self, program: impl AsRef<Path>, args: &[&str]) -> Output {
-        let folder = self.harness.cluster.file_path("");
-        let mut command = Command::new(program.as_ref());
-        command.args(args).env("KUBECONFIG", &self.harness.cluster.kubeconfig).env("HOME", &folder);
-        command.current_dir(folder).output().expect("a program")
-    }
+/// Returns the time that the derived upgrades may take in addition to that of any trial.
+pub fn extra_time() -> Duration {
+    Duration::from_secs(30) * u32::try_from(sample_size()).expect("a small number")
+}
 
-    fn kubectl(&self, args: &str) {
-        let args = args.split(' ').chain(["-n", &self.namespace]).map(str::to_owned);
-        let output = self.harness.cluster.run_kubectl(&Vec::from_iter(args));
-        assert!(output.status.success(), "{output:?}");
+fn sample_size() -> usize {
+    match std::env::var("UPGRADES") {
+        Ok(size) if size == "all" => MAX_UPGRADES,
+        Ok(size) => size.parse().expect("a number, or all"),
+        Err(_) if sample::is_exhaustive() => 200,
+        Err(_) => 9,
     }
+}
 
-    fn upgrade(&self, flags: &[&str]) -> Output {
-        let args = ["upgrade", "app", "./chart", "-n", &self.namespace, "-f", "values.json"];
-        self.run(self.helm, &[&args, flags].concat())
+/// Returns the comparison for each upgrade, or `None` if its first version cannot be set up.
+fn compare_all(site: &Site, prefix: &str, upgrades: &[Upgrade]) -> Vec<Option<Comparison>> {
+    let (queue, results) = (Mutex::new(upgrades.iter().enumerate()), Mutex::new(Vec::new()));
+    let next = || queue.lock().unwrap().next();
+    thread::scope(|scope| {
+        for _ in 0..THREADS {
+            scope.spawn(|| {
+                while let Some((index, upgrade)) = next() {
+                    let comparison = compare(site, format!("{prefix}{index}x"), upgrade);
+                    results.lock().unwrap().push((index, comparison));
+                }
+            });
+        }
+    });
+    let mut results = results.into_inner().unwrap();
+    results.sort_by_key(|(index, _)| *index);
+    results.into_iter().map(|(_, it)| it).collect()
+}
+
+fn compare(site: &Site, namespace: String, upgrade: &Upgrade) -> Option<Comparison> {
+    let release = site.release(namespace);
+    if let Err(why) = release.install(upgrade) {
+        println!("skipped {}: {}", upgrade.title, why.trim().lines().last().unwrap_or_default());
+        return None;
     }
+    let command = release.command(&upgrade.flags);
+    let predicted = release.predict(&["--with", &command]);
+    let run_helm = || site.run(&site.helm, &Vec::from_iter(command.split_whitespace().skip(1)));
+    let real = observe::upgrade(&release, upgrade, run_helm);
+    Some(Comparison { title: upgrade.title.clone(), predicted, real })
+}
 
-    fn command(&self) -> String {
-        format!("{} upgrade app ./chart -n {} -f values.json", self.helm.display(), self.namespace)
-    }
-
-    fn set_values(&self, objects: &generate::Objects) {
-        let values = json!({"objects": Vec::from_iter(objects.values())});
-        fs::write(self.harness.cluster.file_path("values.json"), values.to_string()).unwrap();
-    }
-
-    fn install(&self, objects: &generate::Objects) {
-        self.set_values(objects);
-        let output = self.upgrade(&["--install", "--create-namespace"]);
-        assert!(output.status.success(), "{output:?}");
-    }
-
-    fn wait_until_ready(&self) {
-        self.kubectl("rollout status deploy/web deploy/api sts/db ds/agent --timeout=120s");
-    }
-
-    fn workloads(&self) -> BTreeMap<String, Value> {
-        let path = |plural| format!("/apis/apps/v1/namespaces/{}/{plural}", self.namespace);
-        let all = WORKLOADS.into_iter().flat_map(|it| self.harness.api.list(&path(it)));
-        all.map(|it| (str_at(&it, "/metadata/name").to_owned(), it)).collect()
-    }
-
-    fn preflight(&self, args: &[&str]) -> Output {
-        self.run(plugin_binary(), &[&["rollout-preflight", "-o", "json"], args].concat())
-    }
-
-    fn predict(&self, args: &[&str]) -> Effects {
-        let output = self.preflight(args);
-        let document: Value =
-            serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
-        let items = |list: &str| document[list].as_array().cloned().unwrap_or_default().into_iter();
-        let with_code = |code: &str| {
-            let findings = items("findings")
-                .filter(|it| it["code"] == code && it["object"]["kind"] != "Service");
-            BTreeSet::from_iter(findings.map(|it| str_at(&it, "/object/name").to_owned()))
+fn check_scenarios(site: &Site, is_helm4: bool) -> Vec<String> {
+    let unchanged = || Upgrade::unchanged("nothing but an image changes");
+    let mut all = vec![(unchanged(), [""; 2]), (unchanged().with_new_image(), [""; 2])];
+    all.extend(scenarios::all());
+    all.extend(scenarios::migrations().into_iter().filter(|_| is_helm4));
+    let (upgrades, expected): (Vec<_>, Vec<_>) = all.into_iter().unzip();
+    let results = compare_all(site, "scenario", &upgrades).into_iter().zip(expected);
+    let problems = results.filter_map(|(comparison, expected)| {
+        let Some(it) = comparison else { return Some("a scenario was skipped".to_owned()) };
+        let is_right = match expected[usize::from(is_helm4)] {
+            "" => it.is_safe() && it.real == Outcome::Harmless,
+            part => it.predicted.reasons.contains(part) && it.real != Outcome::Harmless,
         };
-        if items("findings").any(|it| it["code"] == "rollout-rejected") {
-            return Effects { rejected: true, ..Effects::default() };
-        }
-        let restarted =
-            items("rollouts").filter(|it| it["strategy"] != "new" && it["strategy"] != "scale-up");
-        Effects {
-            rejected: false,
-            restarted: restarted.map(|it| str_at(&it, "/name").to_owned()).collect(),
-            lowered: with_code("replicas-lowered"),
-            deleted: with_code("change-deletes"),
-        }
-    }
+        (!is_right).then(|| it.describe())
+    });
+    problems.collect()
+}
 
-    /// Upgrades, and returns the effects. Replicas that the chart lowers on purpose do not count.
-    fn observe(&self, objects: &generate::Objects, is_autoscaled: bool) -> Effects {
-        let before = self.workloads();
-        if !self.upgrade(&[]).status.success() {
-            return Effects { rejected: true, ..Effects::default() };
-        }
-        let (after, mut effects) = (self.workloads(), Effects::default());
-        for (name, old) in before {
-            let Some(new) =
-                after.get(&name).filter(|it| it["metadata"]["deletionTimestamp"].is_null())
-            else {
-                effects.deleted.insert(name);
-                continue;
-            };
-            let is_omitted =
-                objects.get(name.as_str()).is_some_and(|it| it["spec"]["replicas"].is_null());
-            if new["spec"]["replicas"].as_i64() < old["spec"]["replicas"].as_i64()
-                && (is_omitted || is_autoscaled && name == "web")
-            {
-                effects.lowered.insert(name.clone());
+/// Prints the figures and each mismatch, and returns the mismatches that are not allowed.
+fn check_derived(results: &[Option<Comparison>]) -> Vec<String> {
+    let results = Vec::from_iter(results.iter().flatten());
+    let count = |is_real: fn(&Outcome) -> bool| {
+        let all = results.iter().filter(|it| is_real(&it.real));
+        (all.clone().filter(|it| it.is_safe()).count(), all.count())
+    };
+    let mut problems = Vec::new();
+    for it in &results {
+        match (&it.real, it.is_safe()) {
+            (Outcome::Fails(_) | Outcome::Deletes(_), true) => problems.push(it.describe()),
+            (Outcome::Disrupts(_), true) | (Outcome::Harmless, false) => {
+                println!("mismatch: {}", it.describe())
             }
-            if new["spec"]["template"] != old["spec"]["template"] {
-                effects.restarted.insert(name);
+            (Outcome::Fails(_), _) if it.predicted.verdict == "unknown" => {
+                println!("unknown: {}", it.describe())
             }
+            _ => {}
         }
-        effects
     }
-
-    fn compare(&self, seed: u64, totals: &mut BTreeMap<&str, usize>) -> Vec<String> {
-        let mut rng = fastrand::Rng::with_seed(seed);
-        let mut objects = generate::release(&mut rng);
-        self.install(&objects);
-        let edits =
-            BTreeSet::from_iter((0..rng.usize(..3)).map(|_| generate::edit_by_hand(&mut rng)));
-        edits.iter().for_each(|edit| self.kubectl(edit));
-        self.wait_until_ready();
-        let changes = rng.usize(..4);
-        (0..changes).for_each(|_| generate::change(&mut rng, &mut objects));
-        self.set_values(&objects);
-        let piped = self.upgrade(&["--dry-run=server"]).stdout;
-        fs::write(self.harness.cluster.file_path("piped.txt"), piped).unwrap();
-        let snapshot = self.run(plugin_binary(), &["snapshot"]).stdout;
-        fs::write(self.harness.cluster.file_path("snapshot.json"), snapshot).unwrap();
-        let predictions = [
-            ("command", self.predict(&["--with", &self.command()])),
-            ("piped", self.predict(&["--with", "piped.txt"])),
-            ("files", self.predict(&["--with", "piped.txt", "-f", "snapshot.json"])),
-        ];
-        let real = self.observe(&objects, edits.iter().any(|it| it.starts_with("autoscale")));
-        let mut count = |name, happened| *totals.entry(name).or_default() += usize::from(happened);
-        count("rejected", real.rejected);
-        count("with a restart", !real.restarted.is_empty());
-        count("with lowered replicas", !real.lowered.is_empty());
-        count("with a deletion", !real.deleted.is_empty());
-        let mut problems = Vec::new();
-        for (input, predicted) in predictions.iter().filter(|(input, it)| {
-            count(input, *it == real);
-            *it != real
-        }) {
-            let problem =
-                format!("seed {seed}, {input}, after {edits:?}: {predicted:?}, but {real:?}");
-            // Only the command knows the previous manifest, and only a server validates everything.
-            match *input == "command" || changes == 0 && edits.is_empty() {
-                true => problems.push(problem),
-                false => println!("{problem}"),
-            }
-        }
-        self.run(self.helm, &["uninstall", "app", "-n", &self.namespace]);
-        problems
+    let (safe, harmless) = count(|it| *it == Outcome::Harmless);
+    let figures = [
+        ("that fail", count(|it| matches!(it, Outcome::Fails(_)))),
+        ("that delete something in use", count(|it| matches!(it, Outcome::Deletes(_)))),
+        ("that disrupt otherwise", count(|it| matches!(it, Outcome::Disrupts(_)))),
+        ("harmless", (safe, harmless)),
+    ];
+    let figures = figures.map(|(name, (safe, all))| format!("{safe} of {all} {name}"));
+    println!("{} upgrades, predicted safe: {}", results.len(), figures.join(", "));
+    if harmless >= MIN_SAMPLE && safe * 100 < harmless * MIN_SAFE_PERCENT {
+        problems.push(format!("only {safe} of {harmless} harmless upgrades are safe"));
     }
-
-    /// Checks that no prediction writes, whatever the command says, and that it needs no right to.
-    fn check_guards(&self) -> Vec<String> {
-        let mut objects = generate::release(&mut fastrand::Rng::with_seed(0));
-        self.install(&objects);
-        self.wait_until_ready();
-        objects.remove("api");
-        self.set_values(&objects);
-        self.kubectl("create clusterrole reader --verb=get,list --resource=*.*");
-        self.kubectl("create clusterrolebinding reader --clusterrole=reader --user=reader");
-        let log = || {
-            fs::read_to_string(self.harness.cluster.file_path("audit.log")).expect("the audit log")
-        };
-        let (start, mut problems) = (log().lines().count(), Vec::new());
-        for (flags, user, exit, says) in [
-            ("", "", 1, "\"validated\": 7"),
-            ("", "--as=reader", 1, "you lack the permission"),
-            ("--description", "", 2, "Helm fails"),
-            ("--description --dry-run=server", "", 2, "remove --dry-run"),
-            ("--dry-run=none", "", 2, "remove --dry-run"),
-            ("--kube-context other", "", 2, "another cluster"),
-            ("--set password=hunter2 --set hunter2", "", 2, "Helm fails"),
-            ("--set password=hunter2", "", 1, "change-deletes"),
-        ] {
-            let command = format!("{} {flags}", self.command());
-            let output = self.preflight(&Vec::from_iter(
-                ["--with", &command, user].into_iter().filter(|it| !it.is_empty()),
-            ));
-            let text =
-                String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-            if output.status.code() != Some(exit)
-                || !text.contains(says)
-                || text.contains("hunter2")
-            {
-                problems.push(format!("with `{flags}{user}`, it does not say `{says}`: {text}"));
-            }
-        }
-        let events = Vec::from_iter(
-            log().lines().skip(start).filter_map(|it| serde_json::from_str::<Value>(it).ok()),
-        );
-        let is_ours = |it: &&Value| {
-            let agent = str_at(it, "/userAgent").to_lowercase();
-            agent.starts_with("helm") || agent.starts_with("kubectl-gpustack")
-        };
-        let writes = events
-            .iter()
-            .filter(is_ours)
-            .filter(|it| !matches!(str_at(it, "/verb"), "get" | "list" | "watch"));
-        let (dry_runs, real): (Vec<&str>, _) =
-            writes.map(|it| str_at(it, "/requestURI")).partition(|it| it.contains("dryRun=All"));
-        if dry_runs.is_empty()
-            || !real.is_empty()
-            || dry_runs.iter().any(|it| it.contains("/secrets"))
-        {
-            problems
-                .push(format!("the predictions wrote {real:?}, with the dry runs {dry_runs:?}"));
-        }
-        self.run(self.helm, &["uninstall", "app", "-n", &self.namespace]);
-        problems
-    }
+    problems
 }

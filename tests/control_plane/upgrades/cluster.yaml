@@ -7,5 +7,6 @@ steps:
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
-metadata: {name: fixed}
-provisioner: kubernetes.io/no-provisioner
+metadata: {name: standard}
+provisioner: made.example.com
+volumeBindingMode: WaitForFirstConsumer
