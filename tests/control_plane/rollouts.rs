@@ -72,7 +72,17 @@ fn upgrade(from: &str, to: &str) -> Result<(), Failed> {
         load::strip_unread_fields(manifest);
         manifest["spec"]["template"]["spec"]["containers"][0]["image"] = "example:next".into();
     }
-    run_apart(json!({"nodes": nodes, "include": include(from)}), &[], &manifests)
+    let config_maps = Vec::from_iter(manifests.iter().flat_map(mounted_config_maps));
+    run_apart(json!({"nodes": nodes, "include": include(from)}), &config_maps, &manifests)
+}
+
+/// Returns the ConfigMaps of a workload, which the fixtures omit. A real kubelet needs them.
+fn mounted_config_maps(workload: &Value) -> impl Iterator<Item = Value> {
+    let volumes = workload["spec"]["template"]["spec"]["volumes"].as_array().into_iter().flatten();
+    volumes.filter_map(|it| it["configMap"]["name"].as_str()).map(|name| {
+        let metadata = json!({"name": name, "namespace": workload["metadata"]["namespace"]});
+        json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
+    })
 }
 
 fn write_state(file: &Path, mut state: Value, objects: &[Value]) {

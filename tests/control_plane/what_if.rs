@@ -169,7 +169,7 @@ fn without_defaults(value: &Value) -> Value {
 /// Returns whether a field has a value that the user chose, rather than one that is filled in.
 fn is_set(key: &str, value: &Value, defaults: &Value) -> bool {
     defaults[key] != *value
-        && !["timeAdded", "digest"].contains(&key)
+        && !["timeAdded", "restartedAt", "digest"].contains(&key)
         && !(value == &json!({})
             && ["spec", "strategy", "updateStrategy", "rollingUpdate"].contains(&key))
 }

@@ -68,7 +68,6 @@ fn a_helm_that_hangs_gets_a_notice_and_a_deadline() {
 
 #[test]
 fn large_definitions_take_a_few_times_their_size() {
-    use wait4::Wait4;
     let folder = tempfile::tempdir().unwrap();
     let field = json!({"type": "object", "properties": {"name": {"type": "string"}}});
     let fields =
@@ -88,13 +87,20 @@ fn large_definitions_take_a_few_times_their_size() {
     .unwrap();
     let mut command = Command::new(BINARY);
     command.args(["rollout-preflight", "-f", "cluster.yaml", "--complete", "--with", "crds.yaml"]);
-    let usage =
-        command.current_dir(&folder).stdout(Stdio::null()).spawn().unwrap().wait4().unwrap();
-    assert_eq!(usage.status.code(), Some(0));
-    assert!(
-        usage.rusage.maxrss < 12 * text.len() as u64,
-        "{} for {}",
-        usage.rusage.maxrss,
-        text.len()
-    );
+    let mut plugin = command.current_dir(&folder).stdout(Stdio::null()).spawn().unwrap();
+    let mut peak = 0;
+    while plugin.try_wait().unwrap().is_none() {
+        peak = peak_memory(plugin.id()).unwrap_or(peak);
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    assert_eq!(plugin.wait().unwrap().code(), Some(0));
+    assert!((text.len()..12 * text.len()).contains(&peak), "{peak} for {}", text.len());
+}
+
+/// Returns the peak memory of a running process in bytes. Unlike `ru_maxrss`, it does not include
+/// that of the parent before the fork.
+fn peak_memory(pid: u32) -> Option<usize> {
+    let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
+    let line = status.lines().find_map(|it| it.strip_prefix("VmHWM:"))?;
+    Some(line.split_whitespace().next()?.parse::<usize>().ok()? * 1024)
 }

@@ -145,9 +145,12 @@ impl Context<'_> {
                     Rejection::new(Schema, format!("{id} does not fit its new schema: {why}"));
                 match rejection {
                     Some(_) => Some(ServerAnswer::Rejected(new)),
-                    None if is_strict || changes_object(answer) => Some(ServerAnswer::Rejected(
-                        new.unless("it is written before the new schema applies"),
-                    )),
+                    // The stored definition prunes a new field, so the answer may show no change.
+                    None if is_strict || previous["spec"] != object["spec"] => {
+                        Some(ServerAnswer::Rejected(
+                            new.unless("it is written before the new schema applies"),
+                        ))
+                    }
                     None => None,
                 }
             }
