@@ -125,7 +125,7 @@ impl WorkloadAudit {
     }
 }
 
-/// What is known about a workload in one kind of event.
+/// The results for a workload in one kind of event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AuditCell {
     pub coverage: Coverage,

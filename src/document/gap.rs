@@ -21,11 +21,11 @@ pub enum GapClass {
 /// The workloads that a gap could affect.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum GapSubjects {
-    /// Those whose pods the event stops.
+    /// The workloads whose pods the event stops.
     Stopped,
-    /// Those that mount a volume that was not read, on any node.
+    /// The workloads that mount a volume that was not read, on any node.
     UnreadVolumeUsers,
-    /// Those that mount an NFS export of an unknown server, on any node.
+    /// The workloads that mount an NFS export of an unknown server, on any node.
     NfsUsers,
     One(ObjectRef),
 }

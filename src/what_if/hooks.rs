@@ -24,7 +24,7 @@ pub(super) enum Phase {
     Never,
 }
 
-/// What an operation does with a hook.
+/// The life cycle of a hook in one operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Lifecycle {
     pub phase: Phase,

@@ -14,7 +14,7 @@ use crate::simulation::apply::edit::array_items;
 /// The fields that hold a quantity, or a map of them.
 const QUANTITY_FIELDS: [&str; 5] = ["divisor", "limits", "overhead", "requests", "sizeLimit"];
 
-/// What a request refuses besides wrong types.
+/// The checks that a request makes in addition to those of types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Strictness {
     Lenient,

@@ -14,7 +14,7 @@ use super::event::{Event, key_of};
 /// Labels in which the nodes of one pool differ.
 const SHAPE_LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "node.kubernetes.io/instance-type"];
 
-/// What an autoscaler does for a pod that would fit on one of its nodes.
+/// An autoscaler's response to a pod that would fit on one of its nodes.
 #[derive(Clone, Debug)]
 pub(crate) enum NodeSupply {
     Possible(NewNode),

@@ -39,7 +39,7 @@ pub(crate) struct Event<'a> {
     pub max_downtime: Option<Duration>,
 }
 
-/// What autoscalers and providers add to the result of a simulation.
+/// The facts that autoscalers and providers add to the result of a simulation.
 #[derive(Debug, Default)]
 pub(crate) struct Circumstances {
     /// The autoscaler's answer to each workload that waits for room.

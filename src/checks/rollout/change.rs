@@ -43,7 +43,7 @@ impl Change {
     }
 }
 
-/// What a change does besides starting rollouts.
+/// The effects of a change other than its rollouts.
 #[derive(Debug, Default)]
 pub(crate) struct SideEffects {
     /// The deleted objects that something may depend on.
@@ -81,7 +81,7 @@ pub(crate) enum DeletionCause {
     Key(String),
 }
 
-/// What depends on a deleted object.
+/// The dependents of a deleted object.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Usage {
     /// It is a workload or a claim, so the snapshot shows that.
@@ -105,7 +105,7 @@ pub(crate) struct LoweredReplicas {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LoweringCause {
-    /// The manifest no longer sets them.
+    /// The new manifest omits `replicas`.
     Omitted,
     OverwritesAutoscaler,
     Requested,

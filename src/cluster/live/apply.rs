@@ -34,7 +34,7 @@ pub(crate) enum WriteVerb {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Force {
     None,
-    /// Those with the manager's own earlier updates.
+    /// Conflicts with the manager's own earlier updates.
     OwnFields,
     All,
 }

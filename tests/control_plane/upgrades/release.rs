@@ -12,7 +12,7 @@ use crate::harness::plugin_binary;
 use super::derive::{SKIP_OPENAPI, Upgrade};
 use super::observe;
 
-/// What the threads of a trial share.
+/// The paths and the CA bundle that the threads of a trial share.
 pub struct Site {
     pub helm: PathBuf,
     pub kubectl: PathBuf,

@@ -19,7 +19,7 @@ const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
 #[derive(Clone, Copy, Debug)]
 struct Domains {
     total: usize,
-    /// Those with an OSD that is down.
+    /// The domains with an OSD that is down.
     down: usize,
 }
 

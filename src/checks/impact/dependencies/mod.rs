@@ -27,7 +27,7 @@ const SHORT_OUTAGE: Outage =
 
 const LASTING_OUTAGE: Outage = Outage { stays_down: Frequency::Always, ..SHORT_OUTAGE };
 
-/// What the loss of a member means for its provider.
+/// The effect of a lost member on its provider.
 #[derive(Clone, Debug)]
 pub(crate) enum MemberLoss {
     /// Other pods do its work, as the clause says.
