@@ -102,6 +102,8 @@ pub struct Snapshot {
     pub objects: Listings,
     /// Assumptions made in place of data that was not read.
     pub assumptions: Vec<Assumption>,
+    /// The parts of the assumed changes that were not checked, each with the reason.
+    pub unchecked_changes: Vec<(String, String)>,
     /// Kind, namespace and name of each Deployment, Job and StatefulSet that was inferred.
     pub inferred: BTreeSet<(Kind, String, String)>,
     /// Why Services were not read, if they count as read only by an assumption about webhooks.

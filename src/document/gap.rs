@@ -1,7 +1,7 @@
 //! Information that a prediction is missing.
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{NotRead, NotReadReason, Scope};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 use crate::document::finding::ObjectRef;
 
 /// A class of unknowns that the simulation assumes together.
@@ -79,6 +79,11 @@ impl Gap {
             pod: None,
             subjects: GapSubjects::Stopped,
         }
+    }
+
+    /// Returns a gap for each part of the assumed changes that was not checked.
+    pub(crate) fn of_assumed_changes(snapshot: &Snapshot) -> impl Iterator<Item = Self> {
+        snapshot.unchecked_changes.iter().map(|(what, why)| Self::undecided(what, why).decisive())
     }
 
     /// Sets the class of unknowns that is simulated under both assumptions.

@@ -110,6 +110,18 @@ fn kind_coverage(id: &ObjectId, changes: bool) -> Coverage {
     }
 }
 
+/// Returns the gaps of manifests that leave the state of the cluster after them open.
+pub(super) fn unchecked_parts(manifests: &Manifests, snapshot: &Snapshot) -> BTreeSet<Gap> {
+    let admission = manifests.documents().map(|it| admission_coverage(manifests, snapshot, it));
+    let others = manifests.others.iter().filter(|it| !other_kinds::runs_pods(snapshot, it));
+    let kinds = others.map(|it| {
+        let id = ObjectId::of(it);
+        kind_coverage(&id, changes(manifests, snapshot, it) && !other_kinds::is_unknown(&id))
+    });
+    let objects = admission.chain(kinds).filter_map(|it| it.gap().cloned());
+    objects.chain(manifests.releases.iter().flat_map(|it| it.gaps())).collect()
+}
+
 impl Account {
     fn record(&mut self, coverage: &Coverage) {
         self.gaps.extend(coverage.gap().cloned());

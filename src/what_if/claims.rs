@@ -44,3 +44,31 @@ pub(super) fn provision(snapshot: &Snapshot, edits: &mut Vec<ObjectEdit>) -> Vec
     edits.append(&mut volumes);
     names
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn only_a_class_that_binds_immediately_provisions_a_new_claim() {
+        let provisioned = |class: &str| {
+            let cluster = snapshot(&format!(
+                "{{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {{name: c}}, {class}}}"
+            ));
+            let mut edits = vec![ObjectEdit {
+                kind: Kind::PersistentVolumeClaim,
+                namespace: "app".to_owned(),
+                name: "data".to_owned(),
+                object: Some(json!({"spec": {"storageClassName": "c"}})),
+            }];
+            (provision(&cluster, &mut edits).len(), edits.len())
+        };
+        assert_eq!(provisioned("provisioner: disk"), (1, 2));
+        assert_eq!(
+            provisioned("provisioner: disk, volumeBindingMode: WaitForFirstConsumer"),
+            (0, 1)
+        );
+        assert_eq!(provisioned("provisioner: kubernetes.io/no-provisioner"), (0, 1));
+    }
+}

@@ -6,7 +6,8 @@ use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::ObjectEdit;
 
-use super::manifest::{self, Applier, Manifests, OmittedFields, Stored};
+use super::applied::Stored;
+use super::manifest::{self, Applier, Manifests, OmittedFields};
 use super::schema::{self, Strictness};
 use super::{config, deletions, hooks, merge, other_kinds, validation};
 

@@ -1,22 +1,22 @@
-//! Sorts the objects of manifests, and turns them into edits.
+//! Sorts the objects of manifests, and finds the release and the applier of each.
 
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::cluster::change_lookups::{ObjectId, Presence, Rejection, RejectionCause, ServerAnswer};
+use crate::cluster::change_lookups::{ObjectId, Presence};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::HELM;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::apply::edit::{ObjectEdit, str_or_empty, was_read};
+use crate::simulation::apply::edit::{ObjectEdit, str_or_empty};
 
-use super::deletions::{self, Deleted};
+use super::deletions;
 use super::helm::{self, Release};
 use super::hooks::{self, Lifecycle, Phase};
 use super::input::Input;
-use super::{claims, merge};
+use super::merge;
 
 /// API versions that no supported server has.
 const REMOVED_VERSIONS: [&str; 6] = [
@@ -110,23 +110,6 @@ pub(super) struct Manifests {
     pub is_install: bool,
     /// The applier that the marks of the existing objects suggest.
     pub likely_applier: Applier,
-}
-
-/// What the API server does with some manifests.
-#[derive(Debug, Default)]
-pub(super) struct Applied {
-    pub edits: Vec<ObjectEdit>,
-    pub rejected: Vec<(WorkloadKey, Rejection)>,
-    pub deleted: Vec<Deleted>,
-    /// The new claims that are assumed to get a volume.
-    pub provisioned: Vec<String>,
-}
-
-impl Applied {
-    /// Returns the edits, or the first rejection.
-    pub(super) fn into_edits(self) -> Result<Vec<ObjectEdit>, Rejection> {
-        self.rejected.into_iter().next().map_or(Ok(self.edits), |(_, rejection)| Err(rejection))
-    }
 }
 
 /// Returns the name of an object of any kind.
@@ -302,140 +285,6 @@ impl Manifests {
             (None, None) => self.likely_applier.clone(),
         }
     }
-
-    /// Returns whether the namespace of an object is created before the object. Helm stores a
-    /// release and runs its first hooks before it applies a Namespace of the manifest.
-    pub(super) fn creates_namespace_for(&self, object: &Value) -> bool {
-        let name = str_or_empty(&object["metadata"]["namespace"]);
-        let runs_first =
-            |it: &Value| self.lifecycle(it).is_some_and(|it| it.phase == Phase::Before);
-        if let Some(release) = self.releases.iter().find(|it| it.namespace == name) {
-            // The flags of a piped dry run are not known.
-            if release.previous.is_some() || !self.documents().any(|it| is_namespace(it, name)) {
-                return release.options.create_namespace;
-            }
-        }
-        self.documents().any(|it| is_namespace(it, name) && (runs_first(it) || !runs_first(object)))
-    }
-
-    /// Says which workload exists only in another namespace than the one that it defaults to.
-    pub(super) fn forgotten_namespace(&self, snapshot: &Snapshot) -> Option<String> {
-        self.objects.iter().find_map(|edit| {
-            let ObjectEdit { kind, namespace, name, .. } = edit;
-            if !self.without_namespace.contains(&edit.workload_key())
-                || edit.current_object(snapshot).is_some()
-            {
-                return None;
-            }
-            let other = &snapshot.objects.metas(*kind).find(|it| it.name == *name)?.namespace;
-            Some(format!(
-                "the manifest of {name} names no namespace, and {name} exists in {other}, not in \
-                    {namespace}; add -n {other}, or -n {namespace} if it is new"
-            ))
-        })
-    }
-
-    /// Returns a namespace that the objects need, and that neither exists nor is created in time.
-    pub(super) fn missing_namespace(&self, snapshot: &Snapshot) -> Option<&str> {
-        // Every cluster has `default`. Files without it list only some namespaces.
-        let has_all = snapshot.complete || snapshot.namespaces.find("", "default").is_some();
-        if !has_all || !was_read(snapshot, Kind::Namespace, "") {
-            return None;
-        }
-        let inhabited = snapshot.objects.namespaces();
-        let namespaces = self.written().map(|it| (it, str_or_empty(&it["metadata"]["namespace"])));
-        let mut missing = namespaces.filter(|(object, name)| {
-            !matches!(*name, "" | "default")
-                && !inhabited.contains(name)
-                && snapshot.namespaces.find("", name).is_none()
-                && !self.creates_namespace_for(object)
-        });
-        missing.next().map(|(_, name)| name)
-    }
-
-    /// Returns the objects as the API server stores them, and the deletions of the releases. The
-    /// result of a dry run is used where there is one.
-    pub(super) fn apply_to(
-        &self,
-        snapshot: &Snapshot,
-        omitted: OmittedFields,
-    ) -> Result<Applied, String> {
-        let mut applied = Applied { deleted: self.deletions(snapshot), ..Applied::default() };
-        let failures = self.releases.iter().filter_map(|it| Some((it.key(), it.failure()?)));
-        applied.rejected.extend(failures);
-        for (document, result) in self.store_objects(snapshot, omitted)? {
-            match result {
-                Ok(edit) => applied.edits.push(edit),
-                Err(rejection) => applied.rejected.push(self.masked(document, rejection)),
-            }
-        }
-        let hooks = self.running_hooks().map(|(hook, _)| hook);
-        for object in self.others.iter().chain(hooks).chain(self.definitions()) {
-            let rejection = match snapshot.change_lookups.answers.get(&ObjectId::of(object)) {
-                Some(ServerAnswer::Rejected(rejection)) => Some(rejection.clone()),
-                Some(ServerAnswer::Stored { .. }) => self.failed_hook(snapshot, object),
-                Some(ServerAnswer::NotValidated(_)) | None => {
-                    self.imitate_other(snapshot, object).err()
-                }
-            };
-            applied.rejected.extend(rejection.map(|it| self.masked(object, it)));
-        }
-        let Applied { edits, deleted, .. } = &mut applied;
-        let gone = Vec::from_iter(
-            deleted.iter().filter(|it| it.is_final()).map(|it| deletions::key_of_id(&it.id)),
-        );
-        edits.retain(|edit| !gone.contains(&edit.workload_key()));
-        edits.extend(deleted.iter().filter_map(|it| it.edit(snapshot)));
-        applied.provisioned = claims::provision(snapshot, &mut applied.edits);
-        Ok(applied)
-    }
-
-    /// Returns the result for each object of a simulated kind.
-    fn store_objects(
-        &self,
-        snapshot: &Snapshot,
-        omitted: OmittedFields,
-    ) -> Result<Vec<(&Value, Stored)>, String> {
-        let mut results: BTreeMap<_, (&Value, Stored)> = BTreeMap::new();
-        for manifest in &self.objects {
-            let Some(document) = &manifest.object else { continue };
-            let key = (manifest.kind, manifest.namespace.as_str(), manifest.name.as_str());
-            // A second manifest of an object is applied on top of the first.
-            let earlier = results.remove(&key).and_then(|(_, it)| it.ok()?.object);
-            let current = earlier.or_else(|| manifest.current_object(snapshot));
-            let imitate = || self.imitate(snapshot, manifest, current.clone(), omitted);
-            let result = match snapshot.change_lookups.answers.get(&ObjectId::of(document)) {
-                Some(ServerAnswer::Stored { live, object }) => {
-                    Ok(merge::from_server(manifest, current.as_ref(), live.as_ref(), object))
-                }
-                // The server does not say which field of a StatefulSet is immutable.
-                Some(ServerAnswer::Rejected(rejection)) => Err(imitate()
-                    .ok()
-                    .and_then(Result::err)
-                    .filter(|it| it.cause == RejectionCause::ClaimTemplates)
-                    .unwrap_or_else(|| rejection.clone())),
-                Some(ServerAnswer::NotValidated(_)) | None => imitate()?,
-            };
-            results.insert(key, (document, result));
-        }
-        Ok(results.into_values().collect())
-    }
-
-    /// Names a rejected object, and removes the values of its release from the reason.
-    fn masked(&self, object: &Value, mut rejection: Rejection) -> (WorkloadKey, Rejection) {
-        let key = key_of(object);
-        for release in &self.releases {
-            rejection.why = release.mask(&key, &rejection.why);
-        }
-        (key, rejection)
-    }
-}
-
-/// An object as the API server stores it, or its rejection.
-pub(super) type Stored = Result<ObjectEdit, Rejection>;
-
-fn is_namespace(object: &Value, name: &str) -> bool {
-    object["kind"] == "Namespace" && object["metadata"]["name"] == name
 }
 
 /// Returns whether objects of a kind make the API server call a Service.

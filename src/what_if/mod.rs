@@ -9,6 +9,7 @@
 
 mod account;
 mod actions;
+mod applied;
 mod claims;
 mod config;
 mod definitions;
@@ -20,6 +21,7 @@ mod input;
 mod kubectl;
 mod manifest;
 mod merge;
+mod namespaces;
 mod other_kinds;
 mod patch;
 mod references;
@@ -230,7 +232,7 @@ fn run_effect(
 /// Applies manifests. A snapshot does not tell what the previous manifests said, so the seeds
 /// alternate between the two possible outcomes (see [`OmittedFields`]).
 fn apply_manifests(
-    snapshot: Snapshot,
+    mut snapshot: Snapshot,
     manifests: &Manifests,
     seed: usize,
     skipped: &mut SkippedObjects,
@@ -240,6 +242,8 @@ fn apply_manifests(
         return Err(why);
     }
     skipped.add(&manifests.skipped);
+    let gaps = account::unchecked_parts(manifests, &snapshot).into_iter();
+    snapshot.unchecked_changes.extend(gaps.map(|gap| (gap.what, gap.why)));
     // If this rollout stalls, the old pods stay, which is the outcome of `OmittedFields::Kept`.
     if seed % 2 == 1
         && let Ok(changed) =

@@ -41,7 +41,7 @@ pub(super) fn check(manifest: &Value, strictness: Strictness) -> Result<(), Reje
     let mut manifest = as_decoded(manifest, false);
     manifest.as_object_mut().map(|fields| fields.remove("status"));
     let problem = match round_trip(&manifest) {
-        Err(error) => Some(describe_type_error(&error)),
+        Err(path) => Some(format!("{path} has the wrong type or encoding")),
         Ok(known) => (unknown_field(&manifest, &known)
             .filter(|_| strictness >= Strictness::Fields))
         .map(|path| format!("unknown field {}", path.trim_start_matches('.')))
@@ -54,19 +54,12 @@ pub(super) fn check(manifest: &Value, strictness: Strictness) -> Result<(), Reje
     })
 }
 
-/// Returns a manifest without the fields that its type lacks.
-fn round_trip<T: DeserializeOwned + Serialize>(manifest: &Value) -> serde_json::Result<Value> {
-    serde_json::to_value(T::deserialize(manifest)?)
-}
-
-/// Drops the found value from a decoding error, because it may be a password.
-fn describe_type_error(error: &serde_json::Error) -> String {
-    let message = error.to_string();
-    match message.rsplit_once(", expected ").map(|(_, it)| it) {
-        Some("i32" | "i64") => "a value is not an integer".to_owned(),
-        Some(expected) if expected.starts_with("a ") => format!("a value is not {expected}"),
-        _ => "a value has the wrong type or encoding".to_owned(),
-    }
+/// Returns a manifest without the fields that its type lacks, or the path of a value that cannot
+/// be decoded. The decoder's message is dropped, because it quotes the value.
+fn round_trip<T: DeserializeOwned + Serialize>(manifest: &Value) -> Result<Value, String> {
+    let decoded: T =
+        serde_path_to_error::deserialize(manifest).map_err(|error| error.path().to_string())?;
+    Ok(serde_json::to_value(decoded).unwrap_or_default())
 }
 
 /// Converts what Go's decoder accepts, and serde does not: nulls, numbers as quantities, whole
@@ -175,6 +168,9 @@ mod tests {
     #[test]
     fn a_wrong_type_is_rejected_without_its_value() {
         let container = json!({"ports": [{"containerPort": "hunter2"}]});
-        assert_eq!(problem(&container, Strictness::Lenient).unwrap(), "a value is not an integer");
+        assert_eq!(
+            problem(&container, Strictness::Lenient).unwrap(),
+            "spec.template.spec.containers[0].ports[0].containerPort has the wrong type or encoding"
+        );
     }
 }

@@ -13,8 +13,9 @@ use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::simulation::rollout::{PodDeletion, Rollout, Workload};
 
 use super::account::Account;
+use super::applied::Applied;
 use super::deletions::{self, Deleted};
-use super::manifest::{self, Applied, Manifests, OmittedFields};
+use super::manifest::{self, Manifests, OmittedFields};
 use super::{Effect, Invocation, Step, kubectl, merge, validation};
 use crate::simulation::apply::edit::ObjectEdit;
 use crate::simulation::apply::{self, rollout};

@@ -19,7 +19,7 @@ use super::references::{self, Reference};
 use super::{definitions, other_kinds};
 
 /// Kinds whose deletion stops no pod, and cuts off no client.
-const HARMLESS_KINDS: [&str; 23] = [
+const DISPENSABLE_KINDS: [&str; 23] = [
     "CertificateSigningRequest",
     "ClusterTrustBundle",
     "ControllerRevision",
@@ -168,7 +168,7 @@ impl<'a> Remaining<'a> {
                 user.map(|it| in_use(format!("{} needs it for its next pod", key_of(it).name)))
             }
             "APIService" => Some(in_use("the cluster no longer serves its API")),
-            kind if HARMLESS_KINDS.contains(&kind) => {
+            kind if DISPENSABLE_KINDS.contains(&kind) => {
                 return Err(Coverage::Harmless(Reason::ListedKind));
             }
             _ => {
@@ -310,4 +310,34 @@ fn creates_claims(workload: &Value, name: &str) -> bool {
     let mut claims = templates.chain(volumes.map(|it| &it["ephemeral"]["volumeClaimTemplate"]));
     claims.any(|it| it["spec"]["storageClassName"] == name)
         || references::mentions(&references::pod_spec(workload)["resourceClaims"], name)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_subject_defaults_to_the_namespace_of_its_binding() {
+        let binding = json!({"metadata": {"namespace": "app"}, "subjects": [
+            {"kind": "ServiceAccount", "name": "a"},
+            {"kind": "ServiceAccount", "name": "b", "namespace": "other"},
+            {"kind": "Group", "name": "c"}]});
+        let accounts = accounts_of(&binding).into_iter().map(|it| (it.namespace, it.name));
+        let expected = [("app", "a"), ("other", "b")].map(|(a, b)| (a.to_owned(), b.to_owned()));
+        assert_eq!(Vec::from_iter(accounts), expected);
+    }
+
+    #[test]
+    fn claim_templates_and_ephemeral_volumes_need_their_class() {
+        let claim = json!({"spec": {"storageClassName": "fast"}});
+        let set = json!({"kind": "StatefulSet", "spec": {"volumeClaimTemplates": [claim]}});
+        let deployment = json!({"kind": "Deployment", "spec": {"template": {"spec": {
+            "volumes": [{"ephemeral": {"volumeClaimTemplate": claim}}]}}}});
+        for workload in [set, deployment] {
+            assert!(creates_claims(&workload, "fast"));
+            assert!(!creates_claims(&workload, "slow"));
+        }
+    }
 }

@@ -54,14 +54,19 @@ impl Upgrade {
         self
     }
 
-    fn predict(mut self) -> RolloutPreflight {
+    fn predict(self) -> RolloutPreflight {
+        changed(&self.into_cluster(), LINE)
+    }
+
+    /// Returns the cluster with the result of Helm's dry run.
+    fn into_cluster(mut self) -> Snapshot {
         let method = if self.helm.options.is_helm4 { "ssa" } else { "csa" };
         let release = json!({"name": "app", "namespace": "app", "version": 2, "apply_method": method,
             "config": {"password": "hunter2"}, "manifest": Cluster(self.new).text()});
         let (output, previous_manifest) = (release.to_string(), Cluster(self.previous).text());
         let upgrade = HelmUpgrade { output, previous_manifest, ..self.helm };
         Arc::make_mut(&mut self.cluster.change_lookups).upgrades.insert(LINE.to_owned(), upgrade);
-        changed(&self.cluster, LINE)
+        self.cluster
     }
 }
 
@@ -221,4 +226,13 @@ fn a_config_map_that_does_not_exist_stalls_unless_something_may_create_it() {
         verdict(&["{apiVersion: example.com/v1, kind: Bundle, metadata: {name: a}}"]),
         Verdict::Unknown
     );
+}
+
+#[test]
+fn an_unchecked_flag_stays_open_in_the_cluster_after_the_upgrade() {
+    let mut upgrade = Upgrade::new(PLAIN, &[]);
+    upgrade.helm.unchecked.push(UncheckedPart::Flag("--prune".to_owned()));
+    let after = Invocation::default().apply(upgrade.into_cluster(), &[LINE.to_owned()], 0).unwrap();
+    let open = Vec::from_iter(Gap::of_assumed_changes(&after).map(|it| (it.what, it.decisive)));
+    assert_eq!(open, [("what Helm's --prune does".to_owned(), true)]);
 }
