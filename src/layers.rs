@@ -16,6 +16,7 @@ const LAYERS: &[&[&str]] = &[
     &["remediation"],
     &["what_if"],
     &["checks"],
+    &["fixes"],
     &["values"],
     &["simulation"],
     &["inference"],

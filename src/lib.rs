@@ -23,6 +23,7 @@ pub mod cli;
 pub mod cluster;
 pub mod commands;
 pub mod document;
+pub(crate) mod fixes;
 pub mod gpustack;
 pub(crate) mod inference;
 pub mod kubernetes;

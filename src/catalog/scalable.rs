@@ -1,6 +1,9 @@
 //! Applications whose makers document several replicas without further settings.
 
 use crate::cluster::objects::Deployment;
+use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::components::flag_value;
+use crate::kubernetes::workloads::WorkloadKey;
 
 const NAME: &str = "app.kubernetes.io/name";
 const COMPONENT: &str = "app.kubernetes.io/component";
@@ -21,7 +24,8 @@ const SCALABLE: &[Entry] = &[
     (&[(NAME, "cert-manager"), (COMPONENT, "controller")], ""),
     (&[(NAME, "cainjector")], "cert-manager"),
     (&[(NAME, "webhook")], "cert-manager"),
-    // https://kyverno.io/docs/high-availability/
+    // kyverno/kyverno: `admissionController.replicas` in `charts/kyverno/values.yaml`. The chart
+    // accepts two, although https://kyverno.io/docs/high-availability/ recommends three.
     (&[("app.kubernetes.io/part-of", "kyverno"), (COMPONENT, "admission-controller")], ""),
     // argoproj/argo-cd: `docs/operator-manual/high_availability.md`.
     (&[(NAME, "argocd-repo-server")], ""),
@@ -35,5 +39,18 @@ pub(crate) fn is_scalable(deployment: &Deployment) -> bool {
     SCALABLE.iter().any(|(labels, image)| {
         labels.iter().all(|(key, value)| template.metadata.labels.get_str(key) == Some(value))
             && template.spec.containers.iter().any(|it| it.image.contains(image))
+    })
+}
+
+/// Returns the ConfigMap of the proportional autoscaler that sets a workload's replicas at each poll
+/// (kubernetes-sigs/cluster-proportional-autoscaler: `pkg/autoscaler/k8sclient/k8sclient.go`).
+pub(crate) fn proportional_autoscaler<'a>(
+    snapshot: &'a Snapshot,
+    key: &WorkloadKey,
+) -> Option<&'a str> {
+    snapshot.deployments.loaded_in_namespace(&key.namespace).iter().find_map(|deployment| {
+        let target = flag_value(deployment, None, "target")?;
+        let config_map = flag_value(deployment, None, "configmap");
+        config_map.filter(|_| target.eq_ignore_ascii_case(&key.kubectl_ref()))
     })
 }

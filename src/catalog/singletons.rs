@@ -1,6 +1,7 @@
 //! Applications that must not run two pods, although their Deployment's strategy allows it.
 
 use crate::cluster::objects::Deployment;
+use crate::gpustack::components::flag_value;
 
 /// The `app.kubernetes.io/name` label of each application's pods, and what a second pod does.
 const SINGLETONS: &[(&str, &str)] = &[
@@ -23,4 +24,12 @@ pub(crate) fn harm_of_second_pod(deployment: &Deployment) -> Option<&'static str
     }
     let name = deployment.spec.template.metadata.labels.get_str("app.kubernetes.io/name")?;
     SINGLETONS.iter().find(|(known, _)| *known == name).map(|(_, harm)| *harm)
+}
+
+/// The flags with which controllers enable leader election.
+const ELECTION_FLAGS: [&str; 3] = ["leader-elect", "leader-election", "enable-leader-election"];
+
+/// Returns whether a flag turns leader election off.
+pub(crate) fn elects_no_leader(deployment: &Deployment) -> bool {
+    ELECTION_FLAGS.iter().any(|flag| flag_value(deployment, None, flag) == Some("false"))
 }

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::catalog::operators;
+use crate::cluster::objects::IntOrPercent;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -11,7 +12,8 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize};
-use crate::document::script::Script;
+use crate::fixes::budget::{self, BudgetEdit};
+use crate::fixes::{Blocker, Fix};
 use crate::kubernetes::eviction;
 use crate::kubernetes::pdb_analysis::{self, PdbAnalysis};
 
@@ -39,23 +41,21 @@ pub(crate) fn budget_finding(
     new_finding(code, severity, certainty, object, message)
 }
 
-/// Builds the command that applies a JSON merge patch to a PDB.
-pub(crate) fn patch_pdb_command(
+/// Advises asking the owner of a PDB that kubectl must not change. `pod` is one that it blocks.
+pub(crate) fn managed_budget_remedy(
+    snapshot: &Snapshot,
     kubectl: &CommandBuilder,
-    budget: &PodDisruptionBudget,
-    patch: &str,
-) -> Script {
-    let meta = &budget.metadata;
-    kubectl.kubectl_script([
-        "patch",
-        "pdb",
-        &meta.name,
-        "-n",
-        &meta.namespace,
-        "--type=merge",
-        "-p",
-        patch,
-    ])
+    (budget, pod): (&PodDisruptionBudget, Option<&Pod>),
+    blocker: &Blocker,
+) -> Remedy {
+    let manager = operators::identify_manager(snapshot, budget).zip(pod);
+    match manager.and_then(|(manager, pod)| manager.remedy_steps(pod).into_iter().next()) {
+        Some(step) => super::drain::operators::remedy_from_step(kubectl, step),
+        None => Remedy::new(format!(
+            "have the owner of PDB {} allow an eviction, because {blocker}",
+            budget.metadata.name
+        )),
+    }
 }
 
 /// The severity and certainty of a finding.
@@ -73,17 +73,12 @@ pub(crate) fn uncomputable_finding(
 ) -> Finding {
     let name = &budget.metadata.name;
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
-    let patch = format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#);
-    let manager = operators::identify_manager(snapshot, budget)
-        .filter(operators::ManagedBudget::protects_running_work);
-    let remedy = match manager
-        .zip(pod)
-        .and_then(|(manager, pod)| manager.remedy_steps(pod).into_iter().next())
-    {
-        Some(step) => super::drain::operators::remedy_from_step(kubectl, step),
-        None => Remedy::new(format!("give PDB {name} an integer minAvailable:"))
-            .with_command(patch_pdb_command(kubectl, budget, &patch)),
-    };
+    let remedy =
+        match budget::edit(snapshot, budget, &BudgetEdit::MinAvailable(IntOrPercent::Int(keep))) {
+            Ok(fix) => Fix { text: format!("give PDB {name} an integer minAvailable"), ..fix }
+                .into_remedy(kubectl),
+            Err(blocker) => managed_budget_remedy(snapshot, kubectl, (budget, pod), &blocker),
+        };
     budget_finding(budget, Code::PdbStatusUncomputable, severity, certainty, message)
         .with_evidence(vec![format_threshold(budget), why.to_owned()])
         .with_consequence("a drain hangs on any node that runs one of its pods")

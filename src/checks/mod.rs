@@ -17,17 +17,14 @@ pub mod leases;
 pub mod pdb;
 pub mod placement;
 pub mod results;
+pub(crate) mod risks;
 pub(crate) mod rollout;
 pub(crate) mod standing;
 pub(crate) mod verify;
 
-use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap};
-use crate::document::script::Script;
-
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::harm::Harm;
-use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::abbreviated_list;
 
 use crate::kubernetes::workloads::WorkloadKey;
@@ -58,6 +55,7 @@ pub(crate) fn new_finding(
         effect: None,
         condition: None,
         not_tolerated: None,
+        cause: None,
         harm: Harm::UNRATED,
         accepted: false,
         location: None,
@@ -92,54 +90,6 @@ pub(crate) fn grade_by_frequency(
 pub(crate) fn join_names(names: &[String]) -> String {
     const MAX_LISTED_NAMES: usize = 4;
     abbreviated_list(names, MAX_LISTED_NAMES)
-}
-
-/// Builds the command that creates a PDB with `maxUnavailable: 1` for pods with these labels.
-/// Returns `None` if there are no labels.
-pub(crate) fn create_pdb_command(
-    kubectl: &CommandBuilder,
-    namespace: &str,
-    name: &str,
-    labels: &StringMap,
-) -> Option<Script> {
-    let pairs: Vec<String> = labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
-    let selector = format!("--selector={}", pairs.join(","));
-    let words =
-        ["create", "poddisruptionbudget", name, "-n", namespace, &selector, "--max-unavailable=1"];
-    (!pairs.is_empty()).then(|| kubectl.kubectl_script(words))
-}
-
-/// Suggests raising the autoscaler's minimum to `replicas`.
-pub(crate) fn raise_min_replicas_remedy(
-    kubectl: &CommandBuilder,
-    scaler: &HorizontalPodAutoscaler,
-    replicas: i64,
-) -> Remedy {
-    let (meta, most) = (&scaler.metadata, scaler.spec.max_replicas.max(replicas));
-    // An owner reverts changes to its HPA, so patch the owner instead (kedacore/keda:
-    // `controllers/keda/hpa.go`, updateHPAIfNeeded).
-    let (kind, name, [min, max]) = match meta.controller() {
-        None => ("hpa", &meta.name, ["minReplicas", "maxReplicas"]),
-        Some(owner) if owner.kind.as_str() == "ScaledObject" => {
-            ("scaledobject", &owner.name, ["minReplicaCount", "maxReplicaCount"])
-        }
-        Some(OwnerReference { kind, name, .. }) => {
-            return Remedy::new(format!("let {kind} {name} run {replicas} replicas at least"));
-        }
-    };
-    let change = format!(r#"{{"spec":{{"{min}":{replicas},"{max}":{most}}}}}"#);
-    Remedy::new(format!("let {name} run {replicas} replicas at least:")).with_command(
-        kubectl.kubectl_script([
-            "patch",
-            kind,
-            name,
-            "-n",
-            &meta.namespace,
-            "--type=merge",
-            "-p",
-            &change,
-        ]),
-    )
 }
 
 /// Converts a count to the `i64` used for API fields, saturating on overflow.

@@ -9,6 +9,7 @@ use tokio::time::timeout;
 use crate::catalog::drainers::Drainer;
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::checks::results;
+use crate::checks::risks::advice;
 use crate::checks::standing::facts::zone;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -16,11 +17,13 @@ use crate::cluster::objects::LabelSelector;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::accepted::AcceptRule;
+use crate::document::audit::EventKind;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::each::PerNodePreflights;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::preflight::DrainPreflight;
+use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::maintenance::drainer_run::{self, RunOptions};
 use crate::maintenance::each;
@@ -330,8 +333,16 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             concurrency: None,
             skip_plan_search: false,
         });
+        let risks_of = |findings: &[Finding]| match self.output.output.shows_plans() {
+            true => {
+                let context = FixContext::new(snapshot, installations.single());
+                advice::risks_of_each(context, EventKind::Drain, findings)
+            }
+            false => Vec::new(),
+        };
         Ok(if let Some(run_options) = run_options.filter(|_| !self.each) {
-            let document = drainer_run::assess(snapshot, installations, &run_options);
+            let mut document = drainer_run::assess(snapshot, installations, &run_options);
+            document.risks = risks_of(&document.findings);
             let verdict = document.verdict;
             (PreflightOutput::Run(Box::new(document)), verdict)
         } else if self.each {
@@ -349,6 +360,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
                     ..each::assess(snapshot, installations, &request)
                 },
             };
+            document.risks = risks_of(&document.findings);
             for row in &mut document.nodes {
                 row.zone = snapshot.nodes.find("", &row.node).and_then(zone).map(str::to_owned);
             }

@@ -13,6 +13,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::node_failure::{NodeFailure, NodeFailures};
+use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::maintenance::each_failure;
 use crate::render::page::{Page, Report};
@@ -32,7 +33,7 @@ use crate::commands::common::nodes;
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::reading;
-use crate::maintenance::audit::{Event, attach_best_fix};
+use crate::maintenance::audit::attach_risks;
 use std::time::Duration;
 
 /// Arguments of `node-failure`.
@@ -159,12 +160,7 @@ impl NodeFailureArgs {
         if self.output.output.shows_plans() {
             let evaluator =
                 audit::evaluator(request.options, request.install, request.max_downtime)?;
-            attach_best_fix(
-                &evaluator,
-                snapshot,
-                &Event::Failure(nodes.to_vec()),
-                &mut document.findings,
-            );
+            attach_risks(&evaluator, snapshot, &mut document);
         }
         Ok(document)
     }
@@ -246,7 +242,11 @@ impl ReadOnlyCommand for NodeFailureArgs {
                 "label the nodes with topology.kubernetes.io/zone, or select a group with -l";
             return Err(Failure::usage(message, Some(hint.to_owned())));
         }
-        let document = each_failure::assess(snapshot, &domains, &request);
+        let mut document = each_failure::assess(snapshot, &domains, &request);
+        if self.output.output.shows_plans() {
+            document.risks =
+                each_failure::risks(FixContext::new(snapshot, request.install), &document);
+        }
         let verdict = document.verdict;
         Ok((FailureOutput::Each(Box::new(document)), verdict))
     }

@@ -146,6 +146,20 @@ impl PlanAction {
         }
     }
 
+    /// Merges the actions that are the same command for different objects.
+    pub(crate) fn merge_all(actions: impl IntoIterator<Item = Self>) -> Vec<Self> {
+        let mut merged: Vec<Self> = Vec::new();
+        for action in actions {
+            // A scale-up must stay behind a patch that it depends on, such as a spread.
+            let mut later =
+                merged.iter_mut().rev().take_while(|it| !matches!(it, Self::Patch { .. }));
+            if !later.any(|known| known.try_merge_objects(&action)) {
+                merged.push(action);
+            }
+        }
+        merged
+    }
+
     /// Adds the objects of `other` if it is the same command otherwise. Returns whether it was.
     pub(crate) fn try_merge_objects(&mut self, other: &Self) -> bool {
         match (self, other) {

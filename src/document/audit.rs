@@ -7,6 +7,8 @@ use crate::document::codes::Code;
 use crate::document::coverage::Coverage;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
+use crate::document::risk::{Cause, Risk};
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// The effects of every drain, rollout and node failure, and the fixes in order of priority.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -17,7 +19,7 @@ pub struct Audit {
     pub header: Header,
     /// The worst verdict of all events.
     pub verdict: Verdict,
-    /// The changes that prevent the most harm, best first.
+    /// The simulated changes in the cures, in the order of their risks.
     pub fixes: Vec<PermanentFix>,
     /// The Helm values of all fixes for GPUStack, as YAML; absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -28,13 +30,12 @@ pub struct Audit {
     pub unavoidable: Vec<Problem>,
     /// Every workload, worst first.
     pub workloads: Vec<WorkloadAudit>,
-    /// The findings of all events except those of severity `info`, worst first.
+    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    pub risks: Vec<Risk>,
+    /// The findings of all events, worst first. Of severity `info`, only those that have a risk.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
-    /// The problems of the worst event, worst first.
-    #[serde(skip)]
-    pub worst: Vec<Problem>,
 }
 
 /// The three things that can happen to a workload.
@@ -51,7 +52,7 @@ pub enum EventKind {
 }
 
 /// A finding of one event.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Problem {
@@ -69,6 +70,11 @@ pub struct Problem {
     /// The workload that it harms, or else the object.
     #[serde(skip)]
     pub subject: ObjectRef,
+    #[serde(skip)]
+    pub cause: Cause,
+    /// The workloads whose webhooks deadlock, if that is the cause.
+    #[serde(skip)]
+    pub culprits: Vec<WorkloadKey>,
     #[serde(skip)]
     pub finding: Box<Finding>,
 }

@@ -13,6 +13,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, format_minutes};
 use crate::document::plan::Plan;
 use crate::document::preflight::{CountRange, DrainResult, EvictionRow, WorkloadLoss};
+use crate::document::risk::Risk;
 
 /// The prediction for a drainer other than kubectl.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -69,6 +70,8 @@ pub struct DrainerRun {
     pub no_way_out: Vec<NoFixReason>,
     /// Drainer settings that would help.
     pub settings: Vec<SettingInfo>,
+    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    pub risks: Vec<Risk>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.

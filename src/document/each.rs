@@ -12,6 +12,7 @@ use crate::document::harm::Harm;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainResult, WorkloadLoss};
+use crate::document::risk::Risk;
 
 /// Predictions for draining each node on its own.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -27,6 +28,8 @@ pub struct PerNodePreflights {
     pub verdict: Verdict,
     /// The prediction for each node, worst first.
     pub nodes: Vec<NodePreflight>,
+    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    pub risks: Vec<Risk>,
     /// Findings of all nodes except those of severity `info`, worst first. Each names the drained
     /// node.
     pub findings: Vec<Finding>,

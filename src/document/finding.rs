@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::document::codes::Code;
+use crate::document::fix::Fix;
 use crate::document::harm::{Harm, HarmClass, NotTolerated};
+use crate::document::risk::Cause;
 use crate::document::script::Script;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::excerpt::Excerpt;
@@ -146,6 +148,9 @@ pub struct Remedy {
     /// The pod that `command` adds, so that the advice can be withdrawn if a simulation refutes it.
     #[serde(skip)]
     pub extra_pod: Option<ExtraPod>,
+    /// The lasting fix that the remedy describes, if it is one.
+    #[serde(skip)]
+    pub fix: Option<Box<Fix>>,
 }
 
 /// The change by which a remedy gives a workload another pod.
@@ -276,6 +281,9 @@ pub struct Finding {
     /// Why `--max-downtime` does not cover the outage. `None` if it does, or if there is no outage.
     #[serde(skip)]
     pub not_tolerated: Option<NotTolerated>,
+    /// The cause, if the code and the workload's replicas do not tell it.
+    #[serde(skip)]
+    pub cause: Option<Cause>,
     /// The harm, which orders findings of the same severity.
     #[serde(skip)]
     pub harm: Harm,
@@ -356,7 +364,7 @@ impl Finding {
     }
 
     /// Returns whether the finding is a consequence of a workload's outage.
-    fn follows_from_outage(&self) -> bool {
+    pub(crate) fn follows_from_outage(&self) -> bool {
         matches!(
             self.code,
             Code::ApiServiceUnserved | Code::ConversionWebhookUnserved | Code::LeaderWithoutStandby

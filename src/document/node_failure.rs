@@ -9,6 +9,7 @@ use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::document::harm::{Harm, HarmClass, Importance};
 use crate::document::header::Header;
 use crate::document::preflight::CountRange;
+use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
 
 /// The prediction for nodes that fail together.
@@ -33,6 +34,8 @@ pub struct NodeFailure {
     /// Commands to run after the emergency steps, once the machines are repaired.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub after_repair: Vec<PlanCommand>,
+    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    pub risks: Vec<Risk>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
@@ -222,6 +225,8 @@ pub struct NodeFailures {
     pub verdict: Verdict,
     /// The prediction for each failure, worst first.
     pub failures: Vec<FailureSummary>,
+    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    pub risks: Vec<Risk>,
     /// Findings of all failures except those of severity `info`, worst first. Each names the failed
     /// node, or the first node of the failed zone.
     pub findings: Vec<Finding>,

@@ -10,6 +10,7 @@ use crate::document::finding::{Certainty, Finding, FindingKey, Severity, Verdict
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
 use crate::document::preflight::DrainPreflight;
+use crate::document::risk::Cure;
 
 /// Longest plan whose commands are listed by default. Longer ones would push the findings off the
 /// screen.
@@ -60,16 +61,21 @@ pub(crate) fn describe_steps(plan: &Plan) -> String {
         count if count > MAX_LISTED_COMMANDS => format!("{count} commands"),
         count => format!("{count} commands below"),
     };
+    match plan.steps.is_empty() {
+        true => format!("run the {commands}"),
+        false => format!("{} ({commands})", join_steps(plan)),
+    }
+}
+
+/// Returns the steps of a plan as one text.
+pub(crate) fn join_steps(plan: &Plan) -> String {
     match plan.steps.as_slice() {
-        [] => format!("run the {commands}"),
-        [drain] => format!("{drain} ({commands})"),
+        [] => "drain".to_owned(),
+        [drain] => drain.clone(),
         [before @ .., drain] if before.len() > 2 => {
-            format!(
-                "{}. Then {drain} ({commands})",
-                phrasing::abbreviated_sentence_list(before, before.len())
-            )
+            format!("{}. Then {drain}", phrasing::abbreviated_sentence_list(before, before.len()))
         }
-        [before @ .., drain] => format!("{}, then {drain} ({commands})", before.join(", ")),
+        [before @ .., drain] => format!("{}, then {drain}", before.join(", ")),
     }
 }
 
@@ -139,6 +145,7 @@ impl Plan {
             drain_with_pauses: None,
             drain_count: 1,
             remaining_findings: Vec::new(),
+            cures: Vec::new(),
             dry_run: false,
             delete_node: None,
             before: Vec::new(),
@@ -186,6 +193,9 @@ pub struct Plan {
     /// The findings above `info` that remain with this plan.
     #[serde(skip)]
     pub remaining_findings: Vec<FindingKey>,
+    /// The part of the plan that prevents each risk, by the first finding of a workload in it.
+    #[serde(skip)]
+    pub cures: Vec<(FindingKey, Cure)>,
     /// Whether the last command before the drain is a dry run of it, which may fail.
     #[serde(skip)]
     pub dry_run: bool,

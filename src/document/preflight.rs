@@ -20,6 +20,7 @@ use crate::document::models::{MigrationStep, ServedModel};
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
+use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -461,6 +462,8 @@ pub struct DrainPreflight {
     pub verdict: Verdict,
     /// How the drain ends.
     pub drain: DrainResult,
+    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    pub risks: Vec<Risk>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Every pod on the drained nodes.

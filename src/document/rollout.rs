@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
+use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
 use std::collections::BTreeSet;
 
@@ -24,6 +25,8 @@ pub struct RolloutPreflight {
     pub rollouts: Vec<RolloutRow>,
     /// The workloads in the change that do not restart.
     pub unchanged: Vec<ObjectRef>,
+    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    pub risks: Vec<Risk>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.

@@ -376,7 +376,7 @@ pub(crate) const INSTANCE_LABEL: &str = "app.kubernetes.io/instance";
 
 /// Returns the value of a flag as Go parses it: the last occurrence counts. A flag without `=` takes
 /// the next argument, or is `true` if that is another flag.
-fn flag_value<'a>(
+pub(crate) fn flag_value<'a>(
     deployment: &'a Deployment,
     container: Option<&str>,
     flag: &str,

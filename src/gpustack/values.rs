@@ -26,35 +26,24 @@ pub fn replicas_advice(location: ValuesLocation, id: ComponentId, replicas: u32)
     format_setting(location, supported.then(|| replicas_setting(id, replicas)))
 }
 
-/// Adds standby replicas to a component.
-///
-/// NFS controllers bind a host port, so they also need a spread constraint. Without a spare node,
-/// an upgrade must stop the old pods first.
-pub(crate) fn standbys_advice(
+/// Sets the replicas of a component that binds a host port, in one setting with what they need.
+pub(crate) fn replicas_with_spread_advice(
     location: ValuesLocation,
     id: ComponentId,
-    deployment: &Deployment,
     replicas: u32,
-    nodes: usize,
+    constraints: &[TopologySpreadConstraint],
+    recreates: bool,
 ) -> Option<String> {
-    let info = id.info();
-    let (Some(_), Some(spread)) = (info.health_port_key, info.spread_key) else {
-        return replicas_advice(location, id, replicas);
-    };
-    // Older charts cannot keep the replicas on different nodes.
-    let (parent_key, _) = location
-        .required_version(spread)
-        .is_none()
-        .then(|| info.replicas_key.rsplit_once('.'))??;
-    let constraint =
-        spread_constraint(HOSTNAME_LABEL, "DoNotSchedule", Some(own_selector(deployment)?));
-    let strategy = if nodes > replicas as usize { "RollingUpdate" } else { "Recreate" };
-    let settings = ordered_map([
-        ("replicas", replicas.into()),
-        ("strategyType", strategy.into()),
-        ("topologySpreadConstraints", vec![constraint].into()),
-    ]);
-    format_setting(location, Some(HelmSetting::new(parent_key, settings)))
+    let (parent_key, _) = id.info().replicas_key.rsplit_once('.')?;
+    let settings = [
+        Some(("replicas", replicas.into())),
+        recreates.then(|| ("strategyType", "Recreate".into())),
+        Some(("topologySpreadConstraints", from_json_value(&from_json(&constraints).ok()?)?)),
+    ];
+    format_setting(
+        location,
+        Some(HelmSetting::new(parent_key, ordered_map(settings.into_iter().flatten()))),
+    )
 }
 
 /// Enables the PDB, such as `worker.podDisruptionBudget: {enabled: true, minAvailable: 2}`.

@@ -47,6 +47,7 @@ pub fn assess(
     let (verdict, provided) =
         combine_verdicts(nodes.iter().map(|row| (row.verdict, row.provided.as_ref())));
     PerNodePreflights {
+        risks: Vec::new(),
         header: Header { provided, ..results::build_header("DrainPreflights", snapshot, install) },
         flags: request.flag_args.clone(),
         verdict,

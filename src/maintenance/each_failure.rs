@@ -5,11 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::results;
+use crate::checks::risks::advice;
+use crate::checks::risks::causes::{self, EventInfo};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::audit::EventKind;
 use crate::document::each::findings_for_summary;
 use crate::document::finding::Finding;
 use crate::document::header::Header;
 use crate::document::node_failure::{FailureSummary, NodeFailures, Recovery, RecoveryCause};
+use crate::document::risk::Risk;
+use crate::fixes::FixContext;
 use crate::kubernetes::node_lifecycle::zone_key;
 use crate::maintenance::independent::{combine_verdicts, evaluate_each};
 
@@ -83,6 +88,7 @@ pub(crate) fn assess(
     });
     results::sort_findings(&mut findings);
     NodeFailures {
+        risks: Vec::new(),
         header: Header {
             provided,
             ..results::build_header("NodeFailures", snapshot, request.install)
@@ -92,4 +98,25 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
+}
+
+/// Returns the risks of all failures.
+pub(crate) fn risks(context: FixContext<'_>, document: &NodeFailures) -> Vec<Risk> {
+    let mut by_node: BTreeMap<_, Vec<Finding>> = BTreeMap::new();
+    document
+        .findings
+        .iter()
+        .for_each(|it| by_node.entry(it.node.as_ref()).or_default().push(it.clone()));
+    let problems = document.failures.iter().flat_map(|failure| {
+        let findings = by_node.remove(&failure.nodes.first()).unwrap_or_default();
+        causes::problems(
+            context.snapshot,
+            EventInfo::new(EventKind::NodeFailure, &failure.nodes),
+            findings,
+        )
+    });
+    advice::risks_in_words(context, &Vec::from_iter(problems), &|problem| {
+        let failure = document.failures.iter().find(|it| it.nodes.first() == problem.node.as_ref());
+        Some(format!("if {} fails", failure?.name()))
+    })
 }

@@ -1,12 +1,8 @@
 //! The temporary changes that a plan can make for a drain, and their costs.
 
-use serde_json::{Value, json};
-
-use crate::cluster::objects::{IntOrPercent, PodDisruptionBudget};
+use crate::cluster::objects::IntOrPercent;
+use crate::fixes::budget::BudgetEdit;
 use crate::kubernetes::workloads::WorkloadKey;
-
-/// A label that no pod has. A PDB that requires it selects nothing.
-const UNMATCHED_LABEL: &str = "gpustack-ha/no-pod";
 
 /// Namespace and name of an object.
 pub(super) type NamespacedName = (String, String);
@@ -95,28 +91,14 @@ impl Change {
         }
     }
 
-    /// Returns the merge patch that makes this change to a PDB, and the patch that reverts it.
-    /// `min_available` is the number of healthy pods that a relaxed PDB requires.
-    pub(super) fn budget_patches(
-        &self,
-        old: &PodDisruptionBudget,
-        min_available: &IntOrPercent,
-    ) -> [Value; 2] {
-        let specs = match self {
-            Self::EvictUnready(_) => [
-                json!({"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
-                json!({"unhealthyPodEvictionPolicy": old.spec.unhealthy_pod_eviction_policy}),
-            ],
-            Self::DisableBudget(_) => [
-                json!({"selector": {"matchLabels": {UNMATCHED_LABEL: ""}}}),
-                json!({"selector": {"matchLabels": {UNMATCHED_LABEL: null}}}),
-            ],
-            _ => [
-                json!({"minAvailable": min_available, "maxUnavailable": null}),
-                json!({"minAvailable": old.spec.min_available, "maxUnavailable": old.spec.max_unavailable}),
-            ],
-        };
-        specs.map(|spec| json!({"spec": spec}))
+    /// Returns this change of a PDB. `min_available` is the number of healthy pods that a relaxed PDB
+    /// requires.
+    pub(super) fn budget_edit(&self, min_available: &IntOrPercent) -> BudgetEdit {
+        match self {
+            Self::EvictUnready(_) => BudgetEdit::EvictUnready,
+            Self::DisableBudget(_) => BudgetEdit::Disable,
+            _ => BudgetEdit::MinAvailable(min_available.clone()),
+        }
     }
 
     /// Returns whether this change causes pods to be scheduled.

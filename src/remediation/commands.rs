@@ -1,25 +1,24 @@
 //! Turns the changes that the search chose into ordered actions, and the actions that undo them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
 use crate::checks::drain::preflight::DrainRequest;
+use crate::cluster::objects::IntOrPercent;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{HorizontalPodAutoscaler, IntOrPercent};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction, WaitCondition, WorkloadTargets};
 use crate::document::preflight::{OutageEnd, ServedKind};
+use crate::fixes::{self, Fix, FixContext, group_workloads_by_namespace, restart, scale};
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads;
-use crate::kubernetes::workloads::WorkloadKey;
-use crate::kubernetes::workloads::find_autoscaler;
 use crate::simulation::eviction::baseline::Baseline;
 
 use super::change::{Change, NamespacedName};
 use super::modified_cluster::nodes_cordoned_together;
 use super::search::Evaluation;
-use super::{replicas, restart, tolerations};
+use super::tolerations;
 
 /// An annotation whose only purpose is to make the disruption controller resync a PDB.
 const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
@@ -35,6 +34,13 @@ impl Actions {
     fn push(&mut self, action: PlanAction, undo: PlanAction) {
         self.before.push(action);
         self.after.push(undo);
+    }
+
+    fn extend(&mut self, fixes: impl IntoIterator<Item = Fix>) {
+        for fix in fixes {
+            self.before.extend(fix.actions);
+            self.after.extend(fix.undo);
+        }
     }
 }
 
@@ -101,44 +107,21 @@ pub(super) fn build_actions(
     actions
 }
 
-/// Groups workloads that share a namespace and a value, so that one command covers each group.
-pub(super) fn group_workloads_by_namespace<'k, T: Ord>(
-    workloads: impl Iterator<Item = (&'k WorkloadKey, T)>,
-) -> Vec<(WorkloadTargets, T)> {
-    let mut groups: BTreeMap<(String, T), Vec<String>> = BTreeMap::new();
-    for (key, value) in workloads {
-        groups.entry((key.namespace.clone(), value)).or_default().push(key.kubectl_ref());
-    }
-    let groups = groups.into_iter();
-    groups
-        .map(|((namespace, value), references)| (WorkloadTargets { namespace, references }, value))
-        .collect()
-}
-
 fn action_object(resource: &'static str, (namespace, name): &NamespacedName) -> ActionObject {
     ActionObject { resource, namespace: namespace.clone(), name: name.clone() }
 }
 
-fn patch_action(resource: &'static str, name: &NamespacedName, patch: Value) -> PlanAction {
-    PlanAction::Patch { object: action_object(resource, name), patch }
+fn patch_action(
+    resource: &'static str,
+    (namespace, name): &NamespacedName,
+    patch: Value,
+) -> PlanAction {
+    fixes::patch(resource, namespace, name, patch)
 }
 
 /// Sets the resync annotation of a PDB, or removes it if `value` is `None`.
 fn budget_resync_action(budget: &NamespacedName, value: Option<&'static str>) -> PlanAction {
     PlanAction::Annotate { object: action_object("pdb", budget), key: RESYNC_ANNOTATION, value }
-}
-
-/// Scales a workload through the bounds of its autoscaler, which would revert `kubectl scale`.
-fn add_hpa_scale_actions(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &mut Actions) {
-    let (meta, spec) = (&scaler.metadata, &scaler.spec);
-    let name = (meta.namespace.to_string(), meta.name.clone());
-    let bounds = |min: Option<i64>, max: i64| {
-        patch_action("hpa", &name, json!({"spec": {"minReplicas": min, "maxReplicas": max}}))
-    };
-    actions.push(
-        bounds(Some(replicas), spec.max_replicas.max(replicas)),
-        bounds(spec.min_replicas, spec.max_replicas),
-    );
 }
 
 impl ActionBuilder<'_> {
@@ -186,29 +169,15 @@ impl ActionBuilder<'_> {
     }
 
     fn add_scale_actions(&self, changes: &[Change], actions: &mut Actions) {
-        let mut scaled = Vec::new();
+        let mut scaled = Actions::default();
         for change in changes {
             let Change::Scale(workload, added) = change else { continue };
-            let desired = workloads::desired_replicas(self.snapshot, workload).unwrap_or(1);
-            match find_autoscaler(self.snapshot, workload) {
-                Some(scaler) => add_hpa_scale_actions(scaler, desired + added, actions),
-                None => {
-                    let target = replicas::scale_target(self.snapshot, workload);
-                    scaled.push((
-                        target.unwrap_or_else(|_| workload.clone()),
-                        desired,
-                        desired + added,
-                    ));
-                }
-            }
+            let replicas =
+                workloads::desired_replicas(self.snapshot, workload).unwrap_or(1) + added;
+            scaled.extend(scale::scale(FixContext::new(self.snapshot, None), workload, replicas));
         }
-        let scale = |(targets, replicas)| PlanAction::Scale { targets, replicas };
-        let raised = group_workloads_by_namespace(scaled.iter().map(|(key, _, to)| (key, *to)));
-        actions.before.extend(raised.into_iter().map(scale));
-        let restored =
-            group_workloads_by_namespace(scaled.iter().map(|(key, from, _)| (key, *from)));
-        actions.after.extend(restored.into_iter().map(scale));
-
+        actions.before.extend(PlanAction::merge_all(scaled.before));
+        actions.after.extend(PlanAction::merge_all(scaled.after));
         // `kubectl scale` returns before the new pods are Ready.
         let ready = self.evaluation.ready.iter().map(|(key, ready)| (key, *ready));
         let ready =
@@ -224,11 +193,8 @@ impl ActionBuilder<'_> {
     fn budget_actions(&self, changes: &[Change]) -> Actions {
         let mut actions = Actions::default();
         for change in changes {
-            if let Change::CreatePacingBudget(workload) = change
-                && let Some((create, delete)) =
-                    super::quorum::pacing_budget_actions(self.snapshot, workload)
-            {
-                actions.push(create, delete);
+            if let Change::CreatePacingBudget(workload) = change {
+                actions.extend(super::quorum::pacing_budget_fix(self.snapshot, workload));
             }
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
@@ -236,9 +202,8 @@ impl ActionBuilder<'_> {
                 new.metadata.namespace == old.metadata.namespace && new.metadata.name == budget.1
             });
             let min_available = simulated.find_map(|new| new.spec.min_available.as_ref());
-            let [new, undo] =
-                change.budget_patches(old, min_available.unwrap_or(&IntOrPercent::Int(0)));
-            actions.push(patch_action("pdb", budget, new), patch_action("pdb", budget, undo));
+            let edit = change.budget_edit(min_available.unwrap_or(&IntOrPercent::Int(0)));
+            actions.extend(fixes::budget::edit(self.snapshot, old, &edit));
         }
         for budget in self.budgets_needing_resync(changes) {
             actions

@@ -1,16 +1,14 @@
 //! Suggests the Helm values that make a plan's temporary changes permanent.
 
 use crate::cluster::snapshot::Snapshot;
+use crate::fixes::extra_pod::{ExtraPodEvidence, ExtraPodMethod, can_add_pod};
+use crate::fixes::{Cost, Fix, FixContext, lasting};
 use crate::gpustack::install::Installations;
 use crate::gpustack::values;
 use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::extra_pod::{ExtraPodEvidence, ExtraPodMethod, can_add_pod};
 
 use super::change::Change;
-
-/// The annotation in which Helm records the release name.
-const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";
 
 /// Returns the settings that keep the added replicas and the changed tolerations.
 pub(super) fn permanent_settings(
@@ -18,42 +16,36 @@ pub(super) fn permanent_settings(
     installations: &Installations<'_>,
     changes: &[Change],
 ) -> Vec<String> {
-    let settings = changes.iter().filter_map(|change| match change {
-        Change::Scale(workload, more) => {
-            permanent_setting(snapshot, installations, workload, *more)
-        }
+    let context = FixContext::new(snapshot, installations.single());
+    let settings = changes.iter().flat_map(|change| match change {
+        Change::Scale(workload, more) => replica_settings(context, workload, *more),
         Change::Restart(workload)
             if can_add_pod(snapshot, workload, ExtraPodMethod::Scale)
                 == Ok(ExtraPodEvidence::Catalog) =>
         {
-            permanent_setting(snapshot, installations, workload, 1)
+            replica_settings(context, workload, 1)
         }
         Change::DropCordonToleration(workload) => {
-            let install = installations.single()?;
-            let id = install.component_of(&workload.namespace, &workload.name)?;
-            values::tolerations_advice(install.values_location()?, id)
+            let component = context.component(workload);
+            Vec::from_iter(
+                component.and_then(|(location, id)| values::tolerations_advice(location, id)),
+            )
         }
-        _ => None,
+        _ => Vec::new(),
     });
     settings.collect()
 }
 
-fn permanent_setting(
-    snapshot: &Snapshot,
-    installations: &Installations<'_>,
-    workload: &WorkloadKey,
-    more: i64,
-) -> Option<String> {
-    let (namespace, name) = (&workload.namespace, &workload.name);
-    let replicas = u32::try_from(workloads::desired_replicas(snapshot, workload)? + more).ok()?;
-    let deployment = snapshot.deployments.find(namespace, name)?;
-    let component = installations.single().and_then(|install| {
-        let id = install.component_of(namespace, name)?;
-        let nodes = snapshot.nodes.loaded().len();
-        values::standbys_advice(install.values_location()?, id, deployment, replicas, nodes)
+fn replica_settings(context: FixContext<'_>, workload: &WorkloadKey, more: i64) -> Vec<String> {
+    let replicas = workloads::desired_replicas(context.snapshot, workload).unwrap_or(1) + more;
+    let fix = lasting::with_replicas(context, workload, replicas).into_iter().flatten().next();
+    let Some(Fix { mut values, server_value, costs, .. }) = fix else { return Vec::new() };
+    values.extend(server_value);
+    let in_release = costs.into_iter().filter_map(|cost| match cost {
+        Cost::Helm(release) => {
+            Some(format!("{replicas} replicas of {} (release {release})", workload.name))
+        }
+        _ => None,
     });
-    component.or_else(|| {
-        let release = deployment.metadata.annotations.get(RELEASE_NAME_ANNOTATION)?;
-        Some(format!("{replicas} replicas of {name} (release {release})"))
-    })
+    if values.is_empty() { in_release.collect() } else { values }
 }

@@ -4,8 +4,9 @@
 //! - `problem` extracts what needs fixing from a drain's result.
 //! - `search` chooses among the changes that `change` defines. It evaluates each candidate by
 //!   running `checks::drain` on the modified cluster that `modified_cluster` builds.
-//! - `replicas`, `restart`, `tolerations` and `split_drain` each decide whether one kind of change
-//!   is possible, and `quorum` keeps a StatefulSet's majority with a PDB.
+//! - The `fixes` layer builds the changes that other commands share. `tolerations` and `split_drain`
+//!   are two that only a drain needs, and `quorum` keeps a StatefulSet's majority with a PDB.
+//! - `cures` finds the part of the plan that prevents each risk.
 //! - `commands` builds the commands to run before the drain and after the maintenance, `summary`
 //!   summarizes them, and `helm_values` suggests Helm values that make the fix permanent.
 //! - `step` searches for the restarts and extra replicas of one step of `drain-plan`.
@@ -16,14 +17,13 @@
 pub(crate) mod advice;
 mod change;
 mod commands;
+mod cures;
 mod helm_values;
 mod modified_cluster;
 mod operator;
 mod problem;
 mod quorum;
 mod reasons;
-mod replicas;
-mod restart;
 mod search;
 mod split_drain;
 pub(crate) mod step;
@@ -47,6 +47,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::plan;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
+use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -67,15 +68,17 @@ pub(crate) fn drain_downtime(
     problem::collect_problems(document, snapshot, request).downtime
 }
 
-/// Adds plans to a drain's result, or the reasons why there are none. Returns the drain request of
-/// the first plan.
+/// Adds plans to a drain's result, or the reasons why there are none, and then its risks. Returns
+/// the drain request of the first plan.
 pub(crate) fn attach_plans(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> Option<DrainRequest> {
-    search_and_attach_plans(document, snapshot, installations, request, true)
+    let drain = search_and_attach_plans(document, snapshot, installations, request, true);
+    document.risks = cures::risks(FixContext::new(snapshot, installations.single()), document);
+    drain
 }
 
 /// Like [`attach_plans`], for one node of a run that goes on to drain other nodes.
@@ -183,7 +186,8 @@ fn search_plans(
         let breaks_api = down.any(Downtime::breaks_api_permanently);
         if evaluation.problems.unfinished == 0 && !changes.is_empty() && !crowds_out && !breaks_api
         {
-            let plan = build_plan(&search, installations, &changes, &evaluation);
+            let mut plan = build_plan(&search, installations, &changes, &evaluation);
+            plan.cures = cures::of_plan(&mut search, document, &changes, &evaluation);
             chosen.extend(changes.iter().cloned());
             if !plans.iter().any(|(known, _)| known.before == plan.before) {
                 plans.push((plan, search.drain_request_with_changes(&changes)));
@@ -286,6 +290,7 @@ fn unchanged_plan_after_search(
 /// Adds a server-side dry run before the drain. It calls the webhooks but evicts nothing.
 fn add_server_dry_run(plan: &mut Plan, drain: &DrainRequest) {
     plan.certainty = Certainty::Possible;
+    plan.cures.clear();
     // Consecutive drains would each need their own dry run.
     if plan.is_split_drain || drain.drains_nodes_one_by_one() {
         return;

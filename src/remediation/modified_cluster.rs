@@ -8,12 +8,13 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
-use crate::catalog::operators;
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::fixes::admission::pods_added_by_scale_up;
+use crate::fixes::{Cost, budget, restart};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod};
 use crate::kubernetes::workloads;
 use crate::simulation::apply::budgets::with_recomputed_status;
@@ -24,7 +25,7 @@ use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::rollout::{Rollout, likely_seed};
 
 use super::change::{Change, NamespacedName};
-use super::{replicas, restart, tolerations};
+use super::tolerations;
 
 const PREEMPTS: &str = "another replica would preempt other pods";
 
@@ -86,7 +87,7 @@ impl ClusterBuilder<'_> {
         for change in changes {
             let result = match change {
                 Change::Scale(workload, more) => {
-                    replicas::pods_added_by_scale_up(&self.baseline, workload, *more)
+                    pods_added_by_scale_up(&self.baseline, workload, *more)
                         .map(|added| pods.added.extend(added.into_iter().map(|pod| (change, pod))))
                 }
                 Change::Restart(workload) => {
@@ -314,11 +315,10 @@ fn apply_budget_changes(
             })
         });
         for change in budget_changes {
-            let manager = operators::identify_manager(snapshot, budget);
-            if let Some(why) = manager.and_then(|manager| manager.why_change_is_forbidden()) {
-                return Err(vec![(change.clone(), why)]);
-            }
-            if let Some(program) = operators::budget_reverted_by(budget) {
+            let edit = change.budget_edit(&IntOrPercent::Int(0));
+            let fix = budget::edit(snapshot, budget, &edit)
+                .map_err(|why| vec![(change.clone(), why.into())])?;
+            if let Some(Cost::Git { program, .. }) = fix.costs.first() {
                 let name = &budget.metadata.name;
                 return Err(vec![(change.clone(), format!("{program} writes PDB {name} back"))]);
             }
@@ -345,7 +345,7 @@ fn apply_budget_changes(
 fn change_budget(budget: &mut PodDisruptionBudget, change: &Change) {
     let evictions = if let Change::RelaxBudget(_, pods) = change { *pods } else { 0 };
     let min_available = IntOrPercent::Int((budget.status.current_healthy - evictions).max(0));
-    let [patch, _] = change.budget_patches(budget, &min_available);
+    let [patch, _] = change.budget_edit(&min_available).patches(budget);
     if let Some(patched) = edit::merge_patched(budget, &patch) {
         *budget = patched;
     }

@@ -3,10 +3,10 @@
 use crate::checks::drain::quorum::{pacing_budget_name, pacing_selector};
 use crate::cluster::objects::{IntOrPercent, LabelSelector, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{ActionObject, PlanAction};
 use crate::document::downtime::{Downtime, OutageKind, OutageLength};
 use crate::document::drained_by::{DrainedBy, NODE_PLACEHOLDER};
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
+use crate::fixes::{Fix, budget};
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::change::Change;
@@ -60,16 +60,8 @@ pub(super) fn pacing_budget(
     Some(budget)
 }
 
-/// Returns the actions that create and delete that PDB. No wait is needed in between: the API
-/// server rejects evictions until the PDB has a status, and kubectl retries them.
-pub(super) fn pacing_budget_actions(
-    snapshot: &Snapshot,
-    workload: &WorkloadKey,
-) -> Option<(PlanAction, PlanAction)> {
+/// Returns the creation of that PDB, and its deletion as the undo.
+pub(super) fn pacing_budget_fix(snapshot: &Snapshot, workload: &WorkloadKey) -> Option<Fix> {
     let labels = pacing_selector(snapshot, workload)?;
-    let pairs = Vec::from_iter(labels.iter().map(|(label, value)| format!("{label}={value}")));
-    let (namespace, name) = (workload.namespace.clone(), pacing_budget_name(workload));
-    let object = ActionObject { resource: "pdb", namespace, name };
-    let create = PlanAction::CreateBudget { object: object.clone(), selector: pairs.join(",") };
-    Some((create, PlanAction::Delete(object)))
+    Some(budget::create_named(workload, "pdb", pacing_budget_name(workload), &labels))
 }

@@ -9,15 +9,17 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Toleration};
 use crate::cluster::snapshot::Snapshot;
+use crate::fixes::extra_pod::{self, ExtraPodMethod};
+use crate::fixes::owner;
 use crate::kubernetes::scheduling::CORDON_TAINT;
+use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::apply::{rollout, store_all};
 use crate::simulation::eviction::baseline::Baseline;
-use crate::simulation::extra_pod::{self, ExtraPodMethod};
+use crate::simulation::rollout::Simulator;
 
 use crate::simulation::apply::apply;
 use crate::simulation::apply::edit::ObjectEdit;
-
-use super::replicas;
 
 /// Prefix of the taints that Kubernetes puts on nodes that cannot accept pods.
 const NODE_TAINT_PREFIX: &str = "node.kubernetes.io/";
@@ -79,7 +81,7 @@ pub(super) fn cluster_after_rollout(
     seed: usize,
 ) -> Result<Snapshot, String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
-    replicas::check_spec_not_owned(&snapshot, workload, "tolerations")?;
+    owner::check_not_reverted(&snapshot, workload, "tolerations")?;
     extra_pod::can_add_pod(&snapshot, workload, ExtraPodMethod::Rollout)?;
     let edit = {
         let baseline = Baseline::new(&snapshot);
@@ -92,6 +94,13 @@ pub(super) fn cluster_after_rollout(
             &tolerations_patch(&kept),
         )?
     };
+    // One run of the rollout may finish although another stalls.
+    let (changed, _) = store_all(&snapshot, slice::from_ref(&edit))?;
+    let rollout = Vec::from_iter(rollout::requested(&snapshot, &changed, workload, false));
+    let prediction = Simulator::new(Placement::new(&changed)).predict(&rollout);
+    if let Some(stall) = prediction.rollouts.iter().find_map(|it| it.worst.stall.as_ref()) {
+        return Err(format!("its rollout may stall, as {stall}"));
+    }
     apply(snapshot, vec![edit], seed)
 }
 

@@ -62,12 +62,14 @@ impl<'a, D: Report> OutputDocument<'a, D> {
         let page = document.page(false);
         let headline = page.headline().map(|headline| HeadlineJson {
             text: headline.text.clone(),
-            todo: headline.notes.iter().find(|note| note.label == TO_DO_LABEL).map(|note| {
-                let result = headline.notes.iter().filter(|note| note.label == RESULT_LABEL);
-                result.fold(note.text.clone(), |text, note| {
-                    format!("{text} {RESULT_LABEL}: {}", note.text)
-                })
-            }),
+            todo: headline.notes.iter().find(|note| note.label.starts_with(TO_DO_LABEL)).map(
+                |note| {
+                    let result = headline.notes.iter().filter(|note| note.label == RESULT_LABEL);
+                    result.fold(note.text.clone(), |text, note| {
+                        format!("{text} {RESULT_LABEL}: {}", note.text)
+                    })
+                },
+            ),
         });
         Self { document, headline, accepted }
     }

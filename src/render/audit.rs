@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::audit::{Audit, AuditCell, EventKind, PermanentFix, Problem, WorkloadAudit};
+use super::cures;
+use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::harm::HarmClass;
@@ -10,6 +11,7 @@ use crate::document::outcome::BLOCKING_CODES;
 use crate::document::phrasing::{
     abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural, with_period,
 };
+use crate::document::risk::CureKind;
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::{
     self, Block, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL,
@@ -51,76 +53,12 @@ fn cell(cell: &AuditCell) -> Cell {
     }
 }
 
-/// Returns the names of the workloads that some problems harm, in order.
-fn subjects<'a>(problems: impl IntoIterator<Item = &'a Problem>) -> Vec<String> {
-    let mut seen = BTreeSet::new();
-    let first = problems.into_iter().filter(|it| seen.insert(&it.subject));
-    first.map(|it| it.subject.name.clone()).collect()
-}
-
-fn is_lasting(problem: &&Problem) -> bool {
-    problem.finding.harm.class >= HarmClass::NeedsAction
-}
-
-fn describe_event(problem: &Problem) -> String {
-    let node = problem.node.as_deref().unwrap_or_default();
-    match problem.event {
-        EventKind::Drain => format!("{node} is drained"),
-        EventKind::NodeFailure => format!("{node} fails"),
-        EventKind::Rollout => format!("{} restarts", problem.subject.name),
-    }
-}
-
-/// Describes the worst problem that a fix prevents, and how many workloads share it.
-fn describe_gain(fix: &PermanentFix) -> String {
-    let rank = |it: &&Problem| {
-        (it.finding.harm.class, it.finding.certainty, it.event == EventKind::NodeFailure)
-    };
-    let Some(worst) = fix.prevents.iter().rev().max_by_key(rank) else { return String::new() };
-    let same_event =
-        fix.prevents.iter().filter(|it| (it.event, &it.node) == (worst.event, &worst.node));
-    let event = match (worst.event, &worst.node) {
-        (EventKind::Drain, Some(node)) => format!("drain {node}"),
-        (EventKind::NodeFailure, _) => describe_event(worst),
-        _ => "rollout".to_owned(),
-    };
-    match subjects(same_event.filter(is_lasting)).len() {
-        0 | 1 => format!("{event}: {}", effect(&worst.finding)),
-        count => format!("{event}: {count} stay down"),
-    }
-}
-
 impl Audit {
     fn headline(&self, wide: bool) -> Headline {
-        let lasting = subjects(
-            self.worst.iter().filter(is_lasting).filter(|it| it.code == Code::FailureStaysDown),
-        );
-        let text = match (self.worst.first(), self.findings.iter().find(|it| it.affects_verdict()))
-        {
-            (_, Some(unknown)) if self.verdict == Verdict::Unknown => unknown.message.clone(),
-            (Some(worst), _) if lasting.len() > 1 => {
-                format!(
-                    "If {}, {} stay down",
-                    describe_event(worst),
-                    abbreviated_sentence_list(&lasting, 1)
-                )
-            }
-            (Some(worst), _) => {
-                format!("If {}, {}", describe_event(worst), worst.finding.qualify(&worst.message))
-            }
-            (None, _) => self.describe_safe(),
-        };
-        let to_do = match (self.fixes.is_empty(), self.worst.first()) {
-            _ if self.verdict == Verdict::Unknown => {
-                let unknown = self.findings.iter().find(|it| it.severity == Severity::Unknown);
-                unknown.map(|it| with_period(it.remedy.text_without_final_punctuation()))
-            }
-            (true, Some(worst)) if worst.finding.remedy.command.is_none() => {
-                Some(with_period(&worst.finding.remedy.text))
-            }
-            (true, _) => accepted_reminder(&self.findings),
-            _ => None,
-        };
+        let first = self.risks.first().filter(|it| it.severity > Severity::Info);
+        let text = first.map_or_else(|| self.describe_safe(), |it| it.text.clone());
+        let to_do =
+            first.map(|it| it.cure.sentence()).or_else(|| accepted_reminder(&self.findings));
         let notes = self
             .describe_counts()
             .map(Prose::text)
@@ -191,69 +129,57 @@ impl Audit {
         self.workloads.iter().filter(|row| row.is_at_risk())
     }
 
-    fn fix_blocks(&self, wide: bool) -> (Block, Vec<Block>) {
-        let mut table = Table::new(&["FIX FIRST", "PREVENTS"], 1).essential();
-        for (index, fix) in self.fixes.iter().enumerate() {
-            let prevented = fix.prevents.iter().filter(|_| wide);
-            let details = prevented
-                .take(MAX_ROWS)
-                .map(|it| format!("{}: {}", describe_event(it), it.message));
-            table.push(
-                vec![
-                    Cell::new(format!("{} {}", index + 1, fix.text)),
-                    Cell::new(describe_gain(fix)),
-                ],
-                details.collect(),
-            );
+    fn risk_blocks(&self, wide: bool) -> Vec<Block> {
+        let mut table = Table::new(&["RISK", "WORKLOADS", "CURE"], 3).essential();
+        for (index, risk) in self.risks.iter().enumerate() {
+            let name = Cell::new(format!("{} {}", index + 1, risk.cause.title()));
+            let workloads = match risk.workloads.as_slice() {
+                [one] => one.name.clone(),
+                all => all.len().to_string(),
+            };
+            let cells = vec![
+                name.tinted(Some(severity_tint(risk.severity))),
+                Cell::new(workloads),
+                Cell::new(cures::label(&risk.cure)),
+            ];
+            table.push(cells, Vec::from_iter(wide.then(|| risk.text.clone())));
         }
-        let plain = self.fixes.iter().filter(|it| it.values.is_empty());
-        let commands = plain
-            .flat_map(|it| &it.commands)
-            .map(|it| Block::Command { label: String::new(), command: it.to_string() });
-        (table.into(), commands.collect())
+        let has_condition = self.risks.iter().any(|it| it.cure.kind == CureKind::IfSupported);
+        let legend =
+            has_condition.then(|| Prose::aside("? means: if the application supports it.").into());
+        std::iter::once(table.into()).chain(legend).collect()
     }
 
-    fn note_blocks(&self, wide: bool) -> Vec<Block> {
-        let mut notes = Vec::new();
-        let warnings =
-            self.fixes.iter().filter(|it| wide || it.values.is_empty()).flat_map(|it| &it.warnings);
-        notes.extend(
-            warnings.take(if wide { usize::MAX } else { 1 }).map(|it| Prose::text(with_period(it))),
-        );
-        let lasting = subjects(self.remaining.iter().filter(is_lasting));
-        if !lasting.is_empty() {
-            let names = abbreviated_sentence_list(&lasting, if wide { 10 } else { 2 });
-            notes.push(Prose::labelled("Not fixed", format!("{names} may stay down or stall.")));
-        }
-        let mut seen = BTreeSet::new();
-        let worst =
-            self.remaining.iter().filter(is_lasting).filter(|it| wide && seen.insert(&it.subject));
-        notes.extend(worst.take(10).map(|it| {
-            let advice = it.finding.remedy.text_without_final_punctuation();
-            Prose::text(format!("If {}, {}: {advice}.", describe_event(it), it.message)).indented(1)
-        }));
-        if let Some(first) = self.unavoidable.first() {
-            let rules = BTreeSet::from_iter(
-                self.unavoidable
-                    .iter()
-                    .map(|it| format!("{}={}", it.code.as_str(), it.object.name)),
-            );
-            let text = format!("{} is down in its rollouts.", first.subject.name);
-            notes.push(Prose::labelled("By design", text));
-            let command = format!("--accept {}", Vec::from_iter(rules).join(" --accept "));
-            return notes
-                .into_iter()
-                .map(Block::from)
-                .chain([Block::Command { label: String::new(), command }])
-                .collect();
-        }
-        notes.into_iter().map(Block::from).collect()
+    /// Returns the commands of the first cure, or with `wide` every cure.
+    fn cure_blocks(&self, wide: bool) -> Vec<Block> {
+        let shown = self.risks.iter().enumerate().take(if wide { usize::MAX } else { 1 });
+        let blocks = shown.flat_map(|(index, risk)| {
+            // The headline has the text of the first cure, unless its risk is only an info.
+            let title = format!("Cure {}: {}", index + 1, risk.cure.sentence());
+            let title =
+                (wide || risk.severity == Severity::Info).then(|| Prose::text(title).into());
+            title.into_iter().chain(cures::blocks(&risk.cure, wide))
+        });
+        blocks.collect()
+    }
+
+    fn by_design_blocks(&self) -> Vec<Block> {
+        let Some(first) = self.unavoidable.first() else { return Vec::new() };
+        let rules =
+            self.unavoidable.iter().map(|it| format!("{}={}", it.code.as_str(), it.object.name));
+        let text = format!("{} is down in its rollouts.", first.subject.name);
+        let command =
+            format!("--accept {}", Vec::from_iter(BTreeSet::from_iter(rules)).join(" --accept "));
+        vec![
+            Prose::labelled("By design", text).into(),
+            Block::Command { label: String::new(), command },
+        ]
     }
 
     fn workload_blocks(&self, wide: bool) -> Vec<Block> {
         let mut table = Table::new(&["WORKLOAD", "DRAIN", "ROLLOUT", "NODE FAILS"], 4);
         let shown =
-            if wide { usize::MAX } else { MAX_ROWS + 5_usize.saturating_sub(self.fixes.len()) };
+            if wide { usize::MAX } else { MAX_ROWS + 5_usize.saturating_sub(self.risks.len()) };
         let rows = self.workloads.iter().filter(|row| {
             row.is_at_risk() || row.has_gap() || wide && row.rollout == Verdict::Unknown
         });
@@ -274,18 +200,9 @@ impl Report for Audit {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Audit").for_one_screen();
         page.add_section("", [self.headline(wide).into()]);
-        let (table, commands) = self.fix_blocks(wide);
-        page.add_section("Fix first", [table]);
-        page.add_section("Fix first", commands);
-        let values = self
-            .helm_values
-            .iter()
-            .flat_map(|it| ["# GPUStack's Helm values"].into_iter().chain(it.lines()));
-        page.add_section(
-            "Fix first",
-            values.map(|it| Block::Command { label: String::new(), command: it.to_owned() }),
-        );
-        page.add_section("What remains", self.note_blocks(wide));
+        page.add_section("Risks", self.risk_blocks(wide));
+        page.add_section("Cures", self.cure_blocks(wide));
+        page.add_section("Cures", self.by_design_blocks());
         page.add_section("Workloads", self.workload_blocks(wide));
         page.add_findings(self.findings.iter().filter(|_| wide), "", false);
         let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);

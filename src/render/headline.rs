@@ -4,8 +4,7 @@ use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime, OutageKind};
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::{Certainty, Finding, RemedyTiming, Severity, Verdict};
-use crate::document::harm::HarmClass;
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
     self, contains_clause, join_sentences, singular_or_plural, with_period,
@@ -13,6 +12,7 @@ use crate::document::phrasing::{
 use crate::document::plan;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome, WorkloadLoss};
+use crate::document::risk::{Cause, Risk};
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::{self, Headline, Prose, RESULT_LABEL, TO_DO_LABEL};
 use crate::render::{losses, next_node, plans};
@@ -63,11 +63,13 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
 /// Returns the finding that the first line describes.
 pub(super) fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
     let stops = |finding: &&Finding| finding.affects_verdict() && doc.drain.is_caused_by(finding);
-    doc.findings
-        .iter()
-        .find(stops)
-        .filter(|_| doc.header.provided.is_none())
-        .or(doc.deciding_finding())
+    doc.findings.iter().find(stops).filter(|_| doc.header.provided.is_none()).or_else(|| {
+        // Of the findings that decide the verdict, prefer one of the worst risk.
+        let deciding = doc.deciding_finding()?;
+        let first = doc.risks.first().filter(|risk| !risk.contains(deciding));
+        let first = first.and_then(Risk::lead).filter(|it| it.severity == deciding.severity);
+        first.or(Some(deciding))
+    })
 }
 
 /// Returns the finding whose remedy becomes the "To do" text. Returns `None` if there is a plan.
@@ -75,12 +77,13 @@ pub(super) fn finding_to_fix(doc: &DrainPreflight) -> Option<&Finding> {
     let lead = lead_finding(doc).filter(|_| doc.ways.is_empty())?;
     let has_remedy =
         |finding: &&Finding| finding.affects_verdict() && !finding.remedy.text.is_empty();
-    let all = || std::iter::once(lead).chain(&doc.findings).filter(has_remedy);
-    // Prefer a remedy that helps before the drain, even if it belongs to another finding.
-    let before = all().find(|finding| {
-        matches!(finding.remedy.timing, RemedyTiming::First | RemedyTiming::Before)
-    });
-    before.or_else(|| all().next()).or(Some(lead))
+    let Some(risk) = doc.risks.first() else { return Some(lead) };
+    let own = risk
+        .problems
+        .iter()
+        .filter_map(|problem| doc.findings.iter().find(|it| it.key() == problem.finding.key()));
+    let mut advised = own.filter(has_remedy);
+    advised.find(|it| it.remedy.text_without_final_punctuation() == risk.cure.text).or(Some(lead))
 }
 
 /// Returns the first line: the drain's outcome and the reason for the verdict.
@@ -97,6 +100,12 @@ fn first_line(doc: &DrainPreflight) -> String {
         // If the drain finishes, the worst finding is what explains the verdict.
         Some(lead) if finishes => {
             let cost = |it: &Finding| {
+                let first = doc.risks.first().filter(|risk| risk.cause == Cause::WebhookDeadlock);
+                if let Some(deadlock) =
+                    first.filter(|risk| risk.workloads.len() > 1 && risk.contains(it))
+                {
+                    return deadlock.text.clone();
+                }
                 let impact =
                     losses::describe_impact(doc, it).filter(|_| it.code != Code::DependencyOutage);
                 it.qualify(&impact.unwrap_or_else(|| it.message.clone()))
@@ -110,26 +119,30 @@ fn first_line(doc: &DrainPreflight) -> String {
         {
             format!("{start}: {}. No workload loses its last Ready pod.", doc.drain.why)
         }
-        Some(lead) => format!("{start}: {}", with_period(&lead.qualify(&doc.drain.why))),
+        Some(lead) => {
+            let worse = more_harmful_finding(doc, lead)
+                .map(|it| format!(" Worse, {}", with_period(&it.message)));
+            format!(
+                "{start}: {}{}",
+                with_period(&lead.qualify(&doc.drain.why)),
+                worse.unwrap_or_default()
+            )
+        }
         None => format!("{start}: {}", with_period(&doc.drain.why)),
     }
 }
 
-/// Returns a finding of a lower severity than `lead` that does a worse kind of harm. For example,
+/// Returns the first finding of the worst risk, unless `lead` belongs to that risk. For example,
 /// lost data is only `at-risk`, while a pause of a webhook can be `unsafe`.
 fn more_harmful_finding<'a>(doc: &'a DrainPreflight, lead: &Finding) -> Option<&'a Finding> {
-    let counting = doc.findings.iter().filter(|finding| finding.affects_verdict());
-    let worst = counting.rev().max_by_key(|finding| finding.rank())?;
-    let is_worse = worst.harm.class > lead.harm.class.max(HarmClass::Extension);
-    (is_worse && lead.code != Code::NotAssessed).then_some(worst)
+    doc.risks.first().filter(|risk| !risk.contains(lead))?.lead()
 }
 
 /// Returns the note that names the worst outage that the first line leaves out, and counts the
 /// rest. Without it, a page with advice would only say what goes down after that advice.
 fn other_outages_note(doc: &DrainPreflight) -> Option<Prose> {
     let lead = lead_finding(doc).filter(|_| doc.header.provided.is_none())?;
-    let finishes = doc.drain.outcome == DrainOutcome::Finishes;
-    let first = more_harmful_finding(doc, lead).filter(|_| finishes).into_iter().chain([lead]);
+    let first = more_harmful_finding(doc, lead).into_iter().chain([lead]);
     let first = first.filter(|finding| finding.code != Code::LocalData);
     let in_first_line =
         Vec::from_iter(first.flat_map(|finding| losses::headline_workloads(doc, finding)));
@@ -179,10 +192,7 @@ fn to_do_text(doc: &DrainPreflight) -> String {
         return plans::to_do_text(doc, plan);
     }
     if let Some(finding) = finding_to_fix(doc) {
-        return match lead_finding(doc).filter(|lead| lead.object != finding.object) {
-            Some(lead) => to_do_for_other_object(lead, finding),
-            None => finding.remedy.sentence_above_command(),
-        };
+        return finding.remedy.sentence_above_command();
     }
     accepted_reminder(&doc.findings).unwrap_or_else(|| {
         let given = doc.header.assumed.iter().any(|assumed| assumed.is_given());
@@ -196,12 +206,6 @@ fn to_do_text(doc: &DrainPreflight) -> String {
             phrasing::describe_nodes(&doc.nodes)
         )
     })
-}
-
-/// Returns the "To do" text for a remedy that concerns another object than the first line does.
-fn to_do_for_other_object(lead: &Finding, other: &Finding) -> String {
-    let unavoidable = format!("no command avoids that for {}", lead.object.name);
-    format!("{unavoidable}. For {}, {}", other.object.name, other.remedy.sentence_above_command())
 }
 
 /// Returns the "Also" note: effects of the unchanged drain that the first line does not mention.

@@ -19,6 +19,7 @@ pub(crate) mod budgets;
 pub(crate) mod by_namespace;
 pub(crate) mod changes;
 pub(crate) mod control_plane;
+mod cures;
 pub(crate) mod drain_plan;
 pub(crate) mod drain_report;
 pub(crate) mod drainer_run;

@@ -1,5 +1,6 @@
 //! Renders the results of `node-failure`.
 
+use super::cures;
 use crate::document::accepted::accepted_findings;
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
@@ -13,6 +14,7 @@ use crate::document::phrasing::{
     self, MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
     with_period,
 };
+use crate::document::risk::{Cause, Risk};
 use crate::document::seconds::DurationRange;
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
@@ -20,13 +22,9 @@ use crate::render::plans;
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
-use std::collections::BTreeSet;
 
 /// The number of table rows that fit on one screen with the rest of the page.
 const MAX_ROWS: usize = 10;
-
-/// The number of commands under "To do now" without `-o wide`.
-const MAX_COMMANDS: usize = 3;
 
 /// Codes whose findings say the same as a row of the table.
 const CODES_SHOWN_IN_TABLE: [Code; 5] = [
@@ -46,7 +44,11 @@ impl Report for NodeFailure {
         page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
         page.add_section("", [headline.into()]);
         page.add_section("Workloads", workload_blocks(self, wide));
-        page.add_section("To do now", preventive_commands(self, wide));
+        let first = self.risks.first().filter(|_| !wide);
+        page.add_section(
+            "To do now",
+            first.into_iter().flat_map(|it| cures::blocks(&it.cure, wide)),
+        );
         page.add_section(
             "If it happens",
             emergency_blocks("If it happens", &self.emergency_steps, &self.after_repair),
@@ -98,11 +100,8 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
         None => format!("If {} {fails}, {effects}", phrasing::describe_nodes(&doc.nodes)),
     };
     let mut notes = Vec::new();
-    let first = doc.findings.iter().find(|finding| finding.affects_verdict());
-    match first {
-        Some(finding) => {
-            notes.push(Prose::labelled("To do now", finding.remedy.sentence_above_command()))
-        }
+    match doc.risks.first() {
+        Some(risk) => notes.push(Prose::labelled("To do now", risk.cure.sentence())),
         None => notes.extend(
             accepted_reminder(&doc.findings).map(|text| Prose::labelled(TO_DO_LABEL, text)),
         ),
@@ -155,8 +154,13 @@ fn describe_effects(doc: &NodeFailure) -> Vec<String> {
     }
     let mut open =
         doc.findings.iter().filter(|it| it.affects_verdict() && it.severity != Severity::Unknown);
-    let worst =
-        open.next().filter(|it| !matches!(it.code, Code::FailureStaysDown | Code::FailureOutage));
+    let first = doc.risks.first().filter(|it| it.severity != Severity::Unknown);
+    if let Some(deadlock) = first.filter(|it| it.cause == Cause::WebhookDeadlock) {
+        return vec![deadlock.text.clone()];
+    }
+    let worst = first
+        .and_then(Risk::lead)
+        .filter(|it| !matches!(it.code, Code::FailureStaysDown | Code::FailureOutage));
     let is_covered = |finding: &&Finding| {
         !clauses.is_empty() && !finding.stays_up && CODES_SHOWN_IN_TABLE.contains(&finding.code)
     };
@@ -263,39 +267,6 @@ pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> Str
         Certainty::Certain => when,
         Certainty::Possible => format!("{when} (possible)"),
     }
-}
-
-/// Lists the commands that prevent the losses. With `-o wide` the findings show them.
-fn preventive_commands(doc: &NodeFailure, wide: bool) -> Vec<Block> {
-    let open = doc
-        .findings
-        .iter()
-        .filter(|it| !wide && it.affects_verdict() && CODES_SHOWN_IN_TABLE.contains(&it.code));
-    let remedies = open.filter_map(|it| Some((&it.remedy, it.remedy.command.as_ref()?)));
-    let mut seen = BTreeSet::new();
-    let remedies = Vec::from_iter(remedies.filter(|(_, command)| seen.insert(command.to_string())));
-    let mut blocks = Vec::new();
-    for (remedy, command) in remedies.iter().take(MAX_COMMANDS) {
-        blocks.push(
-            Prose::text(format!(
-                "{}:",
-                phrasing::capitalize(remedy.text_without_final_punctuation())
-            ))
-            .into(),
-        );
-        blocks.extend(plans::chain_commands(command.commands(), None));
-        blocks.extend(
-            remedy
-                .values_key
-                .iter()
-                .map(|it| Prose::aside(format!("In your Helm values, set {it}.")).into()),
-        );
-    }
-    if remedies.len() > MAX_COMMANDS {
-        let more = remedies.len() - MAX_COMMANDS;
-        blocks.push(Prose::aside(format!("-o wide has {more} more.")).into());
-    }
-    blocks
 }
 
 /// Lists the emergency steps after the words `when`, and then the steps for after the repair.

@@ -1,14 +1,12 @@
 //! Renders remediation plans as text and as a shell script.
 
 use crate::document::action::PlanCommand;
-use crate::document::codes::Code;
-use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, RemedyTiming};
 use crate::document::no_fix_reason::NoFixReason;
-use crate::document::outcome::DrainOutcome;
 use crate::document::plan::MAX_LISTED_COMMANDS;
 use crate::document::plan::{FewerReplicas, Plan, describe_steps, unchanged_drain_plan};
 use crate::document::preflight::DrainPreflight;
+use crate::document::risk::{CureKind, Risk};
 use crate::document::{downtime, phrasing};
 use crate::render::page::{Block, Prose};
 use crate::text::escape;
@@ -20,16 +18,25 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     let findings = doc.deciding_finding().into_iter().chain(open);
     let repair = repair_prefix(findings.clone());
     let mut remedies = findings.map(|finding| &finding.remedy);
-    let instead = doc.deciding_finding().and_then(|worst| worst.remedy.alternative.as_ref());
-    let first = match (repair, &plan.delete_node, instead) {
-        (Some(repair), ..) => repair,
+    let urgent = match (repair, &plan.delete_node) {
+        (Some(repair), _) => Some(repair),
         // A powered-off node never terminates its pods, which blocks StatefulSet replacements.
-        (_, Some(delete), _) => {
-            format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
-        }
-        (.., Some(instead)) if plan.is_unchanged_drain => format!("{instead}. Or "),
-        _ => unavoided_outage_prefix(doc, plan).unwrap_or_default(),
+        (_, Some(delete)) => Some(format!(
+            "if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or "
+        )),
+        _ => None,
     };
+    let is_repair =
+        |risk: &Risk| risk.lead().is_some_and(|it| it.remedy.timing == RemedyTiming::First);
+    let cure =
+        doc.risks.first().filter(|risk| urgent.is_none() || !is_repair(risk)).map(|it| &it.cure);
+    let cure = cure.filter(|it| !it.is_whole_plan && !plan.steps.contains(&it.text));
+    let cure = cure.map(|cure| match cure.kind {
+        _ if plan.is_unchanged_drain => format!("{}. Or ", cure.text),
+        CureKind::Proven => format!("{}. For all risks, ", cure.text),
+        _ => format!("{}. For the others, ", cure.text),
+    });
+    let first = String::from_iter(urgent.into_iter().chain(cure));
     // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {
         remedy.timing == RemedyTiming::After
@@ -52,25 +59,6 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
         ""
     };
     format!("{first}{}.{last}{save}", describe_steps(plan))
-}
-
-/// Returns the start of the "To do" text if the plan does nothing about the worst outage.
-fn unavoided_outage_prefix(doc: &DrainPreflight, plan: &Plan) -> Option<String> {
-    let finishes = doc.drain.outcome == DrainOutcome::Finishes && !plan.is_unchanged_drain;
-    let worst =
-        doc.deciding_finding().filter(|_| finishes && doc.drain.certainty == Certainty::Certain)?;
-    if worst.code == Code::LocalData {
-        return Some(format!(
-            "{}. To avoid outages, ",
-            worst.remedy.text_without_final_punctuation()
-        ));
-    }
-    let now = Downtime::from_loss(
-        doc.losses.iter().find(|loss| loss.matches_finding(worst) && loss.is_down())?,
-    );
-    let stays =
-        plan.downtime.iter().any(|down| down.subject == now.subject && down.length >= now.length);
-    stays.then(|| format!("no command keeps {} up. For the others, ", now.name))
 }
 
 /// Returns the start of the "To do" text if something is already broken and needs repair first.

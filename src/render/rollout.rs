@@ -1,11 +1,13 @@
 //! Renders the result of `rollout-preflight`.
 
+use super::cures;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
     with_period,
 };
+use crate::document::risk::Risk;
 use crate::document::rollout::{
     ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
 };
@@ -25,16 +27,6 @@ fn has_pods(row: &RolloutRow) -> bool {
 }
 
 impl RolloutPreflight {
-    /// Returns the finding that the headline describes, among those that pass the filter.
-    fn worst(&self, filter: impl Fn(&Finding) -> bool) -> Option<&Finding> {
-        let open = self.findings.iter().filter(|it| it.affects_verdict() && filter(it));
-        // A stall is the cause of its outages, and a webhook affects more requests than an API.
-        open.rev().max_by_key(|it| {
-            let outcome = (it.code == Code::RolloutRejected, it.code == Code::RolloutStalls);
-            (it.severity, outcome, it.rank(), it.code == Code::WebhookUnserved)
-        })
-    }
-
     fn unfinished(&self) -> usize {
         self.rollouts.iter().filter(|row| row.outcome != RolloutOutcome::Finishes).count()
     }
@@ -94,8 +86,9 @@ impl RolloutPreflight {
     }
 
     fn headline(&self, wide: bool) -> Headline {
-        let worst = self.worst(|_| true);
-        let known = self.worst(|it| it.severity != Severity::Unknown);
+        let worst = self.risks.first().and_then(Risk::lead);
+        let known =
+            self.risks.iter().find(|it| it.severity != Severity::Unknown).and_then(Risk::lead);
         let mut text = match known {
             Some(it) if self.unfinished() > 0 || is_about_outcome(it) => it.message.clone(),
             Some(it) if self.automatic().is_empty() && it.code == Code::ReplicasLowered => {
@@ -131,13 +124,20 @@ impl RolloutPreflight {
             );
             notes.push(Prose::text(count));
         }
-        let is_other = |it: &Finding| {
-            it.severity != Severity::Unknown
-                && known.is_some_and(|first| first.code != it.code && first.remedy != it.remedy)
-        };
-        notes.extend(
-            self.worst(is_other).map(|it| Prose::labelled("Also", with_period(&it.message))),
-        );
+        let others = self.risks.iter().filter(|it| it.severity != Severity::Unknown).skip(1);
+        let deciding =
+            others.clone().find(|it| known.is_some_and(|first| it.severity > first.severity));
+        let first =
+            self.risks.first().into_iter().flat_map(|it| &it.problems).map(|it| &*it.finding);
+        let effect = first.filter(|it| {
+            known.is_some_and(|first| first.code != it.code && first.remedy != it.remedy)
+        });
+        let also = deciding
+            .and_then(Risk::lead)
+            .into_iter()
+            .chain(effect)
+            .chain(others.filter_map(Risk::lead));
+        notes.extend(also.take(1).map(|it| Prose::labelled("Also", with_period(&it.message))));
         let on_delete = self.describe_on_delete().filter(|_| !self.automatic().is_empty());
         notes.extend(on_delete.map(|text| Prose::text(with_period(&text))));
         let lowered = self
@@ -146,8 +146,10 @@ impl RolloutPreflight {
             .filter(|it| it.code == Code::ReplicasLowered && it.severity == Severity::Info);
         notes
             .extend(lowered.take(MAX_LISTED_NAMES).map(|it| Prose::text(with_period(&it.message))));
-        let to_do = worst
-            .map(|it| it.remedy.sentence_above_command())
+        let to_do = self
+            .risks
+            .first()
+            .map(|it| cures::to_do(&it.cure))
             .or_else(|| accepted_reminder(&self.findings));
         notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
         notes.extend(self.change.iter().flat_map(|it| describe_change(it, wide)).map(Prose::text));
@@ -316,7 +318,7 @@ impl Report for RolloutPreflight {
         page.add_section("", [headline.into()]);
         page.add_section("Rollouts", self.table(wide));
         page.add_findings(&self.findings, &shown_text, wide);
-        if let Some(finding) = self.worst(|_| true).filter(|_| !wide) {
+        if let Some(finding) = self.risks.first().and_then(Risk::lead).filter(|_| !wide) {
             page.move_fix_to_headline(&finding.remedy);
         }
         page.add_not_assessed(&self.not_assessed);

@@ -102,10 +102,15 @@ impl Report for Verification {
             }
             _ => with_period(&self.survives),
         };
-        if self.survives_any_node == Some(false) {
-            let text = "For all workloads, run `kubectl gpustack-ha audit`.";
-            headline.notes.push(Prose::text(text).with_source_args());
-        }
+        let has_outage = self.components.iter().any(|it| it.node_loss_causing_outage().is_some());
+        let audit = match self.survives_any_node {
+            Some(false) => Some("For all workloads, run `kubectl gpustack-ha audit`."),
+            None if has_outage && self.header.install.is_none() => Some(
+                "This verdict leaves such outages out. `kubectl gpustack-ha audit` grades them.",
+            ),
+            _ => None,
+        };
+        headline.notes.extend(audit.map(|text| Prose::text(text).with_source_args()));
         let headline_text = headline.text.clone();
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
@@ -132,7 +137,10 @@ impl Report for Verification {
                 vec![
                     Cell::new(mark).tinted(Some(tint)),
                     Cell::new(&check.component),
-                    Cell::new(if show_all { check.what.to_owned() } else { describe_unmet(check) }),
+                    Cell::new(match show_all && check.code.is_none() {
+                        true => check.what.to_owned(),
+                        false => describe_unmet(check),
+                    }),
                     // The findings below the table have the details.
                     Cell::new(match check.code {
                         Some(code) if !wide => code.as_str(),
@@ -151,7 +159,7 @@ impl Report for Verification {
         }
         page.add_section("Checks", [table.into()]);
         page.add_findings(&self.findings, &headline_text, wide);
-        if let Some(finding) = view::most_urgent_finding(&self.findings).filter(|_| !wide) {
+        if let Some(finding) = view::most_urgent_finding(&urgent).filter(|_| !wide) {
             page.move_fix_to_headline(&finding.remedy);
         }
         page.add_not_assessed(&self.not_assessed);

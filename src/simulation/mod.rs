@@ -6,6 +6,5 @@
 
 pub(crate) mod apply;
 pub mod eviction;
-pub(crate) mod extra_pod;
 pub mod frequency;
 pub(crate) mod rollout;

@@ -10,7 +10,7 @@ cases:
     exit: 1
     document:
       /ways/0/before/1: kubectl rollout restart deployment/web -n app
-      /findings/0/remedy/command: kubectl patch scaledobject web -n app --type=merge -p '{"spec":{"minReplicaCount":2,"maxReplicaCount":5}}'
+      /findings/0/remedy/command: kubectl patch scaledobject web -n app --type=merge -p '{"spec":{"maxReplicaCount":5,"minReplicaCount":2}}'
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

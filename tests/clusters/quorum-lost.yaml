@@ -37,7 +37,7 @@ cases:
     exit: 1
     findings: [quorum-lost: at-risk]
     document:
-      /findings/0/remedy/text: get all pods of raft Ready, then check again
+      /findings/0/remedy/text: get all pods of raft Ready
       /ways: []
   a PDB makes the second member wait for the first:
     ask: [paced]

@@ -4,13 +4,13 @@ run:
   app/web: {on: [n1, n1]}
   app/api: {on: [n2, n3]}
 cases:
-  the fix for replicas on one node is a PDB, not more replicas:
+  the fix for replicas on one node is a spread:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
-    document: {/findings/0/remedy/command: kubectl create poddisruptionbudget web -n app --selector=app=web --max-unavailable=1}
+    document: {/findings/0/remedy/text: "spread web over nodes. That restarts web:"}
   drain-plan puts the nodes of the two replicas in separate steps:
     ask: [drain-plan, n2, n3, --max-unavailable, "2"]
     verdict: safe

@@ -1,5 +1,6 @@
 //! Applies the fixes of `audit` in seeded clusters, and checks the gains that they promise.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
@@ -28,13 +29,22 @@ pub fn trials() -> Vec<Trial> {
     seeds.map(trial).collect()
 }
 
-/// Returns a cluster whose three Deployments each have one of the faults that `audit` fixes.
-fn generate(seed: u64) -> String {
+/// A webhook that must admit its own pod, and a StatefulSet whose PDB allows no eviction.
+const FIXED_FAULTS: &str = include_str!("fixtures/audit.yaml");
+
+/// Returns a cluster, and the workloads in it that need a fix. Three Deployments get a random fault,
+/// and the first of them has the marks of a Helm release.
+fn generate(seed: u64) -> (String, BTreeSet<&'static str>) {
     let mut rng = fastrand::Rng::with_seed(seed);
     let nodes = Vec::from_iter((1..=rng.usize(3..=4)).map(|it| format!("n{it}")));
-    let (mut objects, mut place) = (Vec::new(), json!({}));
+    let mut place = json!({"Deployment/guard/guard": ["n1"], "StatefulSet/app/set": nodes[..3]});
+    let (mut objects, mut faulty) = (Vec::new(), BTreeSet::from(["a", "b", "c", "guard", "set"]));
     for name in ["a", "b", "c"] {
         let (mut labels, selector) = (json!({"app": name}), json!({"matchLabels": {"app": name}}));
+        let mut metadata = json!({"name": name, "namespace": "app"});
+        if name == "a" {
+            metadata["annotations"] = json!({"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "app"});
+        }
         let mut spec = json!({"terminationGracePeriodSeconds": 1, "containers": [{"name": "main", "image": "example"}]});
         let node = &nodes[rng.usize(..nodes.len())];
         let on = match rng.usize(..4) {
@@ -45,23 +55,26 @@ fn generate(seed: u64) -> String {
             1 => vec![node, node],
             2 => {
                 objects.push(json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
-                    "metadata": {"name": name, "namespace": "app"}, "spec": {"selector": selector, "minAvailable": 2}}));
+                    "metadata": metadata, "spec": {"selector": selector, "minAvailable": 2}}));
                 nodes.iter().take(2).collect()
             }
             _ => {
                 let term =
                     json!({"topologyKey": "kubernetes.io/hostname", "labelSelector": selector});
                 spec["affinity"] = json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}});
+                // With a spare node, the rollout does not stall.
+                faulty.retain(|it| *it != name || nodes.len() == 3);
                 nodes.iter().take(3).collect()
             }
         };
-        objects.push(json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": "app"},
+        objects.push(json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata,
             "spec": {"replicas": on.len(), "selector": selector, "template": {"metadata": {"labels": labels}, "spec": spec}}}));
         place[format!("Deployment/app/{name}")] = json!(on);
     }
     let state = json!({"kind": "State", "title": "audit", "rule": "fixes prevent what they promise", "place": place,
         "nodes": Vec::from_iter(nodes.iter().map(|it| json!({"name": it}))), "steps": [{"drain": {"nodes": ["n1"]}}]});
-    Vec::from_iter(std::iter::once(&state).chain(&objects).map(Value::to_string)).join("\n---\n")
+    let documents = std::iter::once(&state).chain(&objects).map(Value::to_string);
+    (Vec::from_iter(documents.chain([FIXED_FAULTS.to_owned()])).join("\n---\n"), faulty)
 }
 
 fn kubectl(cluster: &Cluster, line: &str) -> bool {
@@ -69,12 +82,14 @@ fn kubectl(cluster: &Cluster, line: &str) -> bool {
 }
 
 fn wait_for_rollouts(cluster: &Cluster) -> bool {
-    kubectl(cluster, "rollout status deployment -n app --timeout=90s")
+    ["deployment -n app", "statefulset -n app", "deployment -n guard"]
+        .iter()
+        .all(|it| kubectl(cluster, &format!("rollout status {it} --timeout=90s")))
 }
 
 /// Returns the nodes of a workload's Ready pods.
 fn ready_nodes(harness: &Harness, name: &str) -> Vec<String> {
-    let mut pods = harness.api.list("/api/v1/namespaces/app/pods");
+    let mut pods = harness.api.list("/api/v1/pods");
     pods.retain(|it| it["metadata"]["labels"]["app"] == name);
     let ready = pods
         .iter()
@@ -82,7 +97,8 @@ fn ready_nodes(harness: &Harness, name: &str) -> Vec<String> {
     ready.map(|it| str_at(it, "/spec/nodeName").to_owned()).collect()
 }
 
-/// Returns whether the event finishes, and the workload has a Ready pod throughout.
+/// Returns whether the event finishes, and the workload has a Ready pod throughout. The webhook has
+/// one replica, so it only has to come back.
 fn holds(harness: &Harness, problem: &Value) -> bool {
     let (name, node) = (str_at(problem, "/object/name"), str_at(problem, "/node"));
     let runs_elsewhere = ready_nodes(harness, name).iter().any(|it| it != node);
@@ -96,6 +112,7 @@ fn holds(harness: &Harness, problem: &Value) -> bool {
                     kubectl(cluster, &drain) & kubectl(cluster, &format!("uncordon {node}"))
                 }
                 "rollout" => kubectl(cluster, &format!("rollout restart deployment/{name} -n app")),
+                _ if name == "guard" => kubectl(cluster, "delete pod -n guard -l app=guard"),
                 _ => runs_elsewhere,
             };
             finishes & wait_for_rollouts(cluster)
@@ -106,12 +123,13 @@ fn holds(harness: &Harness, problem: &Value) -> bool {
         }
         event.join().expect("the event")
     });
-    finishes && stays_up
+    finishes && (stays_up || name == "guard")
 }
 
 pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
     let state = tempfile::NamedTempFile::new().unwrap();
-    fs::write(&state, generate(seed.to_string_lossy().parse().expect("a seed"))).unwrap();
+    let (objects, mut unfixed) = generate(seed.to_string_lossy().parse().expect("a seed"));
+    fs::write(&state, objects).unwrap();
     Harness::run(state.path(), components, |harness| {
         assert!(wait_for_rollouts(&harness.cluster), "the cluster does not start");
         let mut audit = Command::new(plugin_binary());
@@ -132,6 +150,13 @@ pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
                     "{command}"
                 );
             }
+            let name = str_at(fix, "/prevents/0/object/name");
+            unfixed.remove(name);
+            assert_eq!(
+                fix["warnings"].to_string().contains("Helm release shop"),
+                name == "a",
+                "{fix}"
+            );
             promised.extend(items(&fix["prevents"]));
         }
         // The failures come first, because the other events move pods.
@@ -143,6 +168,6 @@ pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
                 .map(|it| format!("still happens: {it}")),
         );
         println!("{} of {} gains hold", promised.len() - broken.len(), promised.len());
-        broken
+        broken.into_iter().chain(unfixed.iter().map(|it| format!("no fix for {it}"))).collect()
     })
 }

@@ -2,6 +2,7 @@
 //!
 //! - With less data, no verdict and no cell of the audit becomes `safe`.
 //! - With less room, or with a provider down on another node, an `unsafe` does not improve.
+//! - Each finding that counts is in one risk, the to-do is the first cure, and that cure works.
 //! - The audit agrees with the command for each event, and a scoped audit with the full one.
 //!
 //! `tests/control_plane/live.rs` checks that a live answer equals the answer from a dump.
@@ -44,8 +45,13 @@ pub fn check(cluster: &Input) -> Result<(), Failed> {
     if audit.is_null() {
         return Ok(());
     }
-    let violations =
-        [less_data(cluster, &audit)?, less_room(cluster)?, agreement(cluster, &audit)?].concat();
+    let violations = [
+        less_data(cluster, &audit)?,
+        less_room(cluster)?,
+        agreement(cluster, &audit)?,
+        cures(cluster)?,
+    ]
+    .concat();
     if violations.is_empty() { Ok(()) } else { Err(violations.join("\n").into()) }
 }
 
@@ -226,4 +232,67 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
         }
     }
     Ok(violations)
+}
+
+/// Checks the risks of the audit, of all rollouts, and of the drain and the failure of one node.
+fn cures(cluster: &Input) -> Result<Vec<String>, Failed> {
+    let node = cluster
+        .objects
+        .iter()
+        .find(|it| it["kind"] == "Node")
+        .map(|it| text(&it["metadata"]["name"]));
+    let of_node = node
+        .into_iter()
+        .flat_map(|node| NODE_COMMANDS.map(|(command, _)| format!("{command} {node}")));
+    let mut violations = Vec::new();
+    for line in of_node.chain(["audit".to_owned(), "rollout-preflight -A".to_owned()]) {
+        let ask = |commands: &[Value]| {
+            let words = line.split(' ').chain(["--complete"]);
+            let words = words.chain(commands.iter().flat_map(|it| ["--with", text(it)]));
+            let answer =
+                cluster.run_in_process(&Vec::from_iter(words.map(str::to_owned)), Formats::Json)?;
+            Ok::<_, Failed>(answer.document.unwrap_or_default())
+        };
+        let before = ask(&[])?;
+        let mut found = check_risks(&before);
+        let first = &before["risks"][0];
+        if let commands @ [_, ..] = list(&first["cure"]["commands"]) {
+            let after = ask(commands)?;
+            let is_same = |it: &Value| {
+                it["cause"] == first["cause"]
+                    && list(&it["workloads"])
+                        .iter()
+                        .any(|it| list(&first["workloads"]).contains(it))
+            };
+            let is_left = after.is_null() || list(&after["risks"]).iter().any(is_same);
+            found.extend(is_left.then(|| format!("{} leaves its risk", first["cure"]["text"])));
+        }
+        violations.extend(found.into_iter().map(|it| format!("{line}: {it}")));
+    }
+    Ok(violations)
+}
+
+/// Checks that the risks of a document hold its findings, and that its to-do is the first cure.
+pub fn check_risks(document: &Value) -> Vec<String> {
+    let risks = list(&document["risks"]);
+    let keys = |all: &mut dyn Iterator<Item = &Value>| {
+        let mut keys = Vec::from_iter(all.map(|it| format!("{} {}", it["code"], it["object"])));
+        keys.sort();
+        keys
+    };
+    let counts = |it: &&Value| it["severity"] != "info" && it["accepted"] != true;
+    let findings = keys(&mut list(&document["findings"]).iter().filter(counts));
+    let grouped = keys(&mut risks.iter().filter(counts).flat_map(|it| list(&it["problems"])));
+    let mut violations = Vec::new();
+    if findings != grouped {
+        violations.push(format!("the risks have {grouped:?}, but the findings are {findings:?}"));
+    }
+    for risk in risks.iter().filter(|it| text(&it["cure"]["text"]).is_empty()) {
+        violations.push(format!("{} has no cure", risk["text"]));
+    }
+    let (todo, first) = (text(&document["headline"]["todo"]), risks.iter().find(counts));
+    if let Some(cure) = first.map(|it| text(&it["cure"]["text"])).filter(|it| !todo.contains(it)) {
+        violations.push(format!("the to-do `{todo}` is not the first cure, `{cure}`"));
+    }
+    violations
 }

@@ -25,6 +25,7 @@ use libtest_mimic::Failed;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 
+use crate::laws;
 use crate::schema;
 use gpustack_ha::render::screen;
 
@@ -304,6 +305,12 @@ fn check_invariants(arguments: &[String], answer: CommandResult) -> Result<Comma
     let problems = schema::validation_errors(schema, document);
     if !problems.is_empty() {
         return Err(format!("not a valid document: {}", problems.join("\n")).into());
+    }
+    let is_one_answer = ["audit", "drain-preflight", "node-failure", "rollout-preflight"]
+        .contains(&schema)
+        && !arguments.iter().any(|it| it == "--by-namespace");
+    if let Some(violation) = is_one_answer.then(|| laws::check_risks(document).pop()).flatten() {
+        return Err(violation.into());
     }
     let mut findings = document["findings"].as_array().into_iter().flatten();
     if schema == "drain-preflight"

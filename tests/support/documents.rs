@@ -35,6 +35,7 @@ fn object(kind: &str, namespace: &str, name: &str) -> ObjectRef {
 
 fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> Finding {
     Finding {
+        cause: None,
         code,
         severity,
         certainty: Certainty::Certain,
@@ -147,6 +148,7 @@ fn kept_pods() -> Vec<EvictionRow> {
 
 fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPreflight {
     DrainPreflight {
+        risks: Vec::new(),
         header: Header {
             api_version: API_VERSION,
             kind: "DrainPreflight",

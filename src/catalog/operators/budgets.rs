@@ -206,6 +206,9 @@ impl<'a> ManagedBudget<'a> {
     /// Returns at least one remedy for a pod that the PDB blocks, best first. Remedies change the
     /// operator's custom resource, never the PDB itself.
     pub(crate) fn remedy_steps(&self, blocked_pod: &Pod) -> Vec<RemedyStep> {
+        if let Some(step) = self.repair_step(blocked_pod) {
+            return vec![step];
+        }
         let info = pods::identify_operator(self.snapshot, blocked_pod);
         let mut placeholders = info.as_ref().map(OperatorInfo::placeholders).unwrap_or_default();
         if let Some(resource) = &self.owning_resource {
@@ -237,6 +240,24 @@ impl<'a> ManagedBudget<'a> {
             ));
         }
         steps
+    }
+
+    /// Returns the repair of a peer that has used up the PDB. An operator should not stop a second
+    /// member meanwhile, and Strimzi refuses to (`KafkaAvailability.java`).
+    fn repair_step(&self, blocked_pod: &Pod) -> Option<RemedyStep> {
+        let pods = selected_pods(self.snapshot, self.budget).into_iter();
+        let mut peers = pods.filter(|it| it.key() != blocked_pod.key() && !it.is_finished());
+        let (namespace, name) =
+            peers.find(|it| !it.is_ready() && it.node().is_some() && blocked_pod.is_ready())?.key();
+        Some(RemedyStep {
+            text: format!(
+                "repair {name}, which is not Ready and uses up PDB {}",
+                self.budget.metadata.name
+            ),
+            command: ["kubectl", "describe", "pod", name, "-n", namespace]
+                .map(str::to_owned)
+                .to_vec(),
+        })
     }
 
     /// Builds the fallback step for a PDB with no known owner: inspect its field managers.

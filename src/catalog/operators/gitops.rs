@@ -1,6 +1,6 @@
 //! Detects objects managed by a GitOps controller, which reverts manual changes.
 
-use crate::cluster::objects::{Meta, PodDisruptionBudget};
+use crate::cluster::objects::{Meta, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -19,25 +19,19 @@ const GITOPS_MARKERS: [(&str, &str); 3] = [
     ("helm.toolkit.fluxcd.io/name", FLUX),
 ];
 
-fn gitops_controller(object: &Meta) -> Option<&'static str> {
-    let marked =
-        |mark: &str| object.annotations.contains_key(mark) || object.labels.contains_key(mark);
-    GITOPS_MARKERS.iter().find(|(mark, _)| marked(mark)).map(|(_, program)| *program)
+/// Returns the GitOps controller that applies an object, and the name of its application.
+pub(crate) fn gitops_application(object: &Meta) -> Option<(&'static str, &str)> {
+    GITOPS_MARKERS.iter().find_map(|(mark, program)| {
+        let value = object.annotations.get_str(mark).or(object.labels.get_str(mark))?;
+        // Argo CD's tracking ID is `APPLICATION:GROUP/KIND:NAMESPACE/NAME`.
+        Some((*program, value.split(':').next()?))
+    })
 }
 
-/// Returns the GitOps controller that may revert a change to the workload's replica count.
-pub(crate) fn replicas_reverted_by(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'static str> {
-    gitops_controller(owners::find_by_name(
-        snapshot,
-        ("apps", &key.kind),
-        &key.namespace,
-        &key.name,
-    )?)
-}
-
-/// Returns the GitOps controller that may revert a change to the PDB.
-pub(crate) fn budget_reverted_by(budget: &PodDisruptionBudget) -> Option<&'static str> {
-    gitops_controller(&budget.metadata)
+/// Returns the metadata of a Deployment, a StatefulSet or a DaemonSet.
+pub(crate) fn workload_metadata<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a Meta> {
+    let meta = owners::find_by_name(snapshot, ("apps", &key.kind), &key.namespace, &key.name);
+    meta.filter(|_| key.kind != WorkloadKind::ReplicaSet)
 }
 
 /// Returns the field manager with which a manual change of a workload survives reconciliation.
@@ -47,5 +41,6 @@ pub(crate) fn override_field_manager(
     snapshot: &Snapshot,
     key: &WorkloadKey,
 ) -> Option<&'static str> {
-    (replicas_reverted_by(snapshot, key) == Some(FLUX)).then_some("flux-client-side-apply")
+    let (program, _) = gitops_application(workload_metadata(snapshot, key)?)?;
+    (program == FLUX).then_some("flux-client-side-apply")
 }

@@ -30,7 +30,7 @@ mod storage;
 
 pub(crate) use budgets::{ManagedBudget, identify_manager, identify_manager_with_pods};
 pub(crate) use entry::{EvictionWebhook, Operator, Recreation};
-pub(crate) use gitops::{budget_reverted_by, override_field_manager, replicas_reverted_by};
+pub(crate) use gitops::{gitops_application, override_field_manager, workload_metadata};
 pub(crate) use pods::{OperatorInfo, identify_operator};
 pub(crate) use step::{OwningResource, RemedyStep};
 

@@ -107,6 +107,12 @@ pub(super) const LEADER_WORKER_SET: Operator = Operator {
     ..Operator::DEFAULTS
 };
 
+const INFERENCE_SERVICE: CustomResource = CustomResource {
+    group: "serving.kserve.io",
+    kind: "InferenceService",
+    kubectl_type: "inferenceservice",
+};
+
 /// kserve/kserve: `pkg/apis/serving/v1beta1/component.go`,
 /// `pkg/controller/v1beta1/inferenceservice/reconcilers/hpa/hpa_reconciler.go`. Each component has
 /// its own `minReplicas`, which KServe copies to the Deployment and its autoscaler.
@@ -114,13 +120,11 @@ pub(super) const KSERVE: Operator = Operator {
     name: "KServe",
     pods: &[PodClass {
         direct_owner: DirectOwner::BuiltIn(&[("apps", "ReplicaSet")]),
-        resources: &[CustomResource {
-            group: "serving.kserve.io",
-            kind: "InferenceService",
-            kubectl_type: "inferenceservice",
-        }],
+        resources: &[INFERENCE_SERVICE],
         labels: &[("serving.kserve.io/inferenceservice", "")],
         name_label: "serving.kserve.io/inferenceservice",
+        // In serverless mode the owner is a Knative Revision, whose spec is immutable.
+        user_facing_resource: Some(INFERENCE_SERVICE),
         loss_without_peers: "the model does not answer until a new pod has loaded it",
         scaling: ScalingMethod::Field("minReplicas"),
         ..PodClass::STATEFUL

@@ -3,14 +3,18 @@
 
 use std::collections::BTreeMap;
 
-use super::{CheckContext, DrainCheck, gitops_reminder, operators};
+use super::{CheckContext, DrainCheck, operators};
 use crate::catalog::operators as operator_catalog;
-use crate::checks::budgets::{self, budget_finding, format_threshold, patch_pdb_command};
+use crate::checks::budgets::{self, budget_finding, format_threshold};
 use crate::checks::{grade_by_frequency, join_names, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::fix::script_of;
+use crate::fixes::budget::BudgetEdit;
+use crate::fixes::extra_pod::{ExtraPodMethod, can_add_pod};
+use crate::fixes::{self, Fix};
 use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::eviction::{self, EvictionResponse};
 use crate::kubernetes::scheduling;
@@ -19,9 +23,7 @@ use crate::simulation::eviction::ids::{BudgetId, CandidateId};
 use crate::simulation::eviction::model::{Budget, Workload};
 use crate::simulation::eviction::state::{PodFate, ReplacementStage, RunState, TerminationGrace};
 use crate::simulation::eviction::trace::{FinalState, Trace};
-use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
 use crate::simulation::frequency::Frequency;
-use serde_json::json;
 
 pub(super) const CHECKS: &[DrainCheck] = &[
     check_blocking_budgets,
@@ -312,18 +314,27 @@ fn relax_budget_remedy(
         1 => "one disruption".to_owned(),
         _ => format!("{count} disruptions"),
     };
-    let patch = |patch: &str| patch_pdb_command(context.kubectl, budget, patch);
-    let saved = json!({"spec": {"minAvailable": budget.spec.min_available, "maxUnavailable": budget.spec.max_unavailable}});
-    let remedy = Remedy::new(format!(
-        "let PDB {} allow {disruptions} during the drain, and restore it \
-            afterwards{}:",
-        meta.name,
-        gitops_reminder(operator_catalog::budget_reverted_by(budget))
-    ))
-    .with_command(patch(&format!(
-        r#"{{"spec":{{"minAvailable":{min_available},"maxUnavailable":null}}}}"#
-    )));
-    Remedy { undo: Some(patch(&saved.to_string())), ..remedy }
+    let edit = BudgetEdit::MinAvailable(IntOrPercent::Int(min_available));
+    let (snapshot, kubectl) = (context.snapshot, context.kubectl);
+    match fixes::budget::edit(snapshot, budget, &edit) {
+        Ok(fix) => {
+            let text = format!(
+                "let PDB {} allow {disruptions} during the drain, and restore it afterwards",
+                meta.name
+            );
+            let undo = script_of(kubectl, fix.undo.clone());
+            Remedy { undo, ..Fix { text, ..fix }.into_temporary_remedy(kubectl) }
+        }
+        Err(blocker) => {
+            let pod = Some(first_rejected_pod(context, rejected));
+            crate::checks::budgets::managed_budget_remedy(
+                snapshot,
+                kubectl,
+                (budget, pod),
+                &blocker,
+            )
+        }
+    }
 }
 
 /// Chooses the remedy for a blocking PDB. `never_allows` means that the PDB allows no eviction

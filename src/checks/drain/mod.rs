@@ -62,6 +62,7 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::WorkloadLoss;
+use crate::fixes::FixContext;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::readiness::NeverReady;
@@ -117,6 +118,10 @@ const CHECKS: &[&[DrainCheck]] = &[
 ];
 
 impl CheckContext<'_> {
+    pub(crate) fn fixes(&self) -> FixContext<'_> {
+        FixContext::new(self.snapshot, self.install)
+    }
+
     /// Returns the installation's component that this workload implements, if any.
     pub fn component(&self, kind: &str, namespace: &str, name: &str) -> Option<ComponentId> {
         if kind != "Deployment" {
@@ -214,11 +219,4 @@ fn is_scalable(key: &WorkloadKey) -> bool {
             | WorkloadKind::ReplicaSet
             | WorkloadKind::ReplicationController
     )
-}
-
-/// Returns the sentence to append to advice that a GitOps controller would revert.
-pub(super) fn gitops_reminder(program: Option<&str>) -> String {
-    program.map_or_else(String::new, |program| {
-        format!(". Set that in git, too, or {program} undoes it")
-    })
 }

@@ -1,19 +1,15 @@
 //! Remedies that keep a workload available when a drain would evict all of its pods at once.
 
-use super::{CheckContext, gitops_reminder, is_scalable, operators, replacements};
-use crate::catalog::operators::{override_field_manager, replicas_reverted_by};
-use crate::checks::{create_pdb_command, raise_min_replicas_remedy};
-use crate::cluster::objects::OPENSHIFT_RELEASE_ANNOTATION;
-use crate::cluster::objects::WorkloadKind;
-use crate::document::action::{PlanAction, WaitCondition};
+use super::{CheckContext, is_scalable, operators, replacements};
+use crate::document::action::PlanAction;
 use crate::document::finding::{ExtraPod, Remedy};
-use crate::document::script::Script;
+use crate::document::fix::script_of;
+use crate::fixes::extra_pod::{ExtraPodMethod, can_add_pod};
+use crate::fixes::{Blocker, Fix, budget, lasting, restart, scale, spread};
 use crate::gpustack::serving::{self, ServingComponent};
-use crate::gpustack::values;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::workloads::find_autoscaler;
 use crate::simulation::eviction::model::{Controller, Workload};
-use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
 
 /// Returns a PVC that all replicas share and that only one node can use at a time.
 fn shared_single_node_claim<'a>(
@@ -39,8 +35,8 @@ fn template_uses_claim(controller: &Controller<'_>, claim: &str) -> bool {
     })
 }
 
-/// Advises a PDB that allows one eviction at a time, for an unprotected workload that loses several
-/// replicas at once. Scaling up would not help, since the new replicas could be evicted too.
+/// Advises a spread for replicas that share the drained node, or else a PDB that allows one eviction
+/// at a time. Scaling up would not help, since the new replicas could be evicted too.
 pub(super) fn add_budget_remedy(
     context: &CheckContext<'_>,
     entry: &Workload<'_>,
@@ -57,22 +53,9 @@ pub(super) fn add_budget_remedy(
     {
         return None;
     }
-    let values_key = context.component(&key.kind, &key.namespace, &key.name).and_then(|id| {
-        let min_available = u32::try_from(entry.ready_before - 1).ok()?;
-        values::budget_advice(context.install?.values_location()?, id, min_available)
-    });
-    let deployment = context
-        .snapshot
-        .deployments
-        .find(&key.namespace, &key.name)
-        .filter(|_| key.kind == WorkloadKind::Deployment);
-    let labels = &deployment?.spec.selector.match_labels;
-    let command = create_pdb_command(context.kubectl, &key.namespace, &key.name, labels)?;
-    Some(
-        Remedy::new(format!("let the drain evict one replica of {} at a time:", key.name))
-            .with_command(Some(command).filter(|_| values_key.is_none()))
-            .with_values_key(values_key),
-    )
+    let spread = spread::over_nodes(context.fixes(), key).ok().filter(|_| model.nodes.len() == 1);
+    let fix = spread.or_else(|| budget::create(context.fixes(), key).ok())?;
+    Some(fix.into_remedy(context.kubectl))
 }
 
 fn controllers_of<'c>(
@@ -130,9 +113,12 @@ pub(super) fn extra_pod_remedy(
     let can_restart = replicas == 2
         && context.drained_by.is_kubectl()
         && can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok();
-    match can_add_pod(snapshot, key, ExtraPodMethod::Scale) {
-        Ok(_) => scale_remedy(context, key, replicas, text),
+    match scale::scale(context.fixes(), key, replicas) {
+        Ok(fix) => scale_remedy(context, key, replicas, fix, text),
         Err(_) if can_restart => restart_remedy(context, key),
+        Err(blocker @ (Blocker::AutoscalerOwned(_) | Blocker::Proportional(_))) => {
+            Remedy::new(lasting::describe_replica_step(snapshot, key, &blocker))
+        }
         Err(blocker) => Remedy::no_fix(format!(
             "drain when the outage is acceptable. {} gets no second pod, because {blocker}",
             key.name
@@ -141,60 +127,30 @@ pub(super) fn extra_pod_remedy(
 }
 
 fn restart_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy {
-    let actions = [
-        PlanAction::Cordon(context.drained_nodes().into_iter().map(str::to_owned).collect()),
-        PlanAction::Restart {
-            targets: key.into(),
-            field_manager: override_field_manager(context.snapshot, key),
-        },
-        PlanAction::Wait { targets: key.into(), condition: WaitCondition::RolledOut },
-    ];
-    let script =
-        actions.into_iter().map(|action| context.kubectl.script(action)).reduce(Script::then);
+    let cordon =
+        PlanAction::Cordon(context.drained_nodes().into_iter().map(str::to_owned).collect());
+    let restart = restart::restart_actions(context.snapshot, std::iter::once(key));
+    let script = script_of(context.kubectl, std::iter::once(cordon).chain(restart));
     let remedy = Remedy::new(format!("restart {} on another node:", key.name));
     Remedy { extra_pod: Some(ExtraPod::Restart(key.clone())), ..remedy.with_command(script) }
 }
 
-/// Advises scaling to `replicas` through the object that owns the replica count.
+/// Advises the scale-up `fix`, after a quota that admits no other pod is raised.
 fn scale_remedy(
     context: &CheckContext<'_>,
     key: &WorkloadKey,
     replicas: i64,
+    mut fix: Fix,
     text: &str,
 ) -> Remedy {
-    let snapshot = context.snapshot;
-    if let Some(scaler) = find_autoscaler(snapshot, key) {
-        return raise_min_replicas_remedy(context.kubectl, scaler, replicas);
+    if find_autoscaler(context.snapshot, key).is_some() {
+        return fix.into_temporary_remedy(context.kubectl);
     }
-    let deployment = snapshot.deployments.find(&key.namespace, &key.name);
-    if deployment
-        .is_some_and(|it| it.metadata.annotations.contains_key(OPENSHIFT_RELEASE_ANNOTATION))
-    {
-        return Remedy::no_fix(
-            "drain when a short outage is acceptable. OpenShift's cluster version operator resets its replicas",
-        );
+    text.clone_into(&mut fix.text);
+    if let Some((name, raise)) = replacements::raise_exhausted_quota_command(context, key) {
+        fix.text = format!("raise quota {name}, which admits no other pod. Then {text}");
+        fix.actions.splice(0..0, raise.actions().cloned());
     }
-    let component_key = context.component(&key.kind, &key.namespace, &key.name).and_then(|id| {
-        values::replicas_advice(
-            context.install?.values_location()?,
-            id,
-            u32::try_from(replicas).ok()?,
-        )
-    });
-    let part_key =
-        serving::identify_component(snapshot, key).and_then(ServingComponent::replicas_key);
-    let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
-    let text = format!("{text}{}", gitops_reminder(replicas_reverted_by(snapshot, key)));
-    let scale = context.kubectl.script(PlanAction::Scale { targets: key.into(), replicas });
-    let remedy = match replacements::raise_exhausted_quota_command(context, key) {
-        Some((name, raise)) => {
-            Remedy::new(format!("raise quota {name}, which admits no other pod. Then {text}:"))
-                .with_command(raise.then(scale))
-        }
-        None => Remedy::new(format!("{text}:")).with_command(scale),
-    };
-    Remedy {
-        extra_pod: Some(ExtraPod::Scale(key.clone(), replicas)),
-        ..remedy.with_values_key(values_key)
-    }
+    let extra_pod = Some(ExtraPod::Scale(key.clone(), replicas));
+    Remedy { extra_pod, ..fix.into_temporary_remedy(context.kubectl) }
 }

@@ -104,7 +104,7 @@ pub(super) fn estimate_downtime(
 
 /// Returns whether a webhook that the replacement must pass goes down too. Controllers then retry
 /// with an exponential backoff, so the delay cannot be estimated.
-fn waits_for_a_webhook(context: &CheckContext<'_>, workload: WorkloadId) -> bool {
+pub(super) fn waits_for_a_webhook(context: &CheckContext<'_>, workload: WorkloadId) -> bool {
     let model = &context.trace.model;
     let starts = model.controllers_of(workload).map(|controller| &controller.start_requests);
     let calls = starts.flat_map(|start| [&start.creation, &start.binding, &start.status]);

@@ -131,6 +131,7 @@ pub(crate) fn evaluate_drain(
         );
         let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
         let document = DrainPreflight {
+            risks: Vec::new(),
             header: Header {
                 provided: summary.provided,
                 ..build_header("DrainPreflight", snapshot, context.install)

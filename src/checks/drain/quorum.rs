@@ -1,13 +1,14 @@
 //! Reports `quorum-lost` for StatefulSets that are left without a majority of their replicas.
 
 use crate::checks::impact::workload::grade_quorum;
-use crate::checks::{create_pdb_command, join_names, new_finding, object_ref};
+use crate::checks::{join_names, new_finding, object_ref};
 use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Certainty, Finding, Remedy};
 use crate::document::harm::{Harm, HarmClass};
+use crate::fixes::budget;
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::ids::WorkloadId;
@@ -90,7 +91,7 @@ fn quorum_remedy(
     let (key, kubectl) = (&entry.key, context.kubectl);
     let name = &key.name;
     if entry.ready_before < members {
-        let text = format!("get all pods of {name} Ready, then check again");
+        let text = format!("get all pods of {name} Ready");
         // If the replacement is missing too, the finding that explains why has the better fix.
         let remedy = if ready_after < entry.ready_before {
             Remedy::no_fix(text)
@@ -116,12 +117,11 @@ fn quorum_remedy(
         return Remedy::no_fix("drain when a pause is acceptable")
             .with_alternative(format!("move a pod of {name} to another node"));
     }
-    let command = pacing_selector(context.snapshot, key).and_then(|labels| {
-        create_pdb_command(kubectl, &key.namespace, &pacing_budget_name(key), &labels)
-    });
-    match command {
-        Some(command) => Remedy::new(format!("let the drain evict one pod of {name} at a time:"))
-            .with_command(command),
+    match pacing_selector(context.snapshot, key) {
+        Some(labels) => {
+            budget::create_named(key, "poddisruptionbudget", pacing_budget_name(key), &labels)
+                .into_temporary_remedy(kubectl)
+        }
         None => Remedy::new(format!(
             "evict one pod of {name} at a time, with maxUnavailable 1 in its PDB"
         )),

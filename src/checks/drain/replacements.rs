@@ -12,6 +12,7 @@ use crate::document::finding::{Remedy, Severity};
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::{NodeSet, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
 use crate::simulation::eviction::ids::{ControllerId, WorkloadId};
@@ -491,8 +492,9 @@ pub(super) fn pending_issue(
         .map(|(end, position)| filter_rejections(trace, end, position))
         .unwrap_or_default();
     let mut insufficient = rejections.iter().flat_map(|rejection| &rejection.insufficient);
-    let accelerator = insufficient.any(|resource| is_accelerator(resource));
-    let pinned = !accelerator && rejections.iter().any(Rejection::is_from_volume_plugin);
+    let obstacle = Obstacle::of(&rejections);
+    let pinned = matches!(obstacle, Obstacle::Volume | Obstacle::RoomAtVolume);
+    let accelerator = !pinned && insufficient.any(|resource| is_accelerator(resource));
     let nodes = drained_nodes_label(trace);
     let after = losses::ready_range_after_uncordon(trace, index).least;
     let until_back = context.drained_by.describe_wait_for_nodes(&context.drained_nodes());
@@ -513,7 +515,9 @@ pub(super) fn pending_issue(
             context.drained_by.describe_wait_without_return(&context.drained_nodes())
         }
     };
-    let another_node = format!("add or free a node that can run {}", entry.key.name);
+    // The cordon of the drained node is among the rejections, so rules may not be the obstacle.
+    let obstacle = if obstacle == Obstacle::Rules { Obstacle::Room } else { obstacle };
+    let another_node = obstacle.describe_step(&entry.key.name);
     let mut issue = WorkloadIssue {
         code: if accelerator {
             Code::GpuCapacityShort

@@ -13,6 +13,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::harm::NotTolerated;
 use crate::document::preflight::{WorkloadLoss, name_with_role};
+use crate::document::risk::Cause;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
@@ -288,6 +289,11 @@ fn issue_to_finding(
         })
         .with_remedy(issue.remedy);
     finding.node = first_node(context.trace, index);
+    if issue.code == Code::ReplacementNotCreated
+        && super::outages::waits_for_a_webhook(context, index)
+    {
+        finding.cause = Some(Cause::WebhookDown);
+    }
     let pending = matches!(issue.code, Code::ReplacementPending | Code::GpuCapacityShort);
     let mut ends = context.trace.final_states.iter();
     finding.stays_up = pending && ends.all(|end| end.workload_lows[index].possible > 0);

@@ -2,6 +2,7 @@
 //! with a command where it finds one.
 
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
+use crate::document::risk;
 
 use super::FailureContext;
 use super::unreplaced::MODEL_KIND;
@@ -49,4 +50,18 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         Cause::DaemonSet => format!("run {name} on more nodes"),
         Cause::ControlPlane => super::control_plane::redundancy_advice(context).to_owned(),
     }
+}
+
+/// Returns the cause of a loss that does not end by itself, if risks distinguish it.
+pub(super) fn cause_of_risk(cause: Cause) -> Option<risk::Cause> {
+    Some(match cause {
+        Cause::Terminating | Cause::VolumeAttached => risk::Cause::NeedsFencing,
+        Cause::VolumePinned => risk::Cause::VolumePinned,
+        Cause::Spread => risk::Cause::SpreadCountsFailedNode,
+        Cause::Unschedulable => risk::Cause::NoRoom,
+        Cause::Webhook => risk::Cause::WebhookDown,
+        Cause::WebhookDeadlock => risk::Cause::WebhookDeadlock,
+        Cause::ControlPlane => risk::Cause::ControlPlaneLost,
+        _ => return None,
+    })
 }

@@ -5,8 +5,11 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Pod;
 use crate::document::node_failure::RecoveryCause as Cause;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
+use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::node_lifecycle::TaintTiming;
+use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::scheduling::{self, Decision, Rejection};
+use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{Owner, job, replica_set};
 use crate::simulation::eviction::api_call::ApiCall;
 use crate::simulation::eviction::failure::{Arrival, Delay};
@@ -271,6 +274,9 @@ fn explain_pending_pod<'a>(
     id: ReplacementId,
 ) -> ExplainedCause {
     let incoming = state.as_incoming(context.model, id);
+    if incoming.as_ref().is_some_and(|pod| has_volume_on_failed_nodes(context, pod)) {
+        return explain(Cause::VolumePinned, "no other node can use its volume");
+    }
     let decisions = incoming.map(|pod| scheduling::decide_all(&state.placement, &pod));
     let mut refusals: Vec<(Rejection, usize)> = Vec::new();
     for (decision, nodes) in decisions.into_iter().flatten() {
@@ -286,7 +292,14 @@ fn explain_pending_pod<'a>(
     // The volume filters run after the one for resources, so these nodes have room.
     let is_pinned = refusals.iter().any(|(it, _)| it.is_from_volume_plugin() && !it.resolvable);
     let closest = refusals.into_iter().max_by_key(|(refusal, nodes)| {
-        (refusal.is_spread_skew(), refusal.resolvable, refusal.is_from_volume_plugin(), *nodes)
+        let lacks_room = !refusal.insufficient.is_empty();
+        (
+            refusal.is_spread_skew(),
+            refusal.resolvable,
+            lacks_room,
+            refusal.is_from_volume_plugin(),
+            *nodes,
+        )
     });
     match closest.map(|(refusal, _)| refusal) {
         None => explain(Cause::Unschedulable, "no other node can take its replacement"),
@@ -313,4 +326,24 @@ fn explain_pending_pod<'a>(
             explain(Cause::Unschedulable, format!("it stays Pending: {}", refusal.message))
         }
     }
+}
+
+/// Returns whether a pod has a volume that neither another node nor a new one can use. A new node
+/// does not inherit a local disk, and does not help in a zone that has failed.
+fn has_volume_on_failed_nodes(context: &FailureContext<'_>, pod: &IncomingPod<'_>) -> bool {
+    let snapshot = context.snapshot;
+    let claims = pod.spec.claim_names().filter_map(|it| snapshot.claims.find(pod.namespace, it));
+    let volumes = claims.filter_map(|it| snapshot.volumes.find("", &it.spec.volume_name));
+    volumes.filter_map(|it| it.spec.node_affinity.required.as_ref()).any(|required| {
+        let nodes = snapshot.nodes.loaded().iter();
+        let usable = Vec::from_iter(
+            nodes.filter(|it| selectors::matches_node_labels(required, "", &it.metadata.labels)),
+        );
+        let values = required.node_selector_terms.iter().flat_map(|it| &it.match_expressions);
+        let is_local = values.into_iter().any(|it| {
+            it.key == HOSTNAME_LABEL || it.values.iter().any(|it| context.nodes.contains(it))
+        });
+        usable.iter().all(|it| context.nodes.contains(&it.metadata.name))
+            && (is_local || context.nodes.len() > 1)
+    })
 }

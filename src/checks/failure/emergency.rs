@@ -68,7 +68,13 @@ pub(super) fn emergency_steps(
             count_ready(context.model, released, id) > count_ready(context.model, end, id)
         })
     });
-    if !helps && !restores_some {
+    // Whatever starts a bare pod again, such as a notebook hub, needs its name and its volume.
+    let holds_volume = context.model.candidates.iter().any(|it| {
+        it.pod.metadata.controller().is_none()
+            && it.pod.is_ready()
+            && it.pod.spec.claim_names().next().is_some()
+    });
+    if !helps && !restores_some && !holds_volume {
         return (Vec::new(), Vec::new());
     }
     let nodes = context.nodes.to_vec();

@@ -216,6 +216,7 @@ fn build_document(
         workloads,
         emergency_steps,
         after_repair,
+        risks: Vec::new(),
         findings,
         not_assessed,
         unsettled,

@@ -283,5 +283,7 @@ fn to_finding(
             .with_consequence("if it needs a majority, it accepts no writes")
             .with_remedy(Remedy::new(text));
     }
+    let has_recovered = row.recovery.recovery == Recovery::Automatic;
+    finding.cause = advice::cause_of_risk(row.recovery.cause).filter(|_| !has_recovered);
     finding.with_remedy(Remedy::new(advice::describe_fix(context, &row.recovery)))
 }

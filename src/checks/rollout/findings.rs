@@ -1,17 +1,16 @@
 //! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
 //! `rollout-breaks-spread` and `rollout-shares-volume`.
 
-use crate::catalog::operators;
 use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
 use crate::cluster::change_lookups::{Rejection, RejectionCause};
-use crate::document::action::PlanCommand;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
-use crate::document::script::Script;
-use crate::gpustack::components::ComponentId;
-use crate::gpustack::setting::ValuesLocation;
+use crate::fixes::strategy::{self, Patch};
+use crate::fixes::{Blocker, Cost, Fix, FixContext};
 use crate::gpustack::values;
+use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::SpreadCounts;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
@@ -19,7 +18,7 @@ use crate::simulation::rollout::Workload;
 use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy};
 
 use super::Assessment;
-use super::fixes::{self, Fix, Patch};
+use super::search::{self, PatchedRollout};
 
 pub(super) fn pods_not_created_finding(key: &WorkloadKey, why: &str) -> Finding {
     let message = format!("{} does not get its replicas: {why}", key.name);
@@ -86,11 +85,20 @@ pub(crate) fn describe_spread_violation(
 }
 
 /// Returns the advice for a stall that no patch of the workload ends.
-pub(crate) fn manual_remedy(stall: &Stall) -> String {
+pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &Stall) -> String {
+    let mut claims = workload.template().spec.claim_names();
+    let is_deleted = |name: &&str| {
+        let claim = snapshot.claims.find(&workload.metadata().namespace, name);
+        claim.is_some_and(|it| it.metadata.is_terminating())
+    };
     match stall {
-        Stall::NoNode { .. } => {
+        Stall::NoNode { .. } if let Some(claim) = claims.find(is_deleted) => format!(
+            "save the data of claim {claim} or retain its volume, because only its pod keeps it. Then create it again"
+        ),
+        Stall::NoNode { obstacle: Obstacle::Room, .. } => {
             "add a node or free room on one, or let the new pods ask for less".to_owned()
         }
+        Stall::NoNode { obstacle, .. } => obstacle.describe_step(&workload.key().name),
         Stall::HostPort { .. } => {
             "free the port, or keep the pods off the nodes where it is in use".to_owned()
         }
@@ -125,13 +133,8 @@ pub(crate) fn manual_remedy(stall: &Stall) -> String {
 }
 
 impl Assessment<'_> {
-    /// Returns the place of a GPUStack component in its chart's values.
-    pub(super) fn component(&self, key: &WorkloadKey) -> Option<(ValuesLocation, ComponentId)> {
-        self.installs.iter().find_map(|install| {
-            let mut components = install.components.iter();
-            let (id, _) = components.find(|(_, it)| WorkloadKey::from_deployment(it) == *key)?;
-            Some((install.values_location()?, *id))
-        })
+    pub(super) fn fixes(&self) -> FixContext<'_> {
+        FixContext { snapshot: self.snapshot, installs: &self.installs }
     }
 
     pub(super) fn rejected_change_finding(
@@ -171,13 +174,15 @@ impl Assessment<'_> {
                 "give the chart the value that the cluster has, or upgrade with --force-conflicts to overwrite it"
             }
             (RejectionCause::LeftoverRollingUpdate, _) => {
-                let Some(workload) = Workload::find(self.original, key) else {
-                    return Remedy::new("remove rollingUpdate from the strategy");
+                let workload = Workload::find(self.original, key);
+                let fix = workload
+                    .and_then(|it| strategy::change(self.fixes(), &it, Patch::Recreate).ok());
+                let text = "remove rollingUpdate first, and keep Recreate in the manifest. This restarts no pod";
+                return match fix {
+                    Some(fix) => Fix { text: text.to_owned(), ..fix }
+                        .into_temporary_remedy(&self.options.request.kubectl),
+                    None => Remedy::new("remove rollingUpdate from the strategy"),
                 };
-                let command =
-                    self.options.request.kubectl.script(Patch::Recreate.action(&workload));
-                return Remedy::new("remove rollingUpdate first, and keep Recreate in the manifest. This restarts no pod:")
-                    .with_command(command);
             }
             (RejectionCause::ClaimTemplates, _) => {
                 "keep the old volumeClaimTemplates. Otherwise resize the existing claims yourself, and delete \
@@ -229,7 +234,7 @@ impl Assessment<'_> {
         &self,
         rollout: &Rollout,
         predicted: &Predicted,
-        fix: Option<&Fix>,
+        fix: Option<&PatchedRollout>,
     ) -> Option<Finding> {
         let (severity, certainty) =
             grade_by_frequency(predicted.stalls, Severity::Unsafe, Severity::AtRisk)?;
@@ -249,7 +254,7 @@ impl Assessment<'_> {
             (Some(_), Stall::NotRunning(_)) => {
                 "keep that object in the change, or create it first".to_owned()
             }
-            _ => manual_remedy(stall),
+            _ => manual_remedy(self.snapshot, &rollout.workload, stall),
         };
         let mut finding = new_finding(Code::RolloutStalls, severity, certainty, object, message)
             .with_evidence(stall.evidence())
@@ -271,55 +276,38 @@ impl Assessment<'_> {
         )
     }
 
-    fn remedy(&self, rollout: &Rollout, Fix { patch, action, result }: &Fix) -> Remedy {
-        let change = match patch {
-            Patch::Resume => "resume it".to_owned(),
-            Patch::SpreadByRevision => {
-                "let its spread count only the pods of one revision".to_owned()
-            }
-            Patch::SurgeFirst => {
-                "if two of its pods may overlap, start the new one first. Change that before the rollout".to_owned()
-            }
-            Patch::StopFirst(1) => "stop an old pod before a new one starts".to_owned(),
-            Patch::StopFirst(pods) => format!("let {pods} pods be unavailable"),
-            Patch::Recreate => "stop all old pods before the new ones start".to_owned(),
-        };
+    /// Returns a patch as a remedy, with its simulated result as a cost.
+    pub(super) fn remedy(
+        &self,
+        rollout: &Rollout,
+        PatchedRollout { patch, result }: &PatchedRollout,
+    ) -> Remedy {
+        let (name, kubectl) = (rollout.key().name, &self.options.request.kubectl);
         let cost = match result.goes_down {
-            Frequency::Never => {
-                format!("keeps {} of {} pods Ready", result.lowest, result.replicas)
-            }
-            _ => format!("is down {}", self.describe_downtime(rollout, result, Frequency::Never)),
+            Frequency::Never => Cost::Result(format!(
+                "then {name} finishes, and keeps {} of {} pods Ready",
+                result.lowest, result.replicas
+            )),
+            _ => Cost::Trade(format!(
+                "then each rollout of {name} finishes, but it is down {}",
+                self.describe_downtime(rollout, result, Frequency::Never)
+            )),
         };
-        let key = rollout.key();
-        if let Some(owner) =
-            operators::owning_resource_of(self.snapshot, rollout.workload.metadata())
-        {
-            let field = if *patch == Patch::SpreadByRevision {
-                "topologySpreadConstraints"
-            } else {
-                "update strategy"
-            };
-            return Remedy::new(format!(
-                "{change}. Set the {field} in {owner}, whose operator may revert a patch. Then it finishes, and {cost}"
-            ));
+        let (change, _) = patch.describe(&name);
+        match strategy::change(self.fixes(), &rollout.workload, *patch) {
+            Ok(mut fix) => {
+                let has_owner =
+                    fix.costs.iter().any(|it| matches!(it, Cost::Git { .. } | Cost::Helm(_)));
+                fix.costs.extend((!has_owner && fix.values.is_empty()).then_some(Cost::Manifest));
+                fix.costs.push(cost);
+                fix.into_remedy(kubectl)
+            }
+            Err(Blocker::Operator { owner, field }) => Remedy::new(format!(
+                "{change}. Set the {field} in {owner}, whose operator may revert a patch. {}",
+                Cost::describe_all([&cost]).join(". ")
+            )),
+            Err(blocker) => Remedy::new(format!("no command can {change}, because {blocker}")),
         }
-        let values_key = self.component(&key).and_then(|(location, id)| match patch {
-            Patch::SpreadByRevision => values::spread_constraints(
-                location,
-                id,
-                &fixes::spread_by_revision(&rollout.workload),
-            ),
-            // The charts set only the type of the strategy.
-            Patch::Recreate => values::strategy_advice(location, id, "Recreate"),
-            Patch::SurgeFirst => values::strategy_advice(location, id, "RollingUpdate"),
-            Patch::Resume | Patch::StopFirst(_) => None,
-        });
-        let command = PlanCommand::new(&self.options.request.kubectl, action.clone());
-        Remedy::new(format!(
-            "{change}, and put that in its manifest. Then it finishes, and {cost}:"
-        ))
-        .with_command(Script::from(command))
-        .with_values_key(values_key)
     }
 
     /// Reports a claim that a new and an old pod write to at the same time.
@@ -338,7 +326,11 @@ impl Assessment<'_> {
             "a new and an old pod of {} {write} to claim {claim} at the same time",
             key.name
         );
-        let remedy = match fixes::recreate(self.simulator, rollouts, index) {
+        // Without the nodes, nothing shows that the outage of `Recreate` is needed.
+        let has_nodes = self.snapshot.nodes.all().is_ok();
+        let patched =
+            has_nodes.then(|| search::try_patch(self.simulator, rollouts, index, Patch::Recreate));
+        let remedy = match patched.flatten() {
             Some(fix) => self.remedy(&rollouts[index], &fix),
             None => Remedy::new("stop the old pod before the new one starts, with maxSurge: 0"),
         };
@@ -362,14 +354,9 @@ impl Assessment<'_> {
         let rollout = &rollouts[index];
         let key = rollout.key();
         let message = describe_spread_violation(&key.name, predicted.replicas, counts, certainty);
-        let remedy = match fixes::keeps_spread_by_revision(self.simulator, rollouts, index) {
-            true => {
-                let action = Patch::SpreadByRevision.action(&rollout.workload);
-                Remedy::new("add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:")
-                    .with_command(self.options.request.kubectl.script(action))
-                    .with_values_key(self.component(&key).and_then(|(location, id)| values::spread_constraints(location, id, &fixes::spread_by_revision(&rollout.workload))))
-            }
-            false => Remedy::new(
+        let remedy = match search::spread_by_revision(self.simulator, rollouts, index) {
+            Some(patched) => self.remedy(rollout, &patched),
+            None => Remedy::new(
                 "check the placement afterwards, and delete a pod where there are too many",
             ),
         };

@@ -1,7 +1,7 @@
 //! Builds the result of `rollout-preflight` from simulated rollouts.
 //!
 //! The rollouts of one change form a group that is simulated together. With `-A`, each workload is
-//! a group of its own. `fixes` searches for patches that let stalled rollouts finish. `findings`
+//! a group of its own. `search` searches for patches that let stalled rollouts finish. `findings`
 //! reports how the rollouts end, `outages` what they take down, and `waiting` whether Helm waits
 //! long enough. `deletions`, `callers` and `side_effects` report what else the change does.
 
@@ -11,8 +11,8 @@ mod coverage;
 mod deletions;
 mod dependencies;
 mod findings;
-pub(crate) mod fixes;
 mod outages;
+pub(crate) mod search;
 mod side_effects;
 #[cfg(test)]
 mod tests;
@@ -23,8 +23,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use crate::catalog::operators;
 use crate::catalog::providers::ProviderIndex;
+use crate::checks::risks::advice;
 use crate::cluster::change_lookups::Rejection;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
@@ -42,6 +42,7 @@ use crate::document::rollout::{
     CountRange, RolloutFix, RolloutOutcome, RolloutPreflight, RolloutRow, TimelinePoint,
 };
 use crate::document::seconds::DurationRange;
+use crate::fixes::strategy;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::kubernetes::api_extensions::{self, ExtensionBackends};
 use crate::kubernetes::scheduling::Placement;
@@ -61,7 +62,7 @@ pub(crate) use change::{
 };
 pub(crate) use coverage::rollout_coverage;
 pub(crate) use findings::{describe_spread_violation, manual_remedy};
-use fixes::Fix;
+use search::PatchedRollout;
 
 /// The arguments of a rollout preflight.
 #[derive(Debug)]
@@ -257,7 +258,7 @@ impl<'a> Assessment<'a> {
             rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
         }
         let mut prediction = self.simulator.predict(&rollouts);
-        let fixes = fixes::find_fixes_for_stalls(self.simulator, &rollouts, &prediction.rollouts);
+        let fixes = search::find_fixes_for_stalls(self.simulator, &rollouts, &prediction.rollouts);
         let mut facts = self.collect_circumstances(&rollouts, &prediction.rollouts);
         dependencies::adjust_prediction(&facts, &rollouts, &mut prediction);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
@@ -346,10 +347,16 @@ impl<'a> Assessment<'a> {
         own.map(|pod| pod.node_name.to_string()).collect()
     }
 
-    fn row(&self, rollout: &Rollout, predicted: &Predicted, fix: Option<&Fix>) -> RolloutRow {
+    fn row(
+        &self,
+        rollout: &Rollout,
+        predicted: &Predicted,
+        fix: Option<&PatchedRollout>,
+    ) -> RolloutRow {
         let key = rollout.key();
-        let is_owned =
-            operators::owning_resource_of(self.snapshot, rollout.workload.metadata()).is_some();
+        let action =
+            fix.and_then(|it| strategy::change(self.fixes(), &rollout.workload, it.patch).ok());
+        let action = action.and_then(|it| it.actions.into_iter().next());
         let was_scaled =
             rollout.previous.as_ref().is_some_and(|it| it.replicas() > rollout.workload.replicas());
         let ends =
@@ -378,8 +385,8 @@ impl<'a> Assessment<'a> {
             keeps_old_pods: predicted.strategy == Strategy::OnDelete && rollout.previous.is_some(),
             startup_seconds: self.startup_duration(rollout),
             timeline: predicted.worst.timeline.iter().map(point).collect(),
-            fix: fix.filter(|_| !is_owned).map(|fix| RolloutFix {
-                command: PlanCommand::new(&self.options.request.kubectl, fix.action.clone()),
+            fix: fix.zip(action).map(|(fix, action)| RolloutFix {
+                command: PlanCommand::new(&self.options.request.kubectl, action),
                 lowest: fix.result.lowest,
                 downtime_seconds: self
                     .downtime(rollout, &fix.result)
@@ -460,6 +467,7 @@ impl<'a> Assessment<'a> {
             change,
             rollouts: self.rows,
             unchanged,
+            risks: advice::risks_of_rollouts(self.snapshot, &findings, &request.kubectl),
             findings,
             not_assessed,
         }

@@ -1,6 +1,7 @@
 //! Reports what a rollout takes down: its workload, its quorum, its data, and the webhooks and APIs
 //! that it serves.
 
+use super::search::{self, PatchedRollout};
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::data::{self, LostPod};
 use crate::checks::impact::event::Circumstances;
@@ -11,7 +12,9 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy};
 use crate::document::harm::Harm;
 use crate::document::phrasing::pluralize;
+use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
+use crate::fixes::strategy::{self, Patch};
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::admission::{self, ConfiguredWebhook};
 use crate::kubernetes::api_extensions::ExtensionKind;
@@ -157,7 +160,16 @@ impl<'a> Assessment<'a> {
             (true, Some(PodDeletion::Flag)) => {
                 Remedy::new("remove --recreate-pods, and use kubectl rollout restart afterwards")
             }
-            (true, None) => self.outage_remedy(&key, Code::SingleReplica),
+            (true, None) => match self.overlapping_rollout(rollout) {
+                Some(patched) => match self.remedy(rollout, &patched).fix {
+                    // Nothing shows that two of its pods may run at all.
+                    Some(fix) if predicted.replicas == 1 => {
+                        fix.without_commands().into_remedy(&self.options.request.kubectl)
+                    }
+                    _ => self.remedy(rollout, &patched),
+                },
+                None => self.outage_remedy(&key, Code::SingleReplica),
+            },
             (false, _) => {
                 Remedy::new("do not start the rollout before the cause of its stall is removed")
             }
@@ -173,13 +185,28 @@ impl<'a> Assessment<'a> {
             .with_consequence(consequence)
             .with_remedy(remedy);
         Some(Finding {
+            cause: rollout.deleted_by.map(|_| Cause::Other(Code::SingleReplica)),
             harm: Harm::of_outage(impact.role.importance(backend), ends, duration),
             ..finding
         })
     }
 
+    /// Returns a rolling update that keeps a Deployment up, if its pods may overlap.
+    fn overlapping_rollout(&self, rollout: &Rollout) -> Option<PatchedRollout> {
+        let is_worker =
+            matches!(self.fixes().component(&rollout.key()), Some((_, ComponentId::Worker)));
+        strategy::change(self.fixes(), &rollout.workload, Patch::SurgeFirst)
+            .ok()
+            .filter(|_| !is_worker)?;
+        let patched =
+            search::try_patch(self.simulator, std::slice::from_ref(rollout), 0, Patch::SurgeFirst);
+        patched.filter(|it| {
+            it.result.goes_down == Frequency::Never && it.result.shares_claim.is_none()
+        })
+    }
+
     fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
-        Remedy::new(match self.component(key) {
+        Remedy::new(match self.fixes().component(key) {
             Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict".to_owned(),
             _ => format!("roll it out when an outage is acceptable, and use --accept {}", code.as_str()),
         })

@@ -236,7 +236,7 @@ impl Assessment<'_> {
                     true => "the hook runs before the other objects are applied, so the upgrade times out without them",
                     false => "the upgrade times out after it has applied the other objects",
                 });
-            let remedy = missing.as_ref().map_or_else(|| manual_remedy(stall), |_| "make that object a hook of the same phase".to_owned());
+            let remedy = missing.as_ref().map_or_else(|| manual_remedy(cluster, &rollout.workload, stall), |_| "make that object a hook of the same phase".to_owned());
             Some(finding.with_remedy(Remedy::new(remedy)))
         });
         self.findings.extend(findings);

@@ -4,22 +4,22 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::catalog::operators::{identify_manager, identify_operator};
-use crate::checks::budgets::{self, format_threshold, patch_pdb_command};
+use crate::catalog::operators::identify_operator;
+use crate::checks::budgets::{self, format_threshold};
 use crate::checks::drain::operators;
-use crate::checks::{create_pdb_command, join_names, raise_min_replicas_remedy, saturating_i64};
+use crate::checks::{join_names, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::fixes::budget::{self, BudgetEdit};
+use crate::fixes::lasting;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::values;
 use crate::kubernetes::disruption::BudgetStatus;
-use crate::kubernetes::pdb_analysis::{self, BestCase, CoveredWorkload, PdbAnalysis};
+use crate::kubernetes::pdb_analysis::{self, BestCase, PdbAnalysis};
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
 
 use super::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_remedy, redundancy_severity, workload_finding};
@@ -288,18 +288,10 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 "a drain may evict all replicas on its nodes together, before their \
                 replacements are Ready",
             );
-            let keep = u32::try_from(replicas - 1).unwrap_or(1);
-            let values_key = workload
-                .values_key(facts, |location, id, _| values::budget_advice(location, id, keep));
-            let command = workload.deployment.and_then(|deployment| {
-                let (key, labels) = (&workload.key, &deployment.spec.selector.match_labels);
-                create_pdb_command(facts.kubectl, &key.namespace, &key.name, labels)
-            });
-            finding.with_remedy(new_remedy(
-                "allow one eviction at a time",
-                command.filter(|_| values_key.is_none()),
-                values_key,
-            ))
+            finding.with_remedy(match budget::create(facts.fixes(), &workload.key) {
+                Ok(fix) => fix.into_remedy(facts.kubectl),
+                Err(_) => Remedy::new("allow one eviction at a time"),
+            })
         })
         .collect()
 }
@@ -396,7 +388,7 @@ pub(crate) fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             return None;
         }
         let meta = &analysis.budget.metadata;
-        let mut finding = budget_finding(
+        let finding = budget_finding(
             analysis,
             Code::PdbNeverAllows,
             Severity::Unsafe,
@@ -408,98 +400,49 @@ pub(crate) fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         )
         .with_fact(explain_allowance(analysis))
         .with_fact(format!("guards {}", join_names(&workload_names(analysis))))
-        .with_consequence("a drain hangs on any node that runs one of its pods")
-        .with_remedy(allow_eviction_remedy(facts, analysis));
-        finding.fallback_remedies = vec![relax_threshold_remedy(facts, analysis)];
-        Some(finding)
+        .with_consequence("a drain hangs on any node that runs one of its pods");
+        Some(with_eviction_fixes(facts, analysis, finding))
     })
 }
 
-/// Suggests how to make the PDB allow an eviction: add a replica if possible, or else relax the
-/// PDB.
-fn allow_eviction_remedy(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Remedy {
-    let meta = &analysis.budget.metadata;
-    if let Some(pod) = analysis.pods().next() {
-        let manager = identify_manager(facts.snapshot, analysis.budget)
-            .filter(|manager| manager.reverts_manual_changes());
-        if let Some(step) = manager.and_then(|manager| manager.remedy_steps(pod).into_iter().next())
-        {
-            return operators::remedy_from_step(facts.kubectl, step);
-        }
-        let info = identify_operator(facts.snapshot, pod);
-        if let Some(remedy) =
-            info.and_then(|info| operators::add_replica_remedy(facts.kubectl, &info))
-        {
-            return remedy;
-        }
-    }
-    let spec = &analysis.budget.spec;
-    if let (
-        None,
-        Some(IntOrPercent::Int(count)),
-        [CoveredWorkload { key: Some(key), autoscaler, .. }],
-    ) = (&spec.max_unavailable, &spec.min_available, analysis.covered.as_slice())
-        && can_add_pod(facts.snapshot, key, ExtraPodMethod::Scale).is_ok()
-    {
-        let replicas = count.saturating_add(1);
-        if let Some(scaler) = autoscaler {
-            return raise_min_replicas_remedy(facts.kubectl, scaler, replicas);
-        }
-        // GPUStack's components come first in `facts.workloads`.
-        let mut components = facts.workloads.iter().take_while(|workload| workload.id.is_some());
-        let component = components.find(|workload| workload.key == *key);
-        let room = component.and_then(|workload| facts.suitable_nodes(workload).ok());
-        if let (Some(workload), Some(nodes)) = (component, room)
-            && saturating_i64(nodes.len()) < replicas
-        {
-            // There are too few nodes, so another replica would stay Pending.
-            let keep = workload.desired.map_or(0, |count| (count - 1).max(0));
-            let budget = |location, id, _: &_| {
-                values::budget_advice(location, id, u32::try_from(keep).ok()?)
-            };
-            if let Some(key) = workload.values_key(facts, budget) {
-                return new_remedy("allow one eviction at a time", None, Some(key));
-            }
-        }
-        let values_key = component.and_then(|workload| {
-            workload.values_key(facts, |location, id, _| {
-                values::replicas_advice(location, id, u32::try_from(replicas).ok()?)
-            })
-        });
-        return new_remedy(
-            format!("run {replicas} replicas of {}:", key.name),
-            Some(facts.kubectl.kubectl_script([
-                "scale",
-                &key.kubectl_ref(),
-                "-n",
-                &meta.namespace,
-                &format!("--replicas={replicas}"),
-            ])),
-            values_key,
-        );
-    }
-    relax_threshold_remedy(facts, analysis)
-}
-
-/// Suggests patching the PDB so that it allows one eviction without adding replicas.
-fn relax_threshold_remedy(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Remedy {
+/// Gives a finding the fixes with which its PDB allows an eviction.
+fn with_eviction_fixes(
+    facts: &ClusterFacts<'_>,
+    analysis: &PdbAnalysis<'_>,
+    finding: Finding,
+) -> Finding {
+    let (snapshot, pod) = (facts.snapshot, analysis.pods().next());
     let has_scale =
-        |key: &WorkloadKey| key.kind != WorkloadKind::Job && key.kind != WorkloadKind::DaemonSet;
-    let bare = !analysis.covered.iter().any(|covered| covered.key.as_ref().is_some_and(has_scale));
-    let (text, patch) = if bare {
-        // A percentage or `maxUnavailable` needs an owner with a scale subresource.
-        let keep = largest_useful_min_available(analysis);
-        (
-            "set minAvailable to a number that allows one eviction:",
-            format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#),
-        )
-    } else {
-        (
-            "let it allow one eviction at a time:",
-            r#"{"spec":{"minAvailable":null,"maxUnavailable":1}}"#.to_owned(),
-        )
+        |key: &&WorkloadKey| key.kind != WorkloadKind::Job && key.kind != WorkloadKind::DaemonSet;
+    let scalable =
+        Vec::from_iter(analysis.covered.iter().filter_map(|it| it.key.as_ref()).filter(has_scale));
+    // A percentage or `maxUnavailable` needs an owner with a scale subresource.
+    let edit = match scalable.is_empty() {
+        true => BudgetEdit::MinAvailable(IntOrPercent::Int(largest_useful_min_available(analysis))),
+        false => BudgetEdit::AllowOne,
     };
-    new_remedy(text, Some(patch_pdb_command(facts.kubectl, analysis.budget, &patch)), None)
+    let relaxed = match budget::edit(snapshot, analysis.budget, &edit) {
+        Ok(fix) => fix.into_remedy(facts.kubectl),
+        Err(blocker) => {
+            let remedy = budgets::managed_budget_remedy(
+                snapshot,
+                facts.kubectl,
+                (analysis.budget, pod),
+                &blocker,
+            );
+            return finding.with_remedy(remedy);
+        }
+    };
+    let info = pod.and_then(|pod| identify_operator(snapshot, pod));
+    if let Some(remedy) = info.and_then(|info| operators::add_replica_remedy(facts.kubectl, &info))
+    {
+        return finding.with_remedy(remedy);
+    }
+    let fixes = match (scalable.as_slice(), analysis.covered.len()) {
+        ([key], 1) => lasting::for_blocking_budget(facts.fixes(), analysis.budget, key),
+        _ => Vec::new(),
+    };
+    super::with_fixes(facts, finding, fixes, relaxed)
 }
 
 /// Reports PDBs whose status the disruption controller cannot compute.
@@ -560,7 +503,7 @@ pub(crate) fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding>
             return None;
         }
         let meta = &analysis.budget.metadata;
-        let mut finding = budget_finding(
+        let finding = budget_finding(
             analysis,
             Code::HpaBudget,
             Severity::AtRisk,
@@ -570,10 +513,8 @@ pub(crate) fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding>
             "with its fewest replicas it allows none: {}",
             autoscaler_names(analysis)
         ))
-        .with_consequence("a drain at a quiet hour hangs")
-        .with_remedy(allow_eviction_remedy(facts, analysis));
-        finding.fallback_remedies = vec![relax_threshold_remedy(facts, analysis)];
-        Some(finding)
+        .with_consequence("a drain at a quiet hour hangs");
+        Some(with_eviction_fixes(facts, analysis, finding))
     })
 }
 

@@ -10,6 +10,7 @@ use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, 
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::placement::ReplicaState;
+use crate::fixes::FixContext;
 use crate::gpustack::components::{
     ComponentId, Election, INSTANCE_LABEL, NAME_LABEL, PART_OF_LABEL,
 };
@@ -85,6 +86,10 @@ pub(crate) struct ResolvedElection<'a> {
 }
 
 impl<'a> ClusterFacts<'a> {
+    pub(crate) fn fixes(&self) -> FixContext<'_> {
+        FixContext::new(self.snapshot, self.install)
+    }
+
     /// Collects the facts for the install's components or, with `whole_cluster`, for every workload
     /// except DaemonSets and Jobs.
     pub(crate) fn new(

@@ -18,6 +18,7 @@ pub(crate) mod taints;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::script::Script;
+use crate::fixes::Fix;
 
 use self::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_finding, object_ref};
@@ -116,16 +117,19 @@ fn redundancy_severity(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -
     }
 }
 
-/// Builds the `kubectl scale` command for the workload.
-fn scale_command(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, replicas: u32) -> Script {
-    let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
-    facts.kubectl.kubectl_script([
-        "scale",
-        &reference,
-        "-n",
-        namespace,
-        &format!("--replicas={replicas}"),
-    ])
+/// Gives a finding the first of some fixes as its remedy, and the others as fallbacks in case that
+/// a simulation refutes it. `last_resort` is the advice if there is no fix, or if none works.
+fn with_fixes(
+    facts: &ClusterFacts<'_>,
+    mut finding: Finding,
+    fixes: impl IntoIterator<Item = Fix>,
+    last_resort: Remedy,
+) -> Finding {
+    let mut remedies =
+        fixes.into_iter().map(|it| it.into_remedy(facts.kubectl)).chain([last_resort]);
+    finding.remedy = remedies.next().unwrap_or_default();
+    finding.fallback_remedies = remedies.collect();
+    finding
 }
 
 /// Builds a remedy with an optional command and an optional Helm values key.

@@ -4,14 +4,12 @@ use crate::checks::saturating_i64;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::placement::ReplicaState;
+use crate::fixes::lasting;
 use crate::gpustack::components::{COMPONENT_LABEL, ComponentId, LossImpact, PART_OF_LABEL};
 use crate::gpustack::values;
-use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
 
 use super::facts::{ClusterFacts, WorkloadFacts};
-use super::{
-    at_risk_finding, new_remedy, redundancy_severity, scale_command, spread, workload_finding,
-};
+use super::{at_risk_finding, new_remedy, redundancy_severity, workload_finding};
 
 /// Reports workloads with fewer Ready replicas than desired.
 pub(crate) fn check_not_ready(facts: &ClusterFacts<'_>) -> Vec<Finding> {
@@ -158,7 +156,7 @@ pub(crate) fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         }
         let info = id.info();
-        let mut finding = workload_finding(
+        let finding = workload_finding(
             workload,
             Code::BelowHaReplicas,
             redundancy_severity(facts, workload),
@@ -186,53 +184,27 @@ pub(crate) fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             }
             LossImpact::Housekeeping => "little is missed".to_owned(),
         });
-        (finding.remedy, finding.fallback_remedies) = add_standbys_remedy(facts, workload);
-        findings.push(finding);
+        findings.push(with_standby_fixes(facts, workload, finding));
     }
     findings
 }
 
-/// Suggests scaling up a single-replica workload across nodes. Also returns fallbacks for when that
-/// many replicas do not fit.
-pub(super) fn add_standbys_remedy(
+/// Gives a finding about a workload with one replica the fixes that add another.
+pub(super) fn with_standby_fixes(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
-) -> (Remedy, Vec<Remedy>) {
-    let info = workload.id.map(ComponentId::info);
-    let nodes = facts.suitable_nodes(workload).map_or(usize::MAX, |nodes| nodes.len());
-    let suggests_three =
-        info.as_ref().is_some_and(|info| info.loss != LossImpact::Storage) && nodes > 2;
-    let binds_host_port = info.as_ref().is_some_and(|info| info.health_port_key.is_some());
-    // Replicas that bind the same host port must be kept on different nodes before scaling up.
-    let may_collide = binds_host_port && !spread::is_spread_enforced(facts.snapshot, workload);
-    // Where `kubectl scale` is not enough, as for the NFD master, only the Helm value is advised.
-    let can_scale = can_add_pod(facts.snapshot, &workload.key, ExtraPodMethod::Scale).is_ok();
-    let spread_note =
-        if binds_host_port { ", on different nodes because of their host port" } else { "" };
-    let remedy_for_replicas = |replicas: u32| {
-        let key = workload.values_key(facts, |location, id, deployment| {
-            values::standbys_advice(location, id, deployment, replicas, nodes)
-        });
-        let command = (!may_collide && can_scale).then(|| scale_command(facts, workload, replicas));
-        let end = if command.is_some() || key.is_some() {
-            ":"
-        } else if can_scale {
-            ""
-        } else {
-            ", if it supports that"
-        };
-        new_remedy(
-            format!("run {replicas} replicas of {}{spread_note}{end}", workload.key.name),
-            command,
-            key,
-        )
-    };
-    // The fallback does not know why the scale-up failed, so it must not blame capacity.
-    let add_node =
-        new_remedy("add a node that can run a second replica, then scale it up", None, None);
-    let fewer = suggests_three.then(|| remedy_for_replicas(2));
-    (
-        remedy_for_replicas(if suggests_three { 3 } else { 2 }),
-        fewer.into_iter().chain([add_node]).collect(),
-    )
+    finding: Finding,
+) -> Finding {
+    match lasting::more_replicas(facts.fixes(), &workload.key) {
+        // The last resort does not know why the scale-up failed, so it must not blame capacity.
+        Ok(fixes) => {
+            let add_node =
+                Remedy::new("add a node that can run a second replica, then scale it up");
+            super::with_fixes(facts, finding, fixes, add_node)
+        }
+        Err(blocker) => {
+            let step = lasting::describe_replica_step(facts.snapshot, &workload.key, &blocker);
+            finding.with_remedy(Remedy::new(step))
+        }
+    }
 }

@@ -3,15 +3,18 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::rollout::fixes::{self, Fix, Patch};
+use crate::checks::rollout::search::{self, PatchedRollout};
 use crate::checks::rollout::{describe_spread_violation, manual_remedy};
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Pod};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::fixes::Cost;
+use crate::fixes::strategy::{self, Patch};
 use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values;
+use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::kubernetes::{host_ports, surge};
 use crate::simulation::frequency::Frequency;
@@ -27,7 +30,7 @@ pub(crate) struct NextRollout {
     predicted: Predicted,
     /// The stall, unless it may follow from something that was not read.
     stall: Option<Stall>,
-    fix: Option<Fix>,
+    fix: Option<PatchedRollout>,
     /// Whether `matchLabelKeys` repairs a spread that the rollout breaks.
     needs_label_keys: bool,
     /// Why it is not known whether the new pods find their host ports free.
@@ -78,11 +81,11 @@ fn predict_one(
         _ => true,
     });
     let fix = stall.as_ref().and_then(|_| {
-        fixes::find_fixes_for_stalls(simulator, rollouts, &prediction.rollouts).remove(&0)
+        search::find_fixes_for_stalls(simulator, rollouts, &prediction.rollouts).remove(&0)
     });
     let needs_label_keys = predicted.breaks_spread.is_some()
         && facts.placement().check_nodes_read().is_ok()
-        && fixes::keeps_spread_by_revision(simulator, rollouts, 0);
+        && search::spread_by_revision(simulator, rollouts, 0).is_some();
     Some(NextRollout {
         predicted: predicted.clone(),
         rollout,
@@ -212,8 +215,7 @@ fn own_port_conflict_finding(facts: &ClusterFacts<'_>, set: &DaemonSet) -> Findi
     let fate = if ports.iter().any(|port| port.declared) { "stays Pending" } else { "crash-loops" };
     let message =
         format!("an update of {name} stalls: the old pod has the host port, so the new one {fate}");
-    let action = Patch::StopFirst(1).action(&rollout::Workload::DaemonSet(set.clone()));
-    let command = facts.kubectl.script(action);
+    let workload = rollout::Workload::DaemonSet(set.clone());
     let object = object_ref("DaemonSet", namespace, name);
     new_finding(Code::SurgePortCollision, Severity::AtRisk, Certainty::Certain, object, message)
         .with_evidence(
@@ -221,7 +223,7 @@ fn own_port_conflict_finding(facts: &ClusterFacts<'_>, set: &DaemonSet) -> Findi
         )
         .with_fact("updateStrategy.rollingUpdate.maxSurge is above zero")
         .with_consequence("the update does not finish on its own")
-        .with_remedy(new_remedy("let the update stop the old pod first:", Some(command), None))
+        .with_remedy(patch_remedy(facts, &workload, Patch::StopFirst(1), None))
 }
 
 fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stall) -> Finding {
@@ -238,36 +240,34 @@ fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stal
     .with_evidence(stall.evidence())
 }
 
+fn patch_remedy(
+    facts: &ClusterFacts<'_>,
+    workload: &rollout::Workload,
+    patch: Patch,
+    cost: Option<Cost>,
+) -> Remedy {
+    match strategy::change(facts.fixes(), workload, patch) {
+        Ok(mut fix) => {
+            fix.costs.extend(cost);
+            fix.into_remedy(facts.kubectl)
+        }
+        Err(blocker) => {
+            let (change, _) = patch.describe(&workload.key().name);
+            Remedy::new(format!("{change}. No command does that, because {blocker}"))
+        }
+    }
+}
+
 fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
-    let Some(fix) = &next.fix else {
-        return Remedy::new(next.stall.as_ref().map(manual_remedy).unwrap_or_default());
+    let workload = &next.rollout.workload;
+    let manual = next.stall.as_ref().map(|it| manual_remedy(facts.snapshot, workload, it));
+    let manual = manual.unwrap_or_default();
+    let Some(PatchedRollout { patch, result }) = &next.fix else { return Remedy::new(manual) };
+    let cost = match result.goes_down {
+        Frequency::Never => Cost::Result(format!("if it should stay as it is, {manual}")),
+        _ => Cost::Trade(format!("each rollout is then an outage. To avoid that, {manual}")),
     };
-    let alternative = match next.stall {
-        Some(Stall::Quota(_)) => "raise the quota",
-        Some(Stall::Volume { .. }) => "give each pod its own volume",
-        Some(Stall::DeadNode { .. }) => "bring the node back",
-        _ => "add a node",
-    };
-    let text = match fix.patch {
-        Patch::Resume => "resume it:".to_owned(),
-        Patch::SurgeFirst => "if two of its pods may overlap, start the new one first:".to_owned(),
-        Patch::SpreadByRevision => "let its spread count only the pods of one revision:".to_owned(),
-        Patch::StopFirst(2..) => format!("{alternative}, or let more pods be unavailable:"),
-        Patch::Recreate => {
-            format!(
-                "{alternative}, or accept an outage in each rollout and stop all old pods first:"
-            )
-        }
-        Patch::StopFirst(_) if next.predicted.replicas == 1 => {
-            format!(
-                "{alternative}, or accept an outage in each rollout and stop the only pod first:"
-            )
-        }
-        Patch::StopFirst(_) => {
-            format!("let the rollout stop an old pod before it starts a new one, or {alternative}:")
-        }
-    };
-    Remedy::new(text).with_command(facts.kubectl.script(fix.action.clone()))
+    patch_remedy(facts, workload, *patch, Some(cost))
 }
 
 /// Reports rollouts that would not finish.
@@ -286,12 +286,15 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 else {
                     continue;
                 };
-                let stall = Stall::NoNode { refusals: BTreeMap::new(), old_pods_block: true };
-                let action = Patch::StopFirst(1).action(&next.rollout.workload);
-                stall_finding(Code::RolloutStalls, key, next, &stall).with_fact(why).with_remedy(
-                    Remedy::new("add a node, or let the rollout stop an old pod before it starts a new one:")
-                        .with_command(facts.kubectl.script(action)),
-                )
+                let stall = Stall::NoNode {
+                    refusals: BTreeMap::new(),
+                    old_pods_block: true,
+                    obstacle: Obstacle::Room,
+                };
+                let remedy = patch_remedy(facts, &next.rollout.workload, Patch::StopFirst(1), None);
+                stall_finding(Code::RolloutStalls, key, next, &stall)
+                    .with_fact(why)
+                    .with_remedy(remedy)
             }
         };
         if matches!(next.predicted.strategy, rollout::Strategy::Rolling { unavailable: 0, .. }) {
@@ -323,31 +326,21 @@ pub(crate) fn check_rollout_breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Findi
             Certainty::Possible,
         );
         let message = format!("without matchLabelKeys, {crowding} after a rollout");
-        let action = Patch::SpreadByRevision.action(&next.rollout.workload);
-        let mut finding = workload_finding(
-            workload,
-            Code::RolloutBreaksSpread,
-            Severity::Info,
-            message,
-        )
-        .with_fact(format!(
-            "its spread over {} counts old and new pods together",
-            counts.topology_key
-        ))
-        .with_consequence(
-            "the scheduler moves no running pod, so they stay there and fail together",
-        )
-        .with_remedy(new_remedy(
-            "add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:",
-            Some(facts.kubectl.script(action)),
-            workload.values_key(facts, |location, id, _| {
-                values::spread_constraints(
-                    location,
-                    id,
-                    &fixes::spread_by_revision(&next.rollout.workload),
+        let mut finding =
+            workload_finding(workload, Code::RolloutBreaksSpread, Severity::Info, message)
+                .with_fact(format!(
+                    "its spread over {} counts old and new pods together",
+                    counts.topology_key
+                ))
+                .with_consequence(
+                    "the scheduler moves no running pod, so they stay there and fail together",
                 )
-            }),
-        ));
+                .with_remedy(patch_remedy(
+                    facts,
+                    &next.rollout.workload,
+                    Patch::SpreadByRevision,
+                    None,
+                ));
         finding.certainty = Certainty::Possible;
         findings.push(finding);
     }

@@ -5,7 +5,7 @@ use crate::document::finding::{Finding, Remedy, Severity};
 use crate::gpustack::serving::{self, ServingComponent};
 
 use super::facts::{ClusterFacts, WorkloadFacts};
-use super::{redundancy_severity, scale_command, workload_finding};
+use super::{redundancy_severity, workload_finding};
 
 /// Reports the GPUStack server and its supporting workloads if they run a single replica.
 pub(crate) fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
@@ -28,7 +28,7 @@ fn single_replica_finding(
         ServingComponent::PluginServer => Severity::Info,
         _ => redundancy_severity(facts, workload),
     };
-    workload_finding(
+    let finding = workload_finding(
         workload,
         Code::BelowHaReplicas,
         severity,
@@ -38,16 +38,11 @@ fn single_replica_finding(
     .with_consequence(
         "after the loss of its node it takes 5 minutes more until Kubernetes \
         replaces the pod",
-    )
-    .with_remedy(match part.replicas_key() {
-        Some(key) => Remedy::new(format!("run 2 replicas of {name}:"))
-            .with_command(scale_command(facts, workload, 2))
-            .with_values_key(format!("{key}: 2")),
-        None => Remedy {
-            text:
-                "keep its volume where other nodes can mount it. GPUStack supports only one server"
-                    .to_owned(),
-            ..Remedy::default()
-        },
-    })
+    );
+    match part.replicas_key() {
+        Some(_) => super::replicas::with_standby_fixes(facts, workload, finding),
+        None => finding.with_remedy(Remedy::new(
+            "keep its volume where other nodes can mount it. GPUStack supports only one server",
+        )),
+    }
 }

@@ -74,8 +74,7 @@ pub(crate) fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                     None,
                 );
             } else {
-                (finding.remedy, finding.fallback_remedies) =
-                    replicas::add_standbys_remedy(facts, workload);
+                finding = replicas::with_standby_fixes(facts, workload, finding);
             }
             findings.push(finding);
         }

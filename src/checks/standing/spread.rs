@@ -4,14 +4,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::json;
-
 use crate::checks::{join_names, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, TopologySpreadConstraint};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, Severity};
+use crate::fixes;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::{
@@ -90,18 +89,21 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         } else {
             format!("{} of them fail with {node}", pods.len())
         };
-        finding.remedy = if severity == Severity::Info {
-            new_remedy("give the cluster another node that takes them", None, None)
-        } else {
-            finding.fallback_remedies = Vec::from_iter(add_spread_remedy(facts, workload));
-            let moved = delete_one_pod_remedy(facts, workload, pods);
-            let uncordon = uncordon_remedy(facts, workload)
-                .map(|uncordon| append_pod_deletion(uncordon, &moved));
-            finding
-                .fallback_remedies
-                .push(uncordon.unwrap_or_else(|| manual_move_remedy(facts, workload, node)));
-            moved
-        };
+        if severity == Severity::Info {
+            findings.push(
+                finding.with_remedy(Remedy::new("give the cluster another node that takes them")),
+            );
+            continue;
+        }
+        let moved = delete_one_pod_remedy(facts, workload, pods);
+        let uncordon = uncordon_remedy(facts, workload).map(|it| append_pod_deletion(it, &moved));
+        let last_resort = uncordon.unwrap_or_else(|| manual_move_remedy(facts, workload, node));
+        // The later fixes for a shared node do not move these replicas.
+        let spread = fixes::spread::over_nodes(facts.fixes(), &workload.key);
+        let mut remedies =
+            spread.into_iter().map(|it| it.into_remedy(facts.kubectl)).chain([moved, last_resort]);
+        finding.remedy = remedies.next().unwrap_or_default();
+        finding.fallback_remedies = remedies.collect();
         findings.push(finding);
     }
     findings
@@ -155,47 +157,14 @@ fn delete_one_pod_remedy(
     } else {
         workload.values_key(facts, values::spread_advice)
     };
-    new_remedy(
-        "delete one, so that its replacement is scheduled on another node:",
-        chosen.map(|pod| {
-            facts.kubectl.kubectl_script([
-                "delete",
-                "pod",
-                &pod.metadata.name,
-                "-n",
-                &workload.key.namespace,
-            ])
-        }),
-        key,
-    )
+    let fix = chosen.map(|pod| fixes::spread::reschedule(&workload.key, pod));
+    fix.map(|it| it.into_remedy(facts.kubectl)).unwrap_or_default().with_values_key(key)
 }
 
 fn is_leader(workload: &WorkloadFacts<'_>, pod: &Pod) -> bool {
     let mut holders =
         workload.elections.iter().filter_map(|election| election.holder.as_ref()?.pod());
     holders.any(|holder| holder.key() == pod.key())
-}
-
-/// Suggests adding a topology spread constraint to a Deployment that has none. The patch replaces
-/// all of its pods.
-fn add_spread_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Option<Remedy> {
-    let (_, spec) = workload.template?;
-    let labels = &workload.deployment?.spec.selector.match_labels;
-    if workload.id.is_some() || labels.is_empty() || !spec.topology_spread_constraints.is_empty() {
-        return None;
-    }
-    let patch = json!({"spec": {"template": {"spec": {"topologySpreadConstraints": [{
-        "maxSkew": 1, "topologyKey": HOSTNAME, "whenUnsatisfiable": "DoNotSchedule",
-        "labelSelector": {"matchLabels": labels}, "matchLabelKeys": ["pod-template-hash"],
-    }]}}}});
-    let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
-    let patch = patch.to_string();
-    let words = ["patch", &reference, "-n", namespace, "--type=merge", "-p", &patch];
-    Some(new_remedy(
-        "spread them over the nodes, which replaces all its pods:",
-        Some(facts.kubectl.kubectl_script(words)),
-        None,
-    ))
 }
 
 /// Reports replicas that are all in one zone although nodes in another zone could run them.

@@ -325,7 +325,9 @@ fn evaluate_check(
         // The replica count that other workloads need is unknown, so do not pass them with only
         // one.
         Code::BelowHaReplicas => {
-            workload.id.is_some() || workload.desired.is_some_and(|desired| desired > 1)
+            workload.id.is_some()
+                || workload.desired.is_some_and(|desired| desired > 1)
+                || serving::identify_component(facts.snapshot, &workload.key).is_some()
         }
         Code::WebhookSingleEndpoint => !workload.extensions.is_empty(),
         // A single replica cannot share a node with another.

@@ -68,6 +68,7 @@ pub use self::node_set::NodeSet;
 pub use self::node_state::{IncomingPod, NodeState, Occupant};
 pub use self::placement::Placement;
 pub use self::prepared::PreparedPod;
+pub(crate) use self::rejection::Obstacle;
 pub use self::rejection::{FilterPlugin, Rejection, Undecided};
 pub use self::resources_fit::requests;
 pub use self::scores::ScoringInputs;

@@ -131,3 +131,53 @@ impl Rejection {
         self.resolvable || self.plugin.retries_on_pod_deletion
     }
 }
+
+/// The constraint that decides that a pod fits on no node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    /// The nodes that it accepts are full.
+    Room,
+    /// Some nodes are full, and the others cannot use its volume.
+    RoomAtVolume,
+    Volume,
+    Spread,
+    /// Taints, selectors or affinities exclude every node.
+    Rules,
+}
+
+impl Obstacle {
+    /// The volume filters run after the one for resources, so the nodes that they reject have room.
+    pub(crate) fn of(rejections: &[Rejection]) -> Self {
+        let any = |matches: fn(&Rejection) -> bool| rejections.iter().any(matches);
+        let lacks_room =
+            any(|it| it.resolvable && !it.is_from_volume_plugin() && !it.is_spread_skew());
+        match any(Rejection::is_from_volume_plugin) {
+            true if lacks_room => Self::RoomAtVolume,
+            true => Self::Volume,
+            false if any(Rejection::is_spread_skew) => Self::Spread,
+            false if lacks_room || rejections.is_empty() => Self::Room,
+            false => Self::Rules,
+        }
+    }
+
+    /// Says what would let the pod of the workload with this name be scheduled.
+    pub(crate) fn describe_step(self, name: &str) -> String {
+        match self {
+            Self::Room => format!("add or free a node that can run {name}"),
+            Self::RoomAtVolume => {
+                format!(
+                    "add or free a node that can use the volume of {name}, such as one in its zone"
+                )
+            }
+            Self::Volume => format!("give {name} a volume that an available node can use"),
+            Self::Spread => {
+                format!("loosen the spread of {name}, or add room where it has the fewest pods")
+            }
+            Self::Rules => {
+                format!(
+                    "add a node with the labels and taints that {name} accepts, or loosen those rules"
+                )
+            }
+        }
+    }
+}

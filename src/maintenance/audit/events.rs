@@ -5,17 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::results::ViewOptions;
-use crate::checks::rollout::{self};
+use crate::checks::risks::causes::{self, EventInfo};
+use crate::checks::rollout;
 use crate::checks::{object_ref, workload_ref};
-use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::coverage::Unsettled;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::harm::HarmClass;
 use crate::gpustack::install::{self, Install, Installations};
-use crate::kubernetes::selectors;
-use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::maintenance::independent::evaluate_each;
 use crate::simulation::eviction::model::Effort;
 
@@ -125,51 +124,15 @@ impl Evaluator<'_> {
     }
 }
 
-/// Keeps the findings above `info`, and names the workload that each harms.
+/// Keeps the findings above `info`, and names the workload and the cause of each.
 pub(super) fn problems(snapshot: &Snapshot, event: &Event, findings: Vec<Finding>) -> Vec<Problem> {
-    let findings = findings.into_iter().filter(|it| it.severity > Severity::Info);
-    let problem = |mut finding: Finding| {
-        finding.node = event.node().cloned();
-        let own = if let Event::Rollout(key) = event { Some(workload_ref(key)) } else { None };
-        let subject =
-            subject(snapshot, &finding).or(own.filter(|_| finding.object.namespace.is_none()));
-        Problem {
-            event: event.kind(),
-            node: finding.node.clone(),
-            code: finding.code,
-            object: finding.object.clone(),
-            message: finding.message.clone(),
-            subject: subject.unwrap_or_else(|| finding.object.clone()),
-            finding: Box::new(finding),
-        }
+    let (nodes, restarted) = match event {
+        Event::Drain(node) => (std::slice::from_ref(node), None),
+        Event::Failure(nodes) => (nodes.as_slice(), None),
+        Event::Rollout(key) => (&[][..], Some(key)),
     };
-    findings.map(problem).collect()
-}
-
-/// Returns the workload behind the pod, the PDB or the Service that a finding is about.
-fn subject(snapshot: &Snapshot, finding: &Finding) -> Option<ObjectRef> {
-    std::iter::once(&finding.object).chain(&finding.aliases).find_map(|object| {
-        let (namespace, name) = (object.namespace.as_deref()?, &object.name);
-        let find = |selects: &dyn Fn(&Pod) -> bool| {
-            snapshot.pods.loaded_in_namespace(namespace).find(|it| selects(it))
-        };
-        let pod = match object.kind.as_str() {
-            "Pod" => snapshot.pods.find(namespace, name),
-            "PodDisruptionBudget" => {
-                let selector = snapshot.budgets.find(namespace, name)?.spec.selector.as_ref()?;
-                find(&|pod| selectors::matches(selector, &pod.metadata.labels))
-            }
-            "Service" => {
-                let selector = &snapshot.services.find(namespace, name)?.spec.selector;
-                find(&|pod| {
-                    !selector.is_empty()
-                        && selector.iter().all(|(key, it)| pod.metadata.labels.get(key) == Some(it))
-                })
-            }
-            _ => return Some(object.clone()),
-        };
-        workloads::workload_key(snapshot, pod?).as_ref().map(workload_ref)
-    })
+    let on_node = findings.into_iter().map(|it| Finding { node: event.node().cloned(), ..it });
+    causes::problems(snapshot, EventInfo { kind: event.kind(), nodes, restarted }, on_node)
 }
 
 /// Returns whether an outage needs a person, or loses data that matters.

@@ -1,34 +1,36 @@
 //! `audit`: evaluates every drain, rollout and node failure, and searches for permanent fixes.
 //!
-//! `events` evaluates and weighs them, and `cells` splits them by workload. `candidates` proposes
-//! changes, and `search` picks the best.
+//! `events` evaluates and weighs them, and `cells` splits them by workload. `cures` chooses the fixes
+//! of each risk, `proof` simulates them, and `fix_list` checks them together.
 
-mod candidates;
 mod cells;
+mod cures;
 mod events;
-mod search;
+mod fix_list;
+mod proof;
+mod self_admission;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
-
+use crate::checks::risks::causes;
+use crate::checks::risks::text::{MANY_EVENTS, ONE_EVENT};
 use crate::checks::{object_ref, results, rollout, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::audit::{Audit, EventKind, PermanentFix, Problem};
+use crate::document::audit::{Audit, EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef, Remedy, Verdict};
+use crate::document::finding::{Finding, ObjectRef, Verdict};
 use crate::document::gap::Gap;
-use crate::document::script::Script;
-use crate::gpustack::components::ComponentId;
+use crate::document::node_failure::NodeFailure;
+use crate::document::risk::{Cause, Risk};
+use crate::fixes::FixContext;
 
 use cells::{CellTable, Residents};
+use cures::SimulatedFix;
 pub(crate) use events::{Evaluator, Event};
-use events::{Outcomes, is_lasting, total_weight, weight};
-use search::Goal;
-
-const MAX_FIXES: usize = 5;
+use events::{Outcomes, total_weight, weight};
+use proof::Prover;
 
 /// The workloads that an audit is about.
 #[derive(Debug, Default)]
@@ -62,11 +64,7 @@ pub(crate) fn assess(
     let counts = |event: &Event, problem: &Problem| {
         residents.concerned_by(event, problem).iter().any(|object| scope.contains(object))
     };
-    let goal = Goal { max_fixes: MAX_FIXES, counts: &counts };
-    let fixes = match scope.skips_fixes {
-        true => Vec::new(),
-        false => search::find_fixes(evaluator, snapshot, &outcomes, &goal),
-    };
+    let mut prover = Prover::new(evaluator, snapshot, outcomes.clone());
     // An event decides its gaps for all workloads together. The table decides them for each.
     outcomes.values_mut().for_each(|all| all.retain(|it| it.code != Code::NotAssessed));
     let mut table = CellTable::new(&residents, scope, nodes);
@@ -100,22 +98,36 @@ pub(crate) fn assess(
     });
     let problems = Vec::from_iter(by_event.iter().flatten().copied());
     let mut findings = Vec::from_iter(problems.iter().map(|it| (*it.finding).clone()));
-    findings.extend(unchecked.into_iter().flat_map(|conclusion| conclusion.findings));
+    let gaps = Vec::from_iter(unchecked.into_iter().flat_map(|conclusion| conclusion.findings));
+    let (mut risks, mut fixes) = (Vec::new(), Vec::new());
+    if !scope.skips_fixes {
+        let unread = causes::problems_by_node(snapshot, EventKind::Drain, &gaps);
+        let all = Vec::from_iter(problems.iter().copied().chain(&unread));
+        let found = cures::find(&mut prover, &all, MANY_EVENTS);
+        (risks, fixes) = (found.risks, fix_list::build(&prover, found.fixes));
+        let in_scope = keys.iter().filter(|key| scope.contains(&workload_ref(key)));
+        let context = FixContext::new(snapshot, evaluator.install);
+        let notes = self_admission::risks(context, in_scope, &risks, &evaluator.options.kubectl);
+        findings.extend(notes.iter().filter_map(Risk::lead).cloned());
+        risks.extend(notes);
+    }
+    findings.extend(gaps);
     results::sort_findings(&mut findings);
+
     let is_prevented = |it: &Problem| {
-        fixes.iter().flat_map(|fix| &fix.prevents).any(|other| search::is_same(it, other))
+        fixes.iter().flat_map(|fix| &fix.prevents).any(|other| proof::is_same(it, other))
     };
     let mut open = Vec::from_iter(
         problems.iter().filter(|it| weight(it) > 0 && !is_prevented(it)).map(|it| (*it).clone()),
     );
     open.sort_by_key(|it| -weight(it));
-    let (unavoidable, remaining) = open.into_iter().partition(|it| is_by_design(evaluator, it));
-    let worst = by_event.first().into_iter().flatten().filter(|it| it.finding.affects_verdict());
+    let (unavoidable, remaining) =
+        open.into_iter().partition(|it| it.cause == Cause::WorkerRollout);
     Audit {
         header: results::build_header("Audit", snapshot, evaluator.install),
         verdict: Verdict::from_findings(&findings),
-        helm_values: merge_values(&fixes),
-        worst: worst.map(|it| (*it).clone()).collect(),
+        helm_values: fix_list::merge_values(&fixes),
+        risks,
         workloads: table.into_rows(),
         fixes,
         remaining,
@@ -125,29 +137,23 @@ pub(crate) fn assess(
     }
 }
 
-/// Gives the findings of one event the best permanent fix as their remedy, if it prevents any.
-pub(crate) fn attach_best_fix(
+/// Adds the risks of a failure. A finding whose cure was simulated gets that fix as its remedy.
+pub(crate) fn attach_risks(
     evaluator: &Evaluator<'_>,
     snapshot: &Snapshot,
-    event: &Event,
-    findings: &mut [Finding],
+    document: &mut NodeFailure,
 ) {
-    let outcomes =
-        Outcomes::from([(event.clone(), events::problems(snapshot, event, findings.to_vec()))]);
-    let goal = Goal { max_fixes: 2, counts: &|other, _| other == event };
-    for fix in search::find_fixes(evaluator, snapshot, &outcomes, &goal) {
-        let script = fix.commands.iter().cloned().map(Script::from).reduce(Script::then);
-        let text = std::iter::once(fix.text).chain(fix.warnings).collect::<Vec<_>>().join(". ");
-        let remedy = Remedy::new(if script.is_some() { format!("{text}:") } else { text })
-            .with_command(script)
-            .with_values_key((!fix.values.is_empty()).then(|| fix.values.join(" and ")));
-        let prevented = |finding: &&mut Finding| {
-            fix.prevents.iter().any(|it| it.finding.key() == finding.key())
-        };
-        for finding in findings.iter_mut().filter(prevented) {
-            (finding.remedy, finding.fallback_remedies) = (remedy.clone(), Vec::new());
-        }
+    let event = Event::Failure(document.nodes.clone());
+    let problems = events::problems(snapshot, &event, document.findings.clone());
+    let mut prover = Prover::new(evaluator, snapshot, Outcomes::from([(event, problems.clone())]));
+    let found = cures::find(&mut prover, &Vec::from_iter(&problems), ONE_EVENT);
+    for SimulatedFix { fix, prevents, .. } in found.fixes {
+        let remedy = fix.into_remedy(&evaluator.options.kubectl);
+        let is_prevented =
+            |finding: &&mut Finding| prevents.iter().any(|it| it.finding.key() == finding.key());
+        document.findings.iter_mut().filter(is_prevented).for_each(|it| it.remedy = remedy.clone());
     }
+    document.risks = found.risks;
 }
 
 /// Returns the workloads of a `KIND/NAME` whose kind has no rollouts of its own, such as a custom
@@ -168,33 +174,4 @@ pub(crate) fn find_other_workloads(
             && namespace.is_none_or(|namespace| key.namespace == namespace)
     });
     named.map(workload_ref).collect()
-}
-
-/// Returns whether a problem is the outage of GPUStack's worker in its own rollout. The chart uses
-/// `Recreate` because two versions of its API conflict.
-fn is_by_design(
-    evaluator: &Evaluator<'_>,
-    Problem { event, subject, code, finding, .. }: &Problem,
-) -> bool {
-    let component = evaluator
-        .install
-        .and_then(|it| it.component_of(subject.namespace.as_deref()?, &subject.name));
-    *event == EventKind::Rollout
-        && component == Some(ComponentId::Worker)
-        && *code != Code::RolloutBreaksSpread
-        && !is_lasting(finding)
-}
-
-/// Merges settings such as `worker.replicas: 2` into one YAML document.
-fn merge_values(fixes: &[PermanentFix]) -> Option<String> {
-    let mut all = json!({});
-    for setting in fixes.iter().flat_map(|it| &it.values) {
-        let (path, value) = setting.split_once(": ")?;
-        let value: Value = serde_saphyr::from_str(value).ok()?;
-        json_patch::merge(
-            &mut all,
-            &path.rsplit('.').fold(value, |inner, key| json!({key: inner})),
-        );
-    }
-    serde_saphyr::to_string(&all).ok().filter(|_| all != json!({}))
 }

@@ -135,6 +135,7 @@ pub(crate) fn assess_each_node(
     let configured =
         drainers::with_configured_timeout(options.drainer, snapshot, &options.request.nodes);
     PerNodePreflights {
+        risks: Vec::new(),
         header: summary::header_with_drainer_assumptions(
             &configured,
             build_header("DrainPreflights", snapshot, installations.single()),

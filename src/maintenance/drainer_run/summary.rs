@@ -134,6 +134,7 @@ pub(super) fn build_run_document(
     let done = nodes(&batches.iter().filter(|batch| batch.blocked.is_none()).collect::<Vec<_>>());
     let first = request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
     DrainerRun {
+        risks: Vec::new(),
         header: Header {
             provided: collector.conditional_result(verdict),
             ..header_with_drainer_assumptions(

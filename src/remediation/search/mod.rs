@@ -27,6 +27,8 @@ use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction};
+use crate::fixes::admission::pods_added_by_scale_up;
+use crate::fixes::restart;
 use crate::gpustack::install::Installations;
 use crate::gpustack::models;
 use crate::kubernetes::selectors;
@@ -38,7 +40,7 @@ use super::change::{Change, NamespacedName, with_change, without_change};
 use super::modified_cluster::ClusterBuilder;
 use super::problem::{self, Problem, Problems};
 use super::split_drain;
-use super::{quorum, replicas, restart, tolerations};
+use super::{quorum, tolerations};
 
 /// Search budget, counted in simulated pods: about 100 drains of a cluster with 4,000 pods. It
 /// bounds the response time without making results depend on machine speed.
@@ -459,7 +461,7 @@ impl<'a> Search<'a> {
         let baseline = &self.clusters.baseline;
         match change {
             Change::Scale(workload, more) => {
-                replicas::pods_added_by_scale_up(baseline, workload, *more).is_ok()
+                pods_added_by_scale_up(baseline, workload, *more).is_ok()
             }
             Change::Restart(workload) => {
                 restart::check_restart_moves_pod(baseline, workload, &self.request.nodes).is_ok()

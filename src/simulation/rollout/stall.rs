@@ -7,6 +7,7 @@ use crate::cluster::ids::NodeId;
 use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::node_plugins::PluginOutage;
+use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
 use crate::simulation::apply::admission::TerminationBlocker;
 
@@ -23,6 +24,7 @@ pub(crate) enum Stall {
         refusals: BTreeMap<String, Vec<String>>,
         /// Whether the pod would fit if the old pods were gone.
         old_pods_block: bool,
+        obstacle: Obstacle,
     },
     /// A new pod's host port is in use. It crash-loops if the scheduler cannot see that.
     HostPort {
@@ -244,6 +246,7 @@ impl GroupRun<'_> {
         }
         let decisions = scheduling::decide_all(&self.placement, &incoming);
         let (mut refusals, mut holders) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
+        let mut rejections = Vec::new();
         let mut portless = pod.pod.spec.clone();
         let spec = &mut *portless;
         spec.containers
@@ -267,7 +270,8 @@ impl GroupRun<'_> {
             let names =
                 Vec::from_iter(nodes.iter().map(|it| self.placement.node(it).name().to_owned()));
             if !names.is_empty() {
-                refusals.entry(refusal.message).or_default().extend(names);
+                refusals.entry(refusal.message.clone()).or_default().extend(names);
+                rejections.push(refusal);
             }
         }
         if !holders.is_empty() {
@@ -281,7 +285,7 @@ impl GroupRun<'_> {
                 }
                 None => scheduling::fits_anywhere(&without_old, &incoming, true),
             };
-        Stall::NoNode { refusals, old_pods_block }
+        Stall::NoNode { refusals, old_pods_block, obstacle: Obstacle::of(&rejections) }
     }
 
     /// Returns the subset of `nodes` on which the pod cannot start. Checks only the nodes that may

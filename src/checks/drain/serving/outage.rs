@@ -115,6 +115,11 @@ pub(super) fn is_deadlocked(trace: &Trace<'_>, end: &RunState<'_>, backend: Back
         .any(|other| other == backend || blocking_backends(trace, end, other).contains(&backend))
 }
 
+/// Returns whether a backend's own webhook blocks its replacements.
+pub(super) fn blocks_itself(trace: &Trace<'_>, end: &RunState<'_>, backend: BackendId) -> bool {
+    blocking_backends(trace, end, backend).contains(&backend)
+}
+
 /// Returns the unavailable webhook backends that block the creation, binding or status update of
 /// this backend's replacements.
 fn blocking_backends(trace: &Trace<'_>, end: &RunState<'_>, backend: BackendId) -> Vec<BackendId> {

@@ -134,12 +134,20 @@ fn webhook_outage_findings(
     let deadlocked = trace.frequency(|end| is_deadlocked(trace, end, backend));
     let deadlock =
         grade_by_frequency(deadlocked, grade.severity, grade.severity.min(Severity::AtRisk));
+    let problem = match trace
+        .final_states
+        .iter()
+        .any(|end| super::outage::blocks_itself(trace, end, backend))
+    {
+        true => "rejects its own replacement",
+        false => "and another one reject each other's pods",
+    };
     let deadlock = deadlock.map(|(severity, certainty)| Finding {
         severity,
         certainty,
         code: Code::WebhookDeadlock,
         message: format!(
-            "the webhook of {} rejects its own replacement, so it stays down",
+            "the webhook of {} {problem}, so it stays down",
             service_name(context, backend)
         ),
         ..finding.clone()

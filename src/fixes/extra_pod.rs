@@ -5,15 +5,18 @@
 //! So advice adds a pod only if the workload's own spec, or the catalog, gives evidence.
 
 use crate::catalog::data_directories::{EmptyDirSummary, summarize_empty_dirs};
-use crate::catalog::{operators, scalable, singletons};
+use crate::catalog::{scalable, singletons};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Deployment, OPENSHIFT_RELEASE_ANNOTATION, PodSpec};
+use crate::cluster::objects::{Deployment, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
 use crate::kubernetes::{host_paths, surge};
+
+use super::Blocker;
+use super::owner::Owner;
 
 /// How the pod is added.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,45 +40,6 @@ pub(crate) enum ExtraPodEvidence {
     Catalog,
 }
 
-/// Why no pod may be added. The text continues a sentence about the workload.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum ExtraPodBlocker {
-    #[error("its number of replicas cannot be changed")]
-    NotScalable,
-    #[error("each replica has data of its own, so another one cannot replace it")]
-    ClaimPerReplica,
-    #[error("another replica would share its volume (claim {0})")]
-    SharedClaim(String),
-    #[error("it keeps its data in an emptyDir at {0}, so another pod would start empty")]
-    EmptyDirData(String),
-    #[error("it keeps its data in {0} on its node, so another pod would start empty")]
-    HostPathData(String),
-    #[error("it may keep data in its emptyDir {0}, whose mount path was not read")]
-    MountsNotRead(String),
-    #[error("{0}")]
-    Singleton(&'static str),
-    #[error("it is a StatefulSet, whose application may not tolerate another member")]
-    StatefulSet,
-    #[error("its update strategy never runs two pods, so it may have to run alone")]
-    NeverOverlaps,
-    #[error("it runs one replica, and nothing shows that it tolerates two")]
-    NoEvidence,
-    #[error("its Deployment was not read, so it may have to run alone")]
-    StrategyNotRead,
-    #[error("a rollout stops all of its pods before the first new one is Ready")]
-    RolloutStopsPods,
-    #[error("its rollout is paused")]
-    Paused,
-    #[error("{0} would revert a rollout")]
-    TemplateOwned(String),
-}
-
-impl From<ExtraPodBlocker> for String {
-    fn from(blocker: ExtraPodBlocker) -> Self {
-        blocker.to_string()
-    }
-}
-
 /// Returns the evidence that the workload tolerates one more pod.
 ///
 /// This says nothing about room, quota or admission, which the caller has to simulate.
@@ -86,34 +50,17 @@ pub(crate) fn can_add_pod(
     snapshot: &Snapshot,
     key: &WorkloadKey,
     method: ExtraPodMethod,
-) -> Result<ExtraPodEvidence, ExtraPodBlocker> {
-    let replicas = desired_replicas(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
-    let template = pod_template(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
-    let (namespace, name) = (&key.namespace, &key.name);
-    let set = snapshot
-        .stateful_sets
-        .find(namespace, name)
-        .filter(|_| key.kind == WorkloadKind::StatefulSet);
-    if set.is_some_and(|set| !set.spec.volume_claim_templates.is_empty()) {
-        return Err(ExtraPodBlocker::ClaimPerReplica);
-    }
-    let deployment =
-        snapshot.deployments.find(namespace, name).filter(|_| key.kind == WorkloadKind::Deployment);
-    // GPUStack's components keep their state in the API server. Their volumes are caches and
-    // sockets.
-    if deployment.and_then(ComponentId::from_deployment).is_none() {
-        check_local_data(snapshot, namespace, &template.spec)?;
-    }
-    if set.is_some() {
-        return Err(ExtraPodBlocker::StatefulSet);
-    }
-    if let Some(harm) = deployment.and_then(singletons::harm_of_second_pod) {
-        return Err(ExtraPodBlocker::Singleton(harm));
-    }
+) -> Result<ExtraPodEvidence, Blocker> {
+    let replicas = desired_replicas(snapshot, key).ok_or(Blocker::NotScalable)?;
+    let deployment = check_may_overlap(snapshot, key)?;
     match (method, deployment) {
+        _ if key.kind == WorkloadKind::StatefulSet => Err(Blocker::StatefulSet),
         (ExtraPodMethod::Rollout, Some(deployment)) => check_surge(snapshot, deployment),
-        (ExtraPodMethod::Rollout, None) => Err(ExtraPodBlocker::NoEvidence),
+        (ExtraPodMethod::Rollout, None) => Err(Blocker::NoEvidence),
         (ExtraPodMethod::Scale, _) if replicas > 1 => Ok(ExtraPodEvidence::Replicated),
+        (ExtraPodMethod::Scale, Some(deployment)) if singletons::elects_no_leader(deployment) => {
+            Err(Blocker::Singleton("its leader election is off, so two pods would both act"))
+        }
         (ExtraPodMethod::Scale, _) if autoscaler_allows_two(snapshot, key) => {
             Ok(ExtraPodEvidence::Autoscaled)
         }
@@ -123,63 +70,86 @@ pub(crate) fn can_add_pod(
             Ok(ExtraPodEvidence::Catalog)
         }
         (ExtraPodMethod::Scale, Some(deployment)) if is_inferred(snapshot, deployment) => {
-            Err(ExtraPodBlocker::StrategyNotRead)
+            Err(Blocker::StrategyNotRead)
         }
         (ExtraPodMethod::Scale, Some(deployment)) if !has_max_surge(deployment) => {
-            Err(ExtraPodBlocker::NeverOverlaps)
+            Err(Blocker::NeverOverlaps)
         }
-        (ExtraPodMethod::Scale, _) => Err(ExtraPodBlocker::NoEvidence),
+        (ExtraPodMethod::Scale, _) => Err(Blocker::NoEvidence),
     }
 }
 
+/// Checks what overrides all evidence: local data, and the catalog. Returns the workload's
+/// Deployment, if it is one.
+///
+/// # Errors
+/// Fails if two pods of the workload must not run together.
+pub(super) fn check_may_overlap<'a>(
+    snapshot: &'a Snapshot,
+    key: &WorkloadKey,
+) -> Result<Option<&'a Deployment>, Blocker> {
+    let template = pod_template(snapshot, key).ok_or(Blocker::NotScalable)?;
+    let (namespace, name) = (&key.namespace, &key.name);
+    let set = snapshot.stateful_sets.find(namespace, name);
+    let set = set.filter(|_| key.kind == WorkloadKind::StatefulSet);
+    if set.is_some_and(|set| !set.spec.volume_claim_templates.is_empty()) {
+        return Err(Blocker::ClaimPerReplica);
+    }
+    let deployment =
+        snapshot.deployments.find(namespace, name).filter(|_| key.kind == WorkloadKind::Deployment);
+    // GPUStack's components keep their state in the API server. Their volumes are caches and
+    // sockets.
+    if deployment.and_then(ComponentId::from_deployment).is_none() {
+        check_local_data(snapshot, namespace, &template.spec)?;
+    }
+    if let Some(harm) = deployment.and_then(singletons::harm_of_second_pod) {
+        return Err(Blocker::Singleton(harm));
+    }
+    // Flink's job manager creates pods that name its Deployment as their owner.
+    let pods = snapshot.pods.loaded_in_namespace(namespace).filter(|it| !it.is_finished());
+    let mut owners = pods.filter_map(|pod| pod.metadata.controller());
+    if deployment.is_some() && owners.any(|it| it.kind == key.kind && it.name == *name) {
+        return Err(Blocker::OwnsPods);
+    }
+    Ok(deployment)
+}
+
 /// Fails if a pod keeps data that a second pod on another node would not see.
-fn check_local_data(
-    snapshot: &Snapshot,
-    namespace: &str,
-    spec: &PodSpec,
-) -> Result<(), ExtraPodBlocker> {
+fn check_local_data(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Result<(), Blocker> {
     for source in spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref()) {
         let claim = snapshot.claims.find(namespace, &source.claim_name);
         let mut modes = claim.iter().flat_map(|claim| &claim.spec.access_modes);
         if !modes.any(|mode| mode == "ReadWriteMany" || mode == "ReadOnlyMany") {
-            return Err(ExtraPodBlocker::SharedClaim(source.claim_name.clone()));
+            return Err(Blocker::SharedClaim(source.claim_name.clone()));
         }
     }
     if let Some(path) = host_paths::data_directory(spec) {
-        return Err(ExtraPodBlocker::HostPathData(path.to_owned()));
+        return Err(Blocker::HostPathData(path.to_owned()));
     }
     match summarize_empty_dirs(spec) {
         EmptyDirSummary::Scratch => Ok(()),
-        EmptyDirSummary::Data { path, .. } => Err(ExtraPodBlocker::EmptyDirData(path.to_owned())),
-        EmptyDirSummary::MountsNotRead { volume } => {
-            Err(ExtraPodBlocker::MountsNotRead(volume.to_owned()))
-        }
+        EmptyDirSummary::Data { path, .. } => Err(Blocker::EmptyDirData(path.to_owned())),
+        EmptyDirSummary::MountsNotRead { volume } => Err(Blocker::MountsNotRead(volume.to_owned())),
     }
 }
 
 /// Fails unless a rollout keeps a pod Ready throughout, and nothing reverts it.
-fn check_surge(
-    snapshot: &Snapshot,
-    deployment: &Deployment,
-) -> Result<ExtraPodEvidence, ExtraPodBlocker> {
+fn check_surge(snapshot: &Snapshot, deployment: &Deployment) -> Result<ExtraPodEvidence, Blocker> {
     if is_inferred(snapshot, deployment) {
-        return Err(ExtraPodBlocker::StrategyNotRead);
+        return Err(Blocker::StrategyNotRead);
     }
     if deployment.spec.paused {
-        return Err(ExtraPodBlocker::Paused);
+        return Err(Blocker::Paused);
     }
-    if let Some(owner) = operators::owning_resource_of(snapshot, &deployment.metadata) {
-        return Err(ExtraPodBlocker::TemplateOwned(owner.to_string()));
-    }
-    if deployment.metadata.annotations.contains_key(OPENSHIFT_RELEASE_ANNOTATION) {
-        return Err(ExtraPodBlocker::TemplateOwned(
-            "OpenShift's cluster version operator".to_owned(),
-        ));
+    match Owner::of_object(snapshot, &deployment.metadata) {
+        Owner::Operator(owner) => return Err(Blocker::TemplateOwned(owner)),
+        Owner::Platform(owner) => return Err(Blocker::TemplateOwned(owner.to_owned())),
+        _ => {}
     }
     let replicas = deployment.spec.replicas.unwrap_or(1);
     match surge::fenceposts(deployment) {
         Some((_, unavailable)) if unavailable < replicas => Ok(ExtraPodEvidence::Surges),
-        _ => Err(ExtraPodBlocker::RolloutStopsPods),
+        _ => Err(Blocker::RolloutStopsPods),
     }
 }
 

@@ -13,14 +13,14 @@ use crate::document::action::{PlanAction, WaitCondition, WorkloadTargets};
 use crate::kubernetes::scheduling::CORDON_TAINT;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::baseline::Baseline;
-use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
 use crate::simulation::apply::admission;
 
-use super::replicas;
+use super::admission::check_pods_admitted;
+use super::extra_pod::{self, ExtraPodMethod};
 
 /// Returns whether a restart is worth simulating: the workload has one replica and surges.
-pub(super) fn is_restart_worth_simulating(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+pub(crate) fn is_restart_worth_simulating(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     workloads::desired_replicas(snapshot, key) == Some(1)
         && extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok()
 }
@@ -29,14 +29,13 @@ pub(super) fn is_restart_worth_simulating(snapshot: &Snapshot, key: &WorkloadKey
 ///
 /// # Errors
 /// Fails if the rollout would be rejected, or might leave a pod on the cordoned nodes.
-pub(super) fn check_restart_moves_pod(
+pub(crate) fn check_restart_moves_pod(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
     cordoned: &[String],
 ) -> Result<(), String> {
     let snapshot = baseline.snapshot();
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout)?;
-    replicas::check_deployment_owns_no_pods(baseline, key)?;
     let sets = baseline.workload_pods(key);
     let members = Vec::from_iter(sets.iter().flat_map(|set| &set.pods));
     let [member] = members.as_slice() else {
@@ -53,7 +52,7 @@ pub(super) fn check_restart_moves_pod(
     {
         return Err("it tolerates a cordon, so a new pod may start on the same node".to_owned());
     }
-    replicas::check_pods_admitted(baseline, key, old, 1)?;
+    check_pods_admitted(baseline, key, old, 1)?;
     if let Some(deployment) = snapshot.deployments.find(&key.namespace, &key.name) {
         admission::check_update(snapshot, ("apps", "deployments"), &deployment.metadata)?;
     }
@@ -61,12 +60,12 @@ pub(super) fn check_restart_moves_pod(
 }
 
 /// Returns the restart and its wait for each group of Deployments that one command can address.
-pub(super) fn restart_actions<'k>(
+pub(crate) fn restart_actions<'k>(
     snapshot: &Snapshot,
     workloads: impl Iterator<Item = &'k WorkloadKey>,
 ) -> Vec<PlanAction> {
     let keyed = workloads.map(|key| (key, operators::override_field_manager(snapshot, key)));
-    let groups = super::commands::group_workloads_by_namespace(keyed);
+    let groups = super::group_workloads_by_namespace(keyed);
     let restarts = groups.iter().map(|(targets, field_manager)| PlanAction::Restart {
         targets: targets.clone(),
         field_manager: *field_manager,

@@ -1,0 +1,69 @@
+//! Checks the grouping and the order of risks.
+
+use crate::checks::{new_finding, object_ref};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::audit::EventKind;
+
+use super::causes::EventInfo;
+use super::*;
+
+fn problem(name: &str, cause: Cause, severity: Severity, class: HarmClass) -> Problem {
+    let object = object_ref("Deployment", "app", name);
+    let mut finding = new_finding(
+        Code::SingleReplica,
+        severity,
+        Certainty::Certain,
+        object,
+        format!("{name} is down"),
+    );
+    (finding.cause, finding.harm.class) = (Some(cause), class);
+    let nodes = ["n1".to_owned()];
+    causes::problem(&Snapshot::default(), EventInfo::new(EventKind::Drain, &nodes), finding)
+}
+
+fn risks(problems: &[Problem]) -> Vec<Risk> {
+    assemble(problems, text::MANY_EVENTS, |group| {
+        let hazards = Vec::from_iter(group);
+        let cure = advice::advised_step(&hazards);
+        vec![(hazards, cure)]
+    })
+}
+
+fn names(problems: &[Problem]) -> Vec<String> {
+    let of_risk =
+        |risk: &Risk| Vec::from_iter(risk.workloads.iter().map(|it| it.name.as_str())).join("+");
+    risks(problems).iter().map(of_risk).collect()
+}
+
+#[test]
+fn workloads_share_a_risk_unless_others_depend_on_them() {
+    let all = [("a", HarmClass::Outage), ("b", HarmClass::Outage), ("dns", HarmClass::Dependency)]
+        .map(|(name, class)| problem(name, Cause::OneReplica, Severity::AtRisk, class));
+    assert_eq!(names(&all), ["dns", "a+b"]);
+    assert_eq!(
+        risks(&all)[1].text,
+        "if n1 is drained, a is down, because it has one replica. 1 more workload has the same risk"
+    );
+}
+
+#[test]
+fn harm_ranks_above_severity_and_a_risk_by_design_comes_last() {
+    let all = [
+        problem("worker", Cause::WorkerRollout, Severity::Unsafe, HarmClass::Dependency),
+        problem("hook", Cause::OneReplica, Severity::Unsafe, HarmClass::Extension),
+        problem("db", Cause::Other(Code::LocalData), Severity::AtRisk, HarmClass::DataLoss),
+    ];
+    assert_eq!(names(&all), ["db", "hook", "worker"]);
+}
+
+#[test]
+fn missing_data_leads_only_if_it_decides_the_verdict() {
+    let with = |severity| {
+        names(&[
+            problem("web", Cause::OneReplica, severity, HarmClass::Outage),
+            problem("open", Cause::Other(Code::NotAssessed), Severity::Unknown, HarmClass::Outage),
+        ])
+    };
+    assert_eq!(with(Severity::AtRisk), ["open", "web"]);
+    assert_eq!(with(Severity::Unsafe), ["web", "open"]);
+}

@@ -1,0 +1,101 @@
+//! Words a risk: its worst effect, its cause, and how many workloads share it.
+
+use std::collections::BTreeSet;
+
+use crate::document::audit::{EventKind, Problem};
+use crate::document::codes::Code;
+use crate::document::finding::Certainty;
+use crate::document::phrasing::{abbreviated_sentence_list, pluralize, singular_or_plural};
+use crate::document::risk::Cause;
+
+use super::Hazard;
+
+/// Names the event of a problem, such as `if n1 fails`, unless the answer is about only one event.
+pub(crate) type Occasion<'a> = &'a dyn Fn(&Problem) -> Option<String>;
+
+pub(crate) const ONE_EVENT: Occasion<'static> = &|_| None;
+
+pub(crate) const MANY_EVENTS: Occasion<'static> = &|problem| Some(describe_event(problem));
+
+pub(crate) fn describe_event(problem: &Problem) -> String {
+    let node = problem.node.as_deref().unwrap_or("a node");
+    match problem.event {
+        EventKind::Drain => format!("if {node} is drained"),
+        EventKind::NodeFailure => format!("if {node} fails"),
+        EventKind::Rollout => "in a rollout".to_owned(),
+    }
+}
+
+/// Describes hazards of one cause, given worst first, as a clause.
+pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> String {
+    let Some(first) = hazards.first() else { return String::new() };
+    let lead = first.lead();
+    let effect = match first.cause {
+        Cause::WebhookDeadlock if !lead.culprits.is_empty() => describe_deadlock(first),
+        Cause::ControlPlaneLost if lead.object.kind == "Node" => {
+            format!("{}{}", lead.message, describe_victims(first))
+        }
+        cause => match reason(cause, lead) {
+            Some(reason) => lead.finding.qualify(&format!("{}, because {reason}", lead.message)),
+            None => lead.finding.qualify(&lead.message),
+        },
+    };
+    // The messages of these codes name their event.
+    let names_event =
+        matches!(lead.code, Code::RolloutStalls | Code::RolloutBreaksSpread | Code::NotAssessed);
+    let start =
+        occasion(lead).filter(|_| !names_event).map(|it| format!("{it}, ")).unwrap_or_default();
+    match hazards.len() - 1 {
+        others if others == 0 || lead.code == Code::NotAssessed => format!("{start}{effect}"),
+        others => {
+            let has = singular_or_plural(others, "has", "have");
+            format!("{start}{effect}. {} {has} the same risk", pluralize(others, "more workload"))
+        }
+    }
+}
+
+/// Returns the cause as a clause, unless the message of the finding names it.
+fn reason(cause: Cause, lead: &Problem) -> Option<String> {
+    let name = &lead.subject.name;
+    let it = if lead.object == lead.subject { "it" } else { name };
+    Some(match cause {
+        Cause::OneReplica => format!("{it} has one replica"),
+        Cause::SharedNode => format!("{it} runs all its replicas there"),
+        Cause::NeedsFencing => "nothing confirms that the old pod has stopped".to_owned(),
+        Cause::RolloutStrategy | Cause::WorkerRollout => "all old pods stop first".to_owned(),
+        Cause::NoRoom if lead.event == EventKind::NodeFailure => {
+            format!("{it} fits on no other node")
+        }
+        Cause::VolumePinned => "no other node can use its volume".to_owned(),
+        Cause::SpreadCountsFailedNode => "its spread still counts the failed node".to_owned(),
+        _ => return None,
+    })
+}
+
+fn describe_deadlock(hazard: &Hazard) -> String {
+    let lead = hazard.lead();
+    let names = Vec::from_iter(lead.culprits.iter().map(|it| it.name.clone()));
+    let may = if lead.finding.certainty == Certainty::Certain { "" } else { "may " };
+    let whose = singular_or_plural(names.len(), "its own", "each other's");
+    let names = abbreviated_sentence_list(&names, 2);
+    format!("the webhooks of {names} {may}reject {whose} pods{}", describe_victims(hazard))
+}
+
+/// Counts the workloads that stay down in the event of a hazard's first problem.
+fn describe_victims(hazard: &Hazard) -> String {
+    let lead = hazard.lead();
+    let same_event = hazard.problems.iter().filter(|it| {
+        (it.event, &it.node) == (lead.event, &lead.node)
+            && it.subject.namespace.is_some()
+            && !it.finding.stays_up
+    });
+    let all = BTreeSet::from_iter(same_event.clone().map(|it| &it.subject));
+    let certain = same_event.filter(|it| it.finding.certainty == Certainty::Certain);
+    let is_certain = BTreeSet::from_iter(certain.map(|it| &it.subject)) == all;
+    let stay = if is_certain { singular_or_plural(all.len(), "stays", "stay") } else { "may stay" };
+    match Vec::from_iter(all).as_slice() {
+        [] => String::new(),
+        [one] => format!(", and {} {stay} down", one.name),
+        all => format!(", and {} workloads {stay} down", all.len()),
+    }
+}

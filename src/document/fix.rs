@@ -1,0 +1,199 @@
+//! A change that prevents a problem, and its costs. The `fixes` layer builds every one.
+
+use std::collections::BTreeMap;
+
+use crate::kubernetes::workloads::WorkloadKey;
+
+use super::action::{PlanAction, PlanCommand};
+use super::finding::Remedy;
+use super::kubectl::CommandBuilder;
+use super::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, capitalize_clause};
+use super::script::Script;
+
+/// Whether a fix is known to suit its workload.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Applicability {
+    #[default]
+    Safe,
+    /// Nothing shows that the application tolerates it.
+    IfSupported,
+}
+
+/// A side effect of a fix, or a step that it needs besides its commands.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cost {
+    /// A harm that the fix trades for a worse one, as a sentence.
+    Trade(String),
+    /// A simulated result that is no harm, as a sentence.
+    Result(String),
+    /// The workload with this name is rolled out.
+    Restarts(String),
+    /// The next `kubectl apply` sets the field again.
+    Manifest,
+    /// A GitOps controller applies the object again.
+    Git { program: &'static str, application: String },
+    /// The next upgrade of the Helm release with this name applies the object again.
+    Helm(String),
+}
+
+impl Cost {
+    /// Describes costs in sentences without their periods. Those of one kind share a sentence.
+    pub(crate) fn describe_all<'a>(costs: impl IntoIterator<Item = &'a Self>) -> Vec<String> {
+        let mut kinds: BTreeMap<Self, Vec<String>> = BTreeMap::new();
+        for cost in costs {
+            let (kind, name) = match cost {
+                Self::Trade(_) | Self::Result(_) | Self::Manifest => (cost.clone(), ""),
+                Self::Restarts(name) => (Self::Restarts(String::new()), name.as_str()),
+                Self::Helm(name) => (Self::Helm(String::new()), name.as_str()),
+                Self::Git { program, application } => {
+                    (Self::Git { program, application: String::new() }, application.as_str())
+                }
+            };
+            let names = kinds.entry(kind).or_default();
+            if !name.is_empty() && !names.iter().any(|it| it == name) {
+                names.push(name.to_owned());
+            }
+        }
+        let sentences = kinds.into_iter().map(|(kind, all)| {
+            let names = abbreviated_sentence_list(&all, MAX_LISTED_NAMES);
+            match kind {
+                Self::Trade(text) | Self::Result(text) => capitalize_clause(&text),
+                Self::Manifest => "Put that in its manifest, too".to_owned(),
+                Self::Restarts(_) => format!("That restarts {names}"),
+                Self::Git { program, .. } if all.is_empty() => {
+                    format!("Set that in git, too, or {program} undoes it")
+                }
+                Self::Git { program, .. } => {
+                    format!("Set that in git, too, or {program} undoes it ({names})")
+                }
+                Self::Helm(_) if all.len() == 1 => {
+                    format!("Set that in Helm release {names}, too, or its next upgrade undoes it")
+                }
+                Self::Helm(_) => {
+                    format!("Set that in Helm releases {names}, too, or their upgrades undo it")
+                }
+            }
+        });
+        sentences.collect()
+    }
+}
+
+/// A change of one workload, PDB or webhook.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Fix {
+    /// The change in words, such as `run 2 replicas of web`.
+    pub text: String,
+    /// The same for several workloads, whose names follow it: `run another replica of`.
+    pub plural: &'static str,
+    /// The kind of change in two or three words, for a table.
+    pub label: &'static str,
+    /// The workload whose pods it affects.
+    pub workload: Option<WorkloadKey>,
+    pub applicability: Applicability,
+    pub actions: Vec<PlanAction>,
+    /// The actions that restore the saved values.
+    pub undo: Vec<PlanAction>,
+    /// The actions that simulate the fix, if its own are missing or `--with` does not accept them.
+    pub stand_in: Option<Vec<PlanAction>>,
+    /// The change as GPUStack's Helm values, each written as `KEY: VALUE`.
+    pub values: Vec<String>,
+    /// The same for the chart of GPUStack's server, if that is a release of its own.
+    pub server_value: Option<String>,
+    pub costs: Vec<Cost>,
+}
+
+impl Fix {
+    pub(crate) fn simulated_actions(&self) -> &[PlanAction] {
+        self.stand_in.as_deref().unwrap_or(&self.actions)
+    }
+
+    /// Returns the actions for people. A PDB that the chart renders, too, would select the same
+    /// pods, and every eviction would then fail.
+    pub(crate) fn shown_actions(&self) -> impl Iterator<Item = &PlanAction> {
+        let is_rendered = |it: &PlanAction| matches!(it, PlanAction::CreateBudget { .. });
+        self.actions.iter().filter(move |it| self.values.is_empty() || !is_rendered(it))
+    }
+
+    /// Keeps the actions only for the simulation.
+    pub(crate) fn without_commands(self) -> Self {
+        Self { stand_in: Some(self.simulated_actions().to_vec()), actions: Vec::new(), ..self }
+    }
+
+    /// Adds a change that has to be made before this one.
+    pub(crate) fn after(mut self, first: Self) -> Self {
+        if let Some(stand_in) = &mut self.stand_in {
+            stand_in.splice(0..0, first.simulated_actions().iter().cloned());
+        }
+        if !self.actions.is_empty() {
+            self.actions.splice(0..0, first.actions);
+        }
+        self.undo.extend(first.undo);
+        self.values.extend(first.values);
+        self.costs.extend(first.costs);
+        self
+    }
+
+    /// Returns the text with the condition under which the fix applies.
+    pub(crate) fn describe(&self) -> String {
+        match self.applicability {
+            Applicability::Safe => self.text.clone(),
+            Applicability::IfSupported => format!("{}, if it supports that", self.text),
+        }
+    }
+
+    /// Converts a fix for one maintenance, which no Helm upgrade is expected to interrupt.
+    pub(crate) fn into_temporary_remedy(mut self, kubectl: &CommandBuilder) -> Remedy {
+        self.costs.retain(|it| !matches!(it, Cost::Helm(_)));
+        Remedy { fix: None, ..self.into_remedy(kubectl) }
+    }
+
+    pub(crate) fn into_remedy(self, kubectl: &CommandBuilder) -> Remedy {
+        let command = script_of(kubectl, self.shown_actions().cloned());
+        // A remedy has one values key.
+        let more_values = self.values.iter().skip(1).map(|it| format!("In Helm, also set {it}"));
+        let sentences = std::iter::once(self.describe()).chain(Cost::describe_all(&self.costs));
+        let text = Vec::from_iter(sentences.chain(more_values)).join(". ");
+        let remedy = Remedy::new(if command.is_some() { format!("{text}:") } else { text })
+            .with_command(command)
+            .with_values_key(self.values.first().or(self.server_value.as_ref()).cloned());
+        Remedy { fix: Some(Box::new(self)), ..remedy }
+    }
+}
+
+/// Returns a script of the actions, or `None` if there are none.
+pub(crate) fn script_of(
+    kubectl: &CommandBuilder,
+    actions: impl IntoIterator<Item = PlanAction>,
+) -> Option<Script> {
+    PlanCommand::from_actions(kubectl, actions).into_iter().map(Script::from).reduce(Script::then)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::action::ActionObject;
+
+    #[test]
+    fn costs_of_one_kind_share_a_sentence() {
+        let costs = ["a", "b", "a"].map(|it| Cost::Restarts(it.to_owned()));
+        let all = costs.into_iter().chain([Cost::Helm("shop".to_owned())]);
+        assert_eq!(
+            Cost::describe_all(&Vec::from_iter(all)),
+            [
+                "That restarts a and b",
+                "Set that in Helm release shop, too, or its next upgrade undoes it"
+            ]
+        );
+    }
+
+    #[test]
+    fn people_get_no_command_for_a_pdb_that_the_chart_renders() {
+        let (namespace, name) = ("app".to_owned(), "web".to_owned());
+        let object = ActionObject { resource: "pdb", namespace, name };
+        let actions = vec![PlanAction::CreateBudget { object, selector: "app=web".to_owned() }];
+        let plain = Fix { actions, ..Fix::default() };
+        let of_chart = Fix { values: vec!["pdb: true".to_owned()], ..plain.clone() };
+        let command = |fix: Fix| fix.into_remedy(&CommandBuilder::default()).command;
+        assert!(command(plain).is_some() && command(of_chart).is_none());
+    }
+}

@@ -1,0 +1,275 @@
+//! Risks: the findings that share a cause, with one cure.
+
+use serde::{Serialize, Serializer};
+
+use super::action::{PlanAction, PlanCommand};
+use super::audit::Problem;
+use super::codes::Code;
+use super::finding::{Finding, ObjectRef, Remedy, Severity};
+use super::fix::{Applicability, Cost, Fix, script_of};
+use super::kubectl::CommandBuilder;
+use super::phrasing::{abbreviated_sentence_list, with_period};
+use super::script::Script;
+
+/// The reason for a finding.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cause {
+    WebhookDeadlock,
+    ControlPlaneLost,
+    /// A webhook without an endpoint rejects the replacement.
+    WebhookDown,
+    /// Nothing confirms that the pod of a failed node has stopped.
+    NeedsFencing,
+    OneReplica,
+    SharedNode,
+    /// The replicas are on several nodes, and the event stops all of those.
+    SharedDomain,
+    NoRoom,
+    VolumePinned,
+    SpreadCountsFailedNode,
+    BlockingBudget,
+    /// A rollout stops all pods before a new one is Ready.
+    RolloutStrategy,
+    /// GPUStack's chart uses `Recreate` for the worker, because two versions of its API conflict.
+    WorkerRollout,
+    /// The code of the finding names the cause.
+    Other(Code),
+}
+
+impl Cause {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::WebhookDeadlock => "webhook-deadlock",
+            Self::ControlPlaneLost => "control-plane-lost",
+            Self::WebhookDown => "webhook-down",
+            Self::NeedsFencing => "needs-fencing",
+            Self::OneReplica => "one-replica",
+            Self::SharedNode => "replicas-share-node",
+            Self::SharedDomain => "replicas-stop-together",
+            Self::NoRoom => "no-room",
+            Self::VolumePinned => "volume-pinned",
+            Self::SpreadCountsFailedNode => "spread-counts-failed-node",
+            Self::BlockingBudget => "pdb-blocks-drain",
+            Self::RolloutStrategy => "rollout-stops-all-pods",
+            Self::WorkerRollout => "worker-rollout",
+            Self::Other(code) => code.as_str(),
+        }
+    }
+
+    /// Returns the cause in a few words, for a table.
+    pub(crate) const fn title(self) -> &'static str {
+        match self {
+            Self::WebhookDeadlock => "webhooks deadlock",
+            Self::ControlPlaneLost => "the API server stops",
+            Self::WebhookDown => "waits for a webhook",
+            Self::NeedsFencing => "waits for a dead node",
+            Self::OneReplica => "one replica",
+            Self::SharedNode => "replicas share a node",
+            Self::SharedDomain => "replicas stop together",
+            Self::NoRoom => "no room elsewhere",
+            Self::VolumePinned => "its volume cannot move",
+            Self::SpreadCountsFailedNode => "spread counts dead node",
+            Self::BlockingBudget => "a PDB blocks drains",
+            Self::RolloutStrategy | Self::WorkerRollout => "rollouts stop all pods",
+            Self::Other(code) => code.as_str(),
+        }
+    }
+}
+
+impl Serialize for Cause {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.as_str())
+    }
+}
+
+/// The findings that share a cause and a kind of cure.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Risk {
+    /// The cause, such as `one-replica`. Otherwise the code of the findings.
+    #[cfg_attr(test, schemars(with = "String"))]
+    pub cause: Cause,
+    /// The worst severity of its findings.
+    pub severity: Severity,
+    /// The worst effect and its cause, in words.
+    pub text: String,
+    /// The workloads that it harms, worst first.
+    pub workloads: Vec<ObjectRef>,
+    /// The step that removes the risk.
+    pub cure: Cure,
+    /// Its findings, worst first. Each finding that counts against the verdict is in one risk.
+    pub problems: Vec<Problem>,
+}
+
+impl Risk {
+    /// Returns the finding that the text describes.
+    pub(crate) fn lead(&self) -> Option<&Finding> {
+        self.problems.first().map(|it| &*it.finding)
+    }
+
+    pub(crate) fn contains(&self, finding: &Finding) -> bool {
+        self.problems.iter().any(|it| it.code == finding.code && it.object == finding.object)
+    }
+}
+
+/// How far a cure can be trusted.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub enum CureKind {
+    /// A simulation shows that it removes the risk.
+    Proven,
+    /// The same, but nothing shows that the application tolerates it.
+    IfSupported,
+    /// A step in words.
+    #[default]
+    Manual,
+    /// The outage is intended, so there is nothing to fix.
+    ByDesign,
+}
+
+/// The step that removes a risk.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Cure {
+    /// How far it can be trusted.
+    pub kind: CureKind,
+    /// The step in words.
+    pub text: String,
+    /// Commands that `--with` accepts, in order. For GPUStack's charts they only try the `values`.
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub commands: Vec<PlanCommand>,
+    /// GPUStack's Helm values for a lasting fix, each written as `KEY: VALUE`.
+    pub values: Vec<String>,
+    /// Its side effects and conditions, one sentence each.
+    pub costs: Vec<String>,
+    /// For a step in words: the steps of the risk's other workloads, where they differ.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub other_steps: Vec<String>,
+    /// For a drain, whose cure is temporary: the lasting fix in words, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lasting: Option<String>,
+    /// The kind of change in two or three words; empty for a step in words.
+    #[serde(skip)]
+    pub label: &'static str,
+    /// The commands that people are shown.
+    #[serde(skip)]
+    pub shown: Option<Script>,
+    /// Whether it is the whole plan of a drain.
+    #[serde(skip)]
+    pub is_whole_plan: bool,
+}
+
+impl Cure {
+    pub(crate) fn in_words(text: impl Into<String>) -> Self {
+        Self { text: text.into(), ..Self::default() }
+    }
+
+    /// Returns the cure for a remedy that was not simulated.
+    pub(crate) fn from_remedy(remedy: &Remedy) -> Self {
+        Self {
+            values: Vec::from_iter(remedy.values_key.clone()),
+            shown: remedy.command.clone(),
+            ..Self::in_words(remedy.text_without_final_punctuation())
+        }
+    }
+
+    /// Returns the cure for simulated fixes of one applicability.
+    pub(crate) fn from_fixes(fixes: &[&Fix], kubectl: &CommandBuilder) -> Self {
+        let is_conditional = fixes.iter().any(|it| it.applicability == Applicability::IfSupported);
+        let accepted = fixes.iter().filter(|it| it.stand_in.is_none());
+        let actions = PlanAction::merge_all(accepted.flat_map(|it| it.actions.clone()));
+        let shown = PlanAction::merge_all(fixes.iter().flat_map(|it| it.shown_actions().cloned()));
+        let without_values = fixes.iter().filter(|it| it.values.is_empty());
+        // A harmless result for each of many workloads would bury the costs.
+        let is_shown = |cost: &&Cost| fixes.len() == 1 || !matches!(cost, Cost::Result(_));
+        let mut costs = Cost::describe_all(fixes.iter().flat_map(|it| &it.costs).filter(is_shown));
+        let of_server = Vec::from_iter(fixes.iter().filter_map(|it| it.server_value.as_deref()));
+        costs.extend((!of_server.is_empty()).then(|| {
+            format!("In the values of GPUStack's server chart, set {}", of_server.join(" and "))
+        }));
+        costs.extend(kubectl.helm_conflict_warning(without_values.flat_map(|it| &it.actions)));
+        Self {
+            kind: if is_conditional { CureKind::IfSupported } else { CureKind::Proven },
+            commands: PlanCommand::from_actions(kubectl, actions),
+            values: fixes.iter().flat_map(|it| it.values.clone()).collect(),
+            costs,
+            label: fixes.first().map_or("", |it| it.label),
+            shown: script_of(kubectl, shown),
+            ..Self::in_words(describe_fixes(fixes))
+        }
+    }
+
+    /// Returns the text as a sentence to print above the commands.
+    pub(crate) fn sentence(&self) -> String {
+        let commands = self.shown.iter().filter(|it| !it.is_read_only()).flat_map(Script::commands);
+        let below = match commands.count() {
+            _ if !self.values.is_empty() => " (Helm values below)",
+            0 => "",
+            1 => " (command below)",
+            _ => " (commands below)",
+        };
+        with_period(&format!("{}{below}", self.text))
+    }
+}
+
+/// Describes fixes in one clause for each kind of change.
+pub(crate) fn describe_fixes(fixes: &[&Fix]) -> String {
+    let mut kinds: Vec<Vec<&Fix>> = Vec::new();
+    for fix in fixes {
+        match kinds.iter_mut().find(|it| it[0].plural == fix.plural && !fix.plural.is_empty()) {
+            Some(kind) if kind.iter().any(|it| it.text == fix.text) => {}
+            Some(kind) => kind.push(fix),
+            None => kinds.push(vec![fix]),
+        }
+    }
+    let clauses = kinds.iter().map(|kind| match kind.as_slice() {
+        [one] => one.describe(),
+        several => {
+            let names = several.iter().filter_map(|it| Some(it.workload.as_ref()?.name.clone()));
+            let condition = match several[0].applicability {
+                Applicability::Safe => "",
+                Applicability::IfSupported => ", if they support that",
+            };
+            let names = abbreviated_sentence_list(&Vec::from_iter(names), 2);
+            format!("{} {names}{condition}", several[0].plural)
+        }
+    });
+    Vec::from_iter(clauses).join("; ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::workloads::WorkloadKey;
+
+    fn scale(name: &str) -> Fix {
+        let key = WorkloadKey::new("Deployment", "app", name);
+        Fix {
+            text: format!("run 2 replicas of {name}"),
+            plural: "run another replica of",
+            actions: vec![PlanAction::Scale { targets: (&key).into(), replicas: 2 }],
+            workload: Some(key),
+            ..Fix::default()
+        }
+    }
+
+    #[test]
+    fn fixes_of_one_kind_share_a_clause_and_a_command() {
+        let cure = Cure::from_fixes(&[&scale("a"), &scale("b")], &CommandBuilder::default());
+        assert_eq!(cure.sentence(), "run another replica of a and b (command below).");
+        assert_eq!(
+            Vec::from_iter(cure.commands.iter().map(ToString::to_string)),
+            ["kubectl scale deployment/a deployment/b -n app --replicas=2"]
+        );
+    }
+
+    #[test]
+    fn a_command_that_was_simulated_by_a_stand_in_is_only_shown() {
+        let fix = Fix { stand_in: Some(Vec::new()), ..scale("a") };
+        let cure = Cure::from_fixes(&[&fix], &CommandBuilder::default());
+        assert!(cure.commands.is_empty() && cure.shown.is_some());
+    }
+}

@@ -1,0 +1,86 @@
+//! Checks that a controller can create the pods that a change adds.
+
+use crate::cluster::dry_run_results::CreationResult;
+use crate::cluster::objects::{Pod, WorkloadKind};
+use crate::kubernetes::pod_admission::last_attempt;
+use crate::kubernetes::workloads::{self, Owner, WorkloadKey, find_autoscaler};
+use crate::simulation::apply::{admission, pods, quotas};
+use crate::simulation::eviction::baseline::Baseline;
+
+use super::{Blocker, FixContext, owner, scale};
+
+/// Checks that a workload may get `more` replicas, and returns its new, unscheduled pods.
+///
+/// # Errors
+/// Fails if there is no evidence that the workload tolerates more pods, or if the change would not
+/// take effect.
+pub(crate) fn pods_added_by_scale_up(
+    baseline: &Baseline<'_>,
+    key: &WorkloadKey,
+    more: i64,
+) -> Result<Vec<Pod>, String> {
+    let snapshot = baseline.snapshot();
+    owner::check_not_reverted(snapshot, key, "replicas")?;
+    let replicas = workloads::desired_replicas(snapshot, key).unwrap_or(1) + more;
+    scale::scale(FixContext::new(snapshot, None), key, replicas)?;
+    // A plan has to restore the bounds, and those of the owner were not read.
+    if let Some(owner) = find_autoscaler(snapshot, key).and_then(|it| it.metadata.controller()) {
+        return Err(Blocker::AutoscalerOwned(format!("{} {}", owner.kind, owner.name)).into());
+    }
+    let sets = baseline.workload_pods(key);
+    let mut sets = sets.iter().filter(|set| !set.pods.is_empty());
+    let set = sets.next().ok_or("it has no pod")?;
+    // The Deployment controller would scale both ReplicaSets proportionally
+    // (`pkg/controller/deployment/sync.go`, scale).
+    if sets.next().is_some() {
+        return Err(
+            "its rollout has not finished, so another replica may get either template".into()
+        );
+    }
+    if key.kind == WorkloadKind::Deployment
+        && snapshot.replica_sets.find(&key.namespace, &set.controller).is_none()
+    {
+        return Err("its ReplicaSet was not read".to_owned());
+    }
+    let model = baseline.pod(set.pods.iter().find(|pod| pod.ready).unwrap_or(&set.pods[0]).index);
+    let count = usize::try_from(more).unwrap_or(0);
+    check_pods_admitted(baseline, key, model, count)?;
+    Ok(pods::new_pods(snapshot, key, &pods::pending_copy(snapshot, model), count))
+}
+
+/// Checks that the controller of `model` can create `count` more pods for other nodes.
+///
+/// # Errors
+/// Fails if the pods would be rejected, or bound to the same node.
+pub(super) fn check_pods_admitted(
+    baseline: &Baseline<'_>,
+    key: &WorkloadKey,
+    model: &Pod,
+    count: usize,
+) -> Result<(), String> {
+    let snapshot = baseline.snapshot();
+    if workloads::pod_template(snapshot, key)
+        .is_some_and(|template| template.spec.node_name.is_some())
+    {
+        return Err("its template names its node, so another one would run there, too".to_owned());
+    }
+    let owner = workloads::resolve_owner(snapshot, model);
+    if owner.is_terminating() {
+        return Err("it is being deleted".to_owned());
+    }
+    for member in baseline.workload_pods(key).iter().flat_map(|set| &set.pods) {
+        if let Some(CreationResult::Denied(denied)) =
+            snapshot.dry_runs.replacement(baseline.pod(member.index))
+        {
+            return Err(admission::rejection_message(&denied.message));
+        }
+    }
+    if let Owner::ReplicaSet { set, .. } = owner
+        && last_attempt::obstacle(snapshot, set).is_some()
+    {
+        return Err("its last new pod was rejected".to_owned());
+    }
+    let next = pods::pending_copy(snapshot, model);
+    quotas::check_room(snapshot, key, &next, count)?;
+    admission::check_pod_creation(snapshot, &next)
+}

@@ -1,0 +1,185 @@
+//! Orders the lasting fixes for each cause, mildest first. Every command tries them in this order,
+//! so one problem gets the same fix from all of them.
+
+use std::collections::BTreeMap;
+
+use crate::catalog::operators;
+use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
+use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::serving::{self, ServingComponent};
+use crate::gpustack::values;
+use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
+use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas};
+use crate::simulation::rollout::Workload;
+
+use super::strategy::{self, Patch};
+use super::{Blocker, Cost, Fix, FixContext, budget, exemption, scale, spread};
+
+/// Another replica of a larger workload rarely prevents an outage, and is slow to simulate.
+const MAX_REPLICAS: i64 = 8;
+
+/// Returns the pods of a workload that have not finished.
+pub(crate) fn pods_of<'a>(
+    snapshot: &'a Snapshot,
+    key: &'a WorkloadKey,
+) -> impl Iterator<Item = &'a Pod> {
+    let pods = snapshot.pods.loaded_in_namespace(&key.namespace).filter(|it| !it.is_finished());
+    pods.filter(move |it| workloads::workload_key(snapshot, it).as_ref() == Some(key))
+}
+
+/// Returns one more replica: alone, and with a spread in case that two are put on one node.
+///
+/// # Errors
+/// Fails if the workload may not get another replica.
+pub(crate) fn more_replicas(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+) -> Result<Vec<Fix>, Blocker> {
+    let replicas = desired_replicas(context.snapshot, key).unwrap_or(1) + 1;
+    with_replicas(context, key, replicas)
+}
+
+/// Like [`more_replicas`], for a given number.
+///
+/// # Errors
+/// Fails if the workload may not get another replica.
+pub(crate) fn with_replicas(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+) -> Result<Vec<Fix>, Blocker> {
+    let mut plain = scale::scale_if_supported(context, key, replicas)?;
+    // `values lint` expects a PDB with more than one replica.
+    let has_budget = budget::of_workload(context.snapshot, key).is_some();
+    plain.values.extend(budget::helm_value(context, key, replicas).filter(|_| !has_budget));
+    if spread::binds_host_port(context, key) {
+        return Ok(vec![on_separate_nodes(context, key, replicas, plain)?]);
+    }
+    let spread = spread::over_nodes(context, key).map(|it| plain.clone().after(it));
+    Ok(std::iter::once(plain).chain(spread).collect())
+}
+
+/// Adds what replicas that bind a host port need: a spread, and `Recreate` if no node is spare.
+fn on_separate_nodes(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+    mut fix: Fix,
+) -> Result<Fix, Blocker> {
+    let snapshot = context.snapshot;
+    let (Ok(constraints), Some(workload)) =
+        (spread::constraints_over_nodes(context, key), Workload::find(snapshot, key))
+    else {
+        return Ok(fix);
+    };
+    fix = fix.after(spread::over_nodes(context, key)?);
+    let rules = NodeConstraints::from_spec(&workload.template().spec);
+    let nodes = snapshot.nodes.loaded().iter();
+    let nodes =
+        nodes.filter(|it| scheduling::could_ever_run(snapshot, it, &rules) == Decision::Fits);
+    let count = u32::try_from(replicas).map_err(|_| Blocker::NotScalable)?;
+    let recreates = nodes.count() <= count as usize;
+    if recreates {
+        fix = fix.after(strategy::change(context, &workload, Patch::Recreate)?);
+        fix.costs.push(Cost::Trade(
+            "without a spare node, each rollout stops all of its pods".to_owned(),
+        ));
+    }
+    let value = context.component(key).and_then(|(location, id)| {
+        values::replicas_with_spread_advice(location, id, count, &constraints, recreates)
+    });
+    Ok(Fix { values: vec![value.ok_or(Blocker::NoHelmValue)?], ..fix })
+}
+
+/// Returns the fixes for replicas that all run on one node.
+pub(crate) fn for_shared_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix> {
+    let mut by_node: BTreeMap<_, Vec<&Pod>> = BTreeMap::new();
+    for pod in pods_of(context.snapshot, key) {
+        by_node.entry(pod.node()).or_default().push(pod);
+    }
+    let crowded = by_node.into_values().filter(|it| it.len() > 1).max_by_key(Vec::len);
+    let movable = crowded.filter(|_| context.deployment(key).is_some());
+    let pod = movable.and_then(|pods| pods.into_iter().min_by_key(|it| it.is_ready()));
+    let is_small = desired_replicas(context.snapshot, key).is_some_and(|it| it < MAX_REPLICAS);
+    let mut fixes = Vec::from_iter(spread::over_nodes(context, key));
+    fixes.extend(pod.map(|pod| spread::reschedule(key, pod)));
+    fixes.extend(more_replicas(context, key).into_iter().filter(|_| is_small).flatten().take(1));
+    fixes.extend(budget::create(context, key));
+    fixes
+}
+
+/// Returns the fixes for a spread that keeps a replacement Pending while it counts a failed node.
+pub(crate) fn for_spread_over_failed_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix> {
+    let replicas = more_replicas(context, key).into_iter().flatten();
+    spread::without_tainted_nodes(context, key).into_iter().chain(replicas).collect()
+}
+
+/// Returns the fixes for a PDB that allows no eviction of a workload's pods. A replica helps only
+/// with an integer `minAvailable`, because a percentage grows with it.
+pub(crate) fn for_blocking_budget(
+    context: FixContext<'_>,
+    budget: &PodDisruptionBudget,
+    key: &WorkloadKey,
+) -> Vec<Fix> {
+    let replicas = match (&budget.spec.max_unavailable, &budget.spec.min_available) {
+        (None, Some(IntOrPercent::Int(count))) => Some(count.saturating_add(1)),
+        _ => None,
+    };
+    let scaled =
+        replicas.filter(|it| *it <= MAX_REPLICAS).map(|it| with_replicas(context, key, it));
+    let mut fixes = Vec::from_iter(scaled.into_iter().flatten().flatten().take(1));
+    fixes.extend(budget::allow_one_eviction(context, budget, key));
+    fixes.sort_by_key(|it| it.applicability);
+    fixes
+}
+
+/// Returns the fixes for webhooks that reject the pods of their own `servers`.
+///
+/// An exemption ends a webhook's deadlock with itself, and a replica only makes it rarer. Between
+/// two webhooks a replica comes first, because an exemption would weaken a check of another team.
+pub(crate) fn for_deadlock(context: FixContext<'_>, servers: &[WorkloadKey]) -> Vec<Fix> {
+    let mut servers = servers.to_vec();
+    servers.sort_by_key(|it| context.component(it).is_none());
+    let exemptions = servers.iter().flat_map(|it| exemption::exempt(context, it, &servers));
+    let replicas = servers.iter().flat_map(|key| match desired_replicas(context.snapshot, key) {
+        Some(2..) => for_shared_node(context, key),
+        _ => more_replicas(context, key).unwrap_or_default(),
+    });
+    let mut fixes: Vec<Fix> = match servers.len() {
+        1 => exemptions.chain(replicas).collect(),
+        _ => replicas.chain(exemptions).collect(),
+    };
+    fixes.sort_by_key(|it| it.applicability);
+    fixes
+}
+
+/// Says in words what to do about a workload that gets no other replica from a command.
+pub(crate) fn describe_replica_step(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    blocker: &Blocker,
+) -> String {
+    let name = &key.name;
+    let info =
+        pods_of(snapshot, key).next().and_then(|it| operators::identify_operator(snapshot, it));
+    if let Some(step) = info.and_then(|it| it.add_replica_step()) {
+        return step.text;
+    }
+    let is_server =
+        matches!(serving::identify_component(snapshot, key), Some(ServingComponent::Server { .. }));
+    let deployment = snapshot.deployments.find(&key.namespace, name);
+    match blocker {
+        Blocker::Operator { owner, .. } | Blocker::AutoscalerOwned(owner) => {
+            format!("raise the replicas of {name} in {owner}, if it supports that")
+        }
+        Blocker::Proportional(config_map) => {
+            format!("set min to 2 in ConfigMap {config_map}, by which an autoscaler scales {name}")
+        }
+        _ if is_server => format!("plan for the outages of {name}: GPUStack supports one replica"),
+        _ if deployment.and_then(ComponentId::from_deployment) == Some(ComponentId::NfdGc) => {
+            format!("accept the outages of {name}, which elects no leader")
+        }
+        _ => format!("plan for the outages of {name}. It gets no second pod, because {blocker}"),
+    }
+}

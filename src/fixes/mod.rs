@@ -1,0 +1,145 @@
+//! Defines each kind of change once: whether it is allowed, how it is made, and what it costs.
+//!
+//! A function here returns a [`Fix`] for the owner of the field, or the [`Blocker`] that rules one
+//! out. It simulates nothing. The checks and the searches take all of their changes from here, so a
+//! safety rule holds in every command.
+//!
+//! - `owner` says who sets a field, and `extra_pod` whether a workload tolerates another pod.
+//! - `scale`, `restart`, `budget`, `spread`, `strategy` and `exemption` are the kinds of change.
+//! - `admission` checks that the API server admits the pods that a change adds.
+//! - `lasting` orders the fixes for each cause.
+
+pub(crate) mod admission;
+pub(crate) mod budget;
+pub(crate) mod exemption;
+pub(crate) mod extra_pod;
+pub(crate) mod lasting;
+pub(crate) mod owner;
+pub(crate) mod restart;
+pub(crate) mod scale;
+pub(crate) mod spread;
+pub(crate) mod strategy;
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::cluster::objects::{Deployment, WorkloadKind};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{ActionObject, PlanAction, WorkloadTargets};
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::install::Install;
+use crate::gpustack::setting::ValuesLocation;
+use crate::kubernetes::workloads::WorkloadKey;
+
+pub(crate) use crate::document::fix::{Applicability, Cost, Fix};
+
+/// The cluster that a fix is for.
+#[derive(Clone, Copy)]
+pub(crate) struct FixContext<'a> {
+    pub snapshot: &'a Snapshot,
+    pub installs: &'a [Install<'a>],
+}
+
+impl<'a> FixContext<'a> {
+    pub(crate) fn new(snapshot: &'a Snapshot, install: Option<&'a Install<'a>>) -> Self {
+        Self { snapshot, installs: install.map_or(&[], std::slice::from_ref) }
+    }
+
+    /// Returns the place of a GPUStack component in its chart's values.
+    pub(crate) fn component(&self, key: &WorkloadKey) -> Option<(ValuesLocation, ComponentId)> {
+        self.deployment(key)?;
+        self.installs.iter().find_map(|install| {
+            Some((install.values_location()?, install.component_of(&key.namespace, &key.name)?))
+        })
+    }
+
+    fn deployment(&self, key: &WorkloadKey) -> Option<&'a Deployment> {
+        let deployment = self.snapshot.deployments.find(&key.namespace, &key.name);
+        deployment.filter(|_| key.kind == WorkloadKind::Deployment)
+    }
+}
+
+/// The reason why there is no fix. The text continues a sentence about the workload.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum Blocker {
+    #[error("{owner} sets its {field}")]
+    Operator { owner: String, field: &'static str },
+    #[error("{owner} sets its {field}")]
+    Platform { owner: &'static str, field: &'static str },
+    #[error("{0} sets the limits of its autoscaler")]
+    AutoscalerOwned(String),
+    #[error("the proportional autoscaler sets its replicas from ConfigMap {0}")]
+    Proportional(String),
+    #[error("{0}")]
+    BudgetManaged(String),
+    #[error("its chart has no value for that")]
+    NoHelmValue,
+    /// The workload has the setting already, or its kind has none.
+    #[error("that setting does not apply to it")]
+    NotApplicable,
+    #[error("it manages other pods, so a second one may compete for them")]
+    OwnsPods,
+    #[error("its number of replicas cannot be changed")]
+    NotScalable,
+    #[error("each replica has data of its own, so another one cannot replace it")]
+    ClaimPerReplica,
+    #[error("another replica would share its volume (claim {0})")]
+    SharedClaim(String),
+    #[error("it keeps its data in an emptyDir at {0}, so another pod would start empty")]
+    EmptyDirData(String),
+    #[error("it keeps its data in {0} on its node, so another pod would start empty")]
+    HostPathData(String),
+    #[error("it may keep data in its emptyDir {0}, whose mount path was not read")]
+    MountsNotRead(String),
+    #[error("{0}")]
+    Singleton(&'static str),
+    #[error("it is a StatefulSet, whose application may not tolerate another member")]
+    StatefulSet,
+    #[error("its update strategy never runs two pods, so it may have to run alone")]
+    NeverOverlaps,
+    #[error("it runs one replica, and nothing shows that it tolerates two")]
+    NoEvidence,
+    #[error("its Deployment was not read, so it may have to run alone")]
+    StrategyNotRead,
+    #[error("a rollout stops all of its pods before the first new one is Ready")]
+    RolloutStopsPods,
+    #[error("its rollout is paused")]
+    Paused,
+    #[error("{0} would revert a rollout")]
+    TemplateOwned(String),
+}
+
+impl From<Blocker> for String {
+    fn from(blocker: Blocker) -> Self {
+        blocker.to_string()
+    }
+}
+
+/// Returns a JSON merge patch of a namespaced object.
+pub(crate) fn patch(
+    resource: &'static str,
+    namespace: &str,
+    name: &str,
+    patch: Value,
+) -> PlanAction {
+    let object = ActionObject { resource, namespace: namespace.to_owned(), name: name.to_owned() };
+    PlanAction::Patch { object, patch }
+}
+
+/// Groups workloads that share a namespace and a value, so that one command covers each group.
+pub(crate) fn group_workloads_by_namespace<'k, T: Ord>(
+    workloads: impl Iterator<Item = (&'k WorkloadKey, T)>,
+) -> Vec<(WorkloadTargets, T)> {
+    let mut groups: BTreeMap<(String, T), Vec<String>> = BTreeMap::new();
+    for (key, value) in workloads {
+        groups.entry((key.namespace.clone(), value)).or_default().push(key.kubectl_ref());
+    }
+    let groups = groups.into_iter();
+    groups
+        .map(|((namespace, value), references)| (WorkloadTargets { namespace, references }, value))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests;

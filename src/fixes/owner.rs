@@ -1,0 +1,97 @@
+//! Finds out who applies an object again, and so where a lasting change has to be made.
+
+use crate::catalog::operators;
+use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION};
+use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::serving;
+use crate::kubernetes::workloads::WorkloadKey;
+
+use super::{Blocker, Cost, FixContext};
+
+const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";
+
+/// The addon manager applies an object with this label every minute (kubernetes/kubernetes:
+/// `cluster/addons/addon-manager/README.md`).
+const ADDON_MODE: (&str, &str) = ("addonmanager.kubernetes.io/mode", "Reconcile");
+
+/// OpenShift reserves these namespaces. Its operators apply their operands without an owner
+/// reference (openshift/library-go: `pkg/operator/resource/resourceapply/apps.go`).
+const OPENSHIFT_NAMESPACE_PREFIX: &str = "openshift-";
+
+/// The owner of an object's spec.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Owner {
+    Nobody,
+    /// One of GPUStack's charts, whose values are known.
+    GpuStack,
+    /// The Helm release with this name.
+    Helm(String),
+    GitOps {
+        program: &'static str,
+        application: String,
+    },
+    /// A custom resource, as `KIND/NAME`.
+    Operator(String),
+    Platform(&'static str),
+}
+
+impl Owner {
+    pub(crate) fn of_object(snapshot: &Snapshot, meta: &Meta) -> Self {
+        if let Some(resource) = operators::owning_resource_of(snapshot, meta) {
+            Self::Operator(resource.to_string())
+        } else if meta.annotations.contains_key(OPENSHIFT_RELEASE_ANNOTATION) {
+            Self::Platform("OpenShift's cluster version operator")
+        } else if let Some((program, application)) = operators::gitops_application(meta) {
+            Self::GitOps { program, application: application.to_owned() }
+        } else if let Some(release) = meta.annotations.get_str(RELEASE_NAME_ANNOTATION) {
+            Self::Helm(release.to_owned())
+        } else if meta.namespace.starts_with(OPENSHIFT_NAMESPACE_PREFIX) {
+            Self::Platform("one of OpenShift's operators")
+        } else if meta.labels.get_str(ADDON_MODE.0) == Some(ADDON_MODE.1) {
+            Self::Platform("the addon manager")
+        } else {
+            Self::Nobody
+        }
+    }
+
+    pub(crate) fn of_workload(context: FixContext<'_>, key: &WorkloadKey) -> Self {
+        let snapshot = context.snapshot;
+        let is_known = context.component(key).is_some()
+            || serving::identify_component(snapshot, key).is_some();
+        match operators::workload_metadata(snapshot, key).map(|it| Self::of_object(snapshot, it)) {
+            Some(Self::Helm(_)) if is_known => Self::GpuStack,
+            owner => owner.unwrap_or(Self::Nobody),
+        }
+    }
+
+    /// Returns the cost of changing `field` with kubectl, if it has one.
+    ///
+    /// # Errors
+    /// Fails if the owner reverts the change, and has no source that the user edits.
+    pub(crate) fn cost_of_editing(self, field: &'static str) -> Result<Option<Cost>, Blocker> {
+        match self {
+            Self::Nobody | Self::GpuStack => Ok(None),
+            Self::Helm(release) => Ok(Some(Cost::Helm(release))),
+            Self::GitOps { program, application } => Ok(Some(Cost::Git { program, application })),
+            Self::Operator(owner) => Err(Blocker::Operator { owner, field }),
+            Self::Platform(owner) => Err(Blocker::Platform { owner, field }),
+        }
+    }
+}
+
+/// Checks that a change of a workload lasts through a drain, so that a plan can rely on it.
+///
+/// # Errors
+/// Fails with the controller that would revert it.
+pub(crate) fn check_not_reverted(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    field: &'static str,
+) -> Result<(), String> {
+    match Owner::of_workload(FixContext::new(snapshot, None), key).cost_of_editing(field)? {
+        Some(Cost::Git { program, .. }) => {
+            Err(format!("{program} sets its {field}: change them in git"))
+        }
+        _ => Ok(()),
+    }
+}

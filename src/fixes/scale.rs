@@ -1,0 +1,159 @@
+//! Raises the replicas of a workload, through the object that owns the number.
+
+use serde_json::json;
+
+use crate::catalog::scalable;
+use crate::cluster::objects::{HorizontalPodAutoscaler, WorkloadKind};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::PlanAction;
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::serving::{self, ServingComponent};
+use crate::gpustack::values;
+use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler};
+
+use super::extra_pod::{ExtraPodMethod, can_add_pod};
+use super::owner::Owner;
+use super::{Applicability, Blocker, Fix, FixContext, patch};
+
+/// Returns the change to `replicas`.
+///
+/// # Errors
+/// Fails if the owner reverts it, or without evidence that the workload tolerates another pod.
+pub(crate) fn scale(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+) -> Result<Fix, Blocker> {
+    let fix = through_owner(context, key, replicas)?;
+    can_add_pod(context.snapshot, key, ExtraPodMethod::Scale)?;
+    Ok(fix)
+}
+
+/// Like [`scale`], but without evidence the fix has a condition and no command.
+///
+/// # Errors
+/// Fails if the owner reverts it, or if local data or the catalog forbids another pod.
+pub(crate) fn scale_if_supported(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+) -> Result<Fix, Blocker> {
+    let (snapshot, mut fix) = (context.snapshot, through_owner(context, key, replicas)?);
+    let Err(blocker) = can_add_pod(snapshot, key, ExtraPodMethod::Scale) else { return Ok(fix) };
+    let is_gpustack = context.deployment(key).and_then(ComponentId::from_deployment).is_some()
+        || serving::identify_component(snapshot, key).is_some();
+    match blocker {
+        // The chart enables leader election with the second replica, and `kubectl scale` does not.
+        Blocker::NoEvidence if !fix.values.is_empty() => {}
+        Blocker::NoEvidence
+        | Blocker::NeverOverlaps
+        | Blocker::StatefulSet
+        | Blocker::StrategyNotRead
+            if !is_gpustack =>
+        {
+            fix.applicability = Applicability::IfSupported;
+        }
+        _ => return Err(blocker),
+    }
+    Ok(fix.without_commands())
+}
+
+fn through_owner(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+) -> Result<Fix, Blocker> {
+    let snapshot = context.snapshot;
+    let cost = Owner::of_workload(context, key).cost_of_editing("replicas")?;
+    let target = scale_target(snapshot, key)?;
+    if let Some(config_map) = scalable::proportional_autoscaler(snapshot, key) {
+        return Err(Blocker::Proportional(config_map.to_owned()));
+    }
+    let set = |replicas| vec![PlanAction::Scale { targets: (&target).into(), replicas }];
+    let change = match find_autoscaler(snapshot, key) {
+        Some(scaler) => raise_minimum(scaler, replicas)?,
+        None => Fix {
+            text: format!("run {replicas} replicas of {}", target.name),
+            actions: set(replicas),
+            undo: set(desired_replicas(snapshot, key).unwrap_or(1)),
+            ..Fix::default()
+        },
+    };
+    let (value, server_value) = helm_values(context, key, replicas);
+    Ok(Fix {
+        server_value,
+        plural: "run another replica of",
+        label: "another replica",
+        workload: Some(key.clone()),
+        values: Vec::from_iter(value),
+        costs: Vec::from_iter(cost),
+        ..change
+    })
+}
+
+/// Returns the setting in the release that has the operator, and that in a separate server release.
+fn helm_values(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+) -> (Option<String>, Option<String>) {
+    if let Some((location, id)) = context.component(key) {
+        let count = u32::try_from(replicas).ok();
+        return (count.and_then(|it| values::replicas_advice(location, id, it)), None);
+    }
+    let path =
+        serving::identify_component(context.snapshot, key).and_then(ServingComponent::replicas_key);
+    let value = path.map(|path| format!("{path}: {replicas}"));
+    if context.installs.iter().any(|it| it.is_subchart) { (value, None) } else { (None, value) }
+}
+
+/// Raises the bounds of an autoscaler, which would revert `kubectl scale`.
+fn raise_minimum(scaler: &HorizontalPodAutoscaler, replicas: i64) -> Result<Fix, Blocker> {
+    let (meta, spec) = (&scaler.metadata, &scaler.spec);
+    let most = spec.max_replicas.max(replicas);
+    let bounds = |min: Option<i64>, max: i64| {
+        let bounds = json!({"spec": {"minReplicas": min, "maxReplicas": max}});
+        vec![patch("hpa", &meta.namespace, &meta.name, bounds)]
+    };
+    let text = |name: &str| format!("let {name} run {replicas} replicas at least");
+    let raise = bounds(Some(replicas), most);
+    match meta.controller() {
+        None => Ok(Fix {
+            text: text(&meta.name),
+            actions: raise,
+            undo: bounds(spec.min_replicas, spec.max_replicas),
+            ..Fix::default()
+        }),
+        // KEDA reverts changes to its HPA (kedacore/keda: `controllers/keda/hpa.go`,
+        // updateHPAIfNeeded).
+        Some(owner) if owner.kind.as_str() == "ScaledObject" => {
+            let bounds = json!({"spec": {"minReplicaCount": replicas, "maxReplicaCount": most}});
+            Ok(Fix {
+                text: text(&owner.name),
+                actions: vec![patch("scaledobject", &meta.namespace, &owner.name, bounds)],
+                stand_in: Some(raise),
+                ..Fix::default()
+            })
+        }
+        Some(owner) => Err(Blocker::AutoscalerOwned(format!("{} {}", owner.kind, owner.name))),
+    }
+}
+
+/// Returns the target for `kubectl scale`: the workload itself, or the Argo Rollout that owns it.
+fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKey, Blocker> {
+    let set = snapshot.replica_sets.find(&key.namespace, &key.name);
+    let set = set.filter(|_| key.kind == WorkloadKind::ReplicaSet);
+    let Some(owner) = set.and_then(|set| set.metadata.controller()) else { return Ok(key.clone()) };
+    let owner_key =
+        WorkloadKey { kind: owner.kind.clone(), name: owner.name.clone(), ..key.clone() };
+    let sets = snapshot.replica_sets.loaded_in_namespace(&key.namespace).iter();
+    let running =
+        sets.filter(|set| set.metadata.controller() == Some(owner) && set.spec.replicas != Some(0));
+    let owner_is_scalable = (owner.group(), owner.kind.as_str()) == ("argoproj.io", "Rollout")
+        && running.count() == 1
+        && find_autoscaler(snapshot, &owner_key).is_none();
+    owner_is_scalable.then_some(owner_key).ok_or_else(|| Blocker::Operator {
+        owner: format!("{} {}", owner.kind, owner.name),
+        field: "replicas",
+    })
+}

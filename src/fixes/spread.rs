@@ -1,0 +1,154 @@
+//! Adds or corrects the topology spread constraints of a Deployment.
+
+use serde_json::json;
+
+use crate::cluster::objects::{Pod, TopologySpreadConstraint, from_json};
+use crate::document::action::PlanAction;
+use crate::gpustack::values::{self, HOSTNAME_LABEL};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::rollout::{TEMPLATE_HASH, Workload};
+
+use super::owner::Owner;
+use super::{Blocker, Cost, Fix, FixContext, patch};
+
+const REQUIRED: &str = "DoNotSchedule";
+
+/// Returns a constraint that keeps the replicas of a Deployment on different nodes.
+///
+/// # Errors
+/// Fails if it has one, or if its owner reverts the change.
+pub(crate) fn over_nodes(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
+    let fix = set(context, key, &constraints_over_nodes(context, key)?)?;
+    Ok(Fix {
+        text: format!("spread {} over nodes", key.name),
+        plural: "add a spread over nodes to",
+        ..fix
+    })
+}
+
+pub(super) fn constraints_over_nodes(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+) -> Result<Vec<TopologySpreadConstraint>, Blocker> {
+    let spec = &context.deployment(key).ok_or(Blocker::NotApplicable)?.spec;
+    let mut constraints = spec.template.spec.topology_spread_constraints.to_vec();
+    if constraints
+        .iter()
+        .any(|it| it.topology_key == HOSTNAME_LABEL && it.when_unsatisfiable == REQUIRED)
+    {
+        return Err(Blocker::NotApplicable);
+    }
+    // A new pod must also avoid the host port of an old one.
+    let revision_keys = if binds_host_port(context, key) { vec![] } else { vec![TEMPLATE_HASH] };
+    let constraint = json!({
+        "maxSkew": 1, "topologyKey": HOSTNAME_LABEL, "whenUnsatisfiable": REQUIRED,
+        "labelSelector": spec.selector,
+        // Without these, the pods of the last revision and a failed node would count.
+        "matchLabelKeys": revision_keys, "nodeTaintsPolicy": "Honor",
+    });
+    constraints.push(from_json(&constraint).map_err(|_| Blocker::NotApplicable)?);
+    Ok(constraints)
+}
+
+/// Returns whether a workload is a GPUStack component whose replicas need different nodes.
+pub(super) fn binds_host_port(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+    context.component(key).is_some_and(|(_, id)| id.info().health_port_key.is_some())
+}
+
+/// Lets the required constraints of a Deployment ignore nodes that have failed or are cordoned.
+///
+/// # Errors
+/// Fails if they do already, or if its owner reverts the change.
+pub(crate) fn without_tainted_nodes(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+) -> Result<Fix, Blocker> {
+    let deployment = context.deployment(key).ok_or(Blocker::NotApplicable)?;
+    let old = deployment.spec.template.spec.topology_spread_constraints.to_vec();
+    let honored = old.iter().map(|constraint| {
+        let mut value = json!(constraint);
+        if constraint.when_unsatisfiable == REQUIRED {
+            value["nodeTaintsPolicy"] = "Honor".into();
+        }
+        value
+    });
+    let new: Vec<_> = from_json(&Vec::from_iter(honored)).map_err(|_| Blocker::NotApplicable)?;
+    if new == old {
+        return Err(Blocker::NotApplicable);
+    }
+    let plural = "set nodeTaintsPolicy: Honor in the spread constraints of";
+    Ok(Fix { text: format!("{plural} {}", key.name), plural, ..set(context, key, &new)? })
+}
+
+/// Returns whether a constraint is binding, and counts the pods of all revisions together.
+fn mixes_revisions(constraint: &TopologySpreadConstraint) -> bool {
+    constraint.when_unsatisfiable == REQUIRED
+        && constraint.label_selector.is_some()
+        && !constraint.match_label_keys.iter().any(|key| key == TEMPLATE_HASH)
+}
+
+/// Returns whether [`by_revision`] changes a workload.
+pub(crate) fn counts_all_revisions(workload: &Workload) -> bool {
+    matches!(workload, Workload::Deployment(_))
+        && workload.template().spec.topology_spread_constraints.iter().any(mixes_revisions)
+}
+
+pub(super) fn constraints_by_revision(workload: &Workload) -> Vec<TopologySpreadConstraint> {
+    let mut constraints = workload.template().spec.topology_spread_constraints.to_vec();
+    for constraint in constraints.iter_mut().filter(|it| mixes_revisions(it)) {
+        constraint.match_label_keys.push(TEMPLATE_HASH.to_owned());
+    }
+    constraints
+}
+
+/// Lets the constraints of a Deployment count only the pods of one revision.
+///
+/// # Errors
+/// Fails if its owner reverts the change.
+pub(super) fn by_revision(context: FixContext<'_>, workload: &Workload) -> Result<Fix, Blocker> {
+    let (key, plural) =
+        (workload.key(), "add matchLabelKeys: [pod-template-hash] to the spread of");
+    let fix = set(context, &key, &constraints_by_revision(workload))?;
+    Ok(Fix { text: format!("{plural} {}", key.name), plural, ..fix })
+}
+
+fn set(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    constraints: &[TopologySpreadConstraint],
+) -> Result<Fix, Blocker> {
+    let cost = Owner::of_workload(context, key).cost_of_editing("topologySpreadConstraints")?;
+    let value = context.component(key).map(|(location, id)| {
+        values::spread_constraints(location, id, constraints).ok_or(Blocker::NoHelmValue)
+    });
+    let template = json!({"spec": {"topologySpreadConstraints": constraints}});
+    Ok(Fix {
+        label: "a better spread",
+        workload: Some(key.clone()),
+        actions: vec![patch(
+            "deployment",
+            &key.namespace,
+            &key.name,
+            json!({"spec": {"template": template}}),
+        )],
+        values: Vec::from_iter(value.transpose()?),
+        costs: [Cost::Restarts(key.name.clone())].into_iter().chain(cost).collect(),
+        ..Fix::default()
+    })
+}
+
+/// Returns the deletion of a pod that shares its node, so that it is scheduled again.
+pub(crate) fn reschedule(key: &WorkloadKey, pod: &Pod) -> Fix {
+    let args = ["delete", "pod", &pod.metadata.name, "-n", &key.namespace];
+    Fix {
+        text: format!(
+            "delete one pod of {}, so that its replacement is scheduled on another node",
+            key.name
+        ),
+        plural: "delete one pod each of",
+        label: "move a pod",
+        workload: Some(key.clone()),
+        actions: vec![PlanAction::Kubectl(args.map(str::to_owned).to_vec())],
+        ..Fix::default()
+    }
+}

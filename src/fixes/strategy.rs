@@ -1,0 +1,133 @@
+//! Changes how a workload is rolled out.
+//!
+//! Each change is a JSON merge patch. The same value is applied to the simulated workload and
+//! printed, so the command does what was simulated.
+
+use serde_json::{Value, json};
+
+use crate::document::action::PlanAction;
+use crate::gpustack::values;
+use crate::simulation::apply::edit::merge_patched;
+use crate::simulation::rollout::{Rollout, Workload};
+
+use super::owner::Owner;
+use super::{Applicability, Blocker, Fix, FixContext, extra_pod, spread};
+
+/// A kind of patch, from mild to harsh.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Patch {
+    Resume,
+    /// Spread constraints count only the pods of one revision.
+    SpreadByRevision,
+    /// A new pod starts before an old one stops.
+    SurgeFirst,
+    /// Stops this many old pods before new ones start.
+    StopFirst(usize),
+    Recreate,
+}
+
+impl Patch {
+    fn to_json(self, workload: &Workload) -> Value {
+        let strategy = match workload {
+            Workload::Deployment(_) => "strategy",
+            _ => "updateStrategy",
+        };
+        let rolling = |surge: usize, unavailable: usize| json!({"maxSurge": surge, "maxUnavailable": unavailable});
+        let spec = match self {
+            Self::Resume => json!({"paused": false}),
+            Self::SpreadByRevision => {
+                json!({"template": {"spec": {"topologySpreadConstraints": spread::constraints_by_revision(workload)}}})
+            }
+            Self::SurgeFirst => {
+                json!({strategy: {"type": "RollingUpdate", "rollingUpdate": rolling(1, 0)}})
+            }
+            Self::StopFirst(pods) => json!({strategy: {"rollingUpdate": rolling(0, pods)}}),
+            Self::Recreate => json!({strategy: {"type": "Recreate", "rollingUpdate": null}}),
+        };
+        json!({"spec": spec})
+    }
+
+    fn action(self, workload: &Workload) -> PlanAction {
+        let resource = match workload {
+            Workload::Deployment(_) => "deployment",
+            Workload::StatefulSet(_) => "statefulset",
+            Workload::DaemonSet(_) => "daemonset",
+        };
+        let key = workload.key();
+        super::patch(resource, &key.namespace, &key.name, self.to_json(workload))
+    }
+
+    /// Returns a rollout whose workload has the patch.
+    pub(crate) fn apply(self, rollout: &Rollout) -> Option<Rollout> {
+        let patch = self.to_json(&rollout.workload);
+        let workload = match &rollout.workload {
+            Workload::Deployment(it) => Workload::Deployment(merge_patched(it, &patch)?),
+            Workload::StatefulSet(it) => Workload::StatefulSet(merge_patched(it, &patch)?),
+            Workload::DaemonSet(it) => Workload::DaemonSet(merge_patched(it, &patch)?),
+        };
+        Some(Rollout { workload, ..rollout.clone() })
+    }
+
+    /// Describes the patch of the workload with this name, and the same for several workloads.
+    pub(crate) fn describe(self, name: &str) -> (String, &'static str) {
+        match self {
+            Self::Resume => (format!("resume {name}"), "resume"),
+            Self::SpreadByRevision => {
+                (format!("let the spread of {name} count only the pods of one revision"), "")
+            }
+            Self::SurgeFirst => (
+                format!("use a rolling update with maxSurge 1 for {name}"),
+                "use a rolling update with maxSurge 1 for",
+            ),
+            Self::StopFirst(1) => (
+                format!("let {name} stop an old pod before a new one starts"),
+                "stop an old pod before a new one starts in",
+            ),
+            Self::StopFirst(pods) => (
+                format!("let {pods} pods of {name} be unavailable"),
+                "let more pods be unavailable in",
+            ),
+            Self::Recreate => (format!("use Recreate for {name}"), "use Recreate for"),
+        }
+    }
+}
+
+/// Returns the patch of a workload as a fix.
+///
+/// # Errors
+/// Fails if the owner reverts it, or if it overlaps pods that must run alone.
+pub(crate) fn change(
+    context: FixContext<'_>,
+    workload: &Workload,
+    patch: Patch,
+) -> Result<Fix, Blocker> {
+    if patch == Patch::SpreadByRevision {
+        return spread::by_revision(context, workload);
+    }
+    let key = workload.key();
+    let cost = Owner::of_workload(context, &key).cost_of_editing("update strategy")?;
+    // The charts set only the type of the strategy.
+    let (applicability, chart_type) = match patch {
+        Patch::SurgeFirst => {
+            extra_pod::check_may_overlap(context.snapshot, &key)?;
+            (Applicability::IfSupported, Some("RollingUpdate"))
+        }
+        Patch::Recreate => (Applicability::Safe, Some("Recreate")),
+        _ => (Applicability::Safe, None),
+    };
+    let value = context.component(&key).zip(chart_type);
+    let (text, plural) = patch.describe(&key.name);
+    Ok(Fix {
+        text,
+        plural,
+        label: "another strategy",
+        applicability,
+        actions: vec![patch.action(workload)],
+        values: Vec::from_iter(
+            value.and_then(|((location, id), it)| values::strategy_advice(location, id, it)),
+        ),
+        costs: Vec::from_iter(cost),
+        workload: Some(key),
+        ..Fix::default()
+    })
+}

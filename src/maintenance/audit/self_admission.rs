@@ -1,0 +1,57 @@
+//! Reports a `Fail` webhook that must admit its own pods, although no single event stops them all.
+
+use crate::checks::risks::causes::{self, EventInfo};
+use crate::checks::risks::text::ONE_EVENT;
+use crate::checks::risks::{self, Hazard};
+use crate::checks::{new_finding, workload_ref};
+use crate::document::audit::EventKind;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Remedy, Severity};
+use crate::document::kubectl::CommandBuilder;
+use crate::document::risk::{Cause, Cure, Risk};
+use crate::fixes::{FixContext, exemption};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::what_if;
+
+/// Returns a risk of severity `info` for each such workload that has no deadlock among `known`.
+pub(super) fn risks<'k>(
+    context: FixContext<'_>,
+    keys: impl Iterator<Item = &'k WorkloadKey>,
+    known: &[Risk],
+    kubectl: &CommandBuilder,
+) -> Vec<Risk> {
+    let deadlocks = Vec::from_iter(known.iter().filter(|it| it.cause == Cause::WebhookDeadlock));
+    let gated = keys.filter(|key| {
+        !deadlocks.iter().any(|it| it.workloads.contains(&workload_ref(key)))
+            && !exemption::webhooks_gating(context.snapshot, key, key).is_empty()
+    });
+    gated.filter_map(|key| risk(context, key, kubectl)).collect()
+}
+
+fn risk(context: FixContext<'_>, key: &WorkloadKey, kubectl: &CommandBuilder) -> Option<Risk> {
+    let fix = exemption::exempt(context, key, std::slice::from_ref(key)).ok();
+    let proven = fix.map(|fix| (Cure::from_fixes(&[&fix], kubectl), fix)).filter(|(cure, _)| {
+        let after = what_if::apply_actions(context.snapshot.clone(), &cure.commands, 0);
+        after.is_ok_and(|it| exemption::webhooks_gating(&it, key, key).is_empty())
+    });
+    let words = format!("exempt the pods of {} from its own webhooks", key.name);
+    let (cure, remedy) = match proven {
+        Some((cure, fix)) => (cure, fix.into_remedy(kubectl)),
+        None => (Cure::in_words(&words), Remedy::new(words)),
+    };
+    let message = format!("the webhooks of {} must admit its own pods", key.name);
+    let finding = new_finding(
+        Code::WebhookDeadlock,
+        Severity::Info,
+        Certainty::Possible,
+        workload_ref(key),
+        message,
+    )
+    .with_consequence("if all of its pods stop, none can start again")
+    .with_remedy(remedy);
+    let problem =
+        causes::problem(context.snapshot, EventInfo::new(EventKind::NodeFailure, &[]), finding);
+    let hazard =
+        Hazard { cause: problem.cause, subject: workload_ref(key), problems: vec![problem] };
+    risks::build(&[&hazard], cure, ONE_EVENT)
+}

@@ -1,0 +1,209 @@
+//! Finds the cure of each risk of a drain: the part of the plan that prevents it.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use crate::checks::risks::causes::{self, EventInfo};
+use crate::checks::risks::text::ONE_EVENT;
+use crate::checks::risks::{self, Hazard, advice};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::audit::{EventKind, Problem};
+use crate::document::codes::Code;
+use crate::document::downtime::{self, Downtime};
+use crate::document::finding::{FindingKey, RemedyTiming};
+use crate::document::harm::HarmClass;
+use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::capitalize_clause;
+use crate::document::plan::{self, Plan};
+use crate::document::preflight::DrainPreflight;
+use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
+use crate::fixes::FixContext;
+
+use super::change::Change;
+use super::search::{Evaluation, Search};
+use super::{commands, summary};
+
+/// The number of risks whose part of the plan is simulated alone. The others get the whole plan.
+const MAX_SEPARATE_CURES: usize = 4;
+
+fn problems(snapshot: &Snapshot, document: &DrainPreflight) -> Vec<Problem> {
+    causes::problems(
+        snapshot,
+        EventInfo::new(EventKind::Drain, &document.nodes),
+        document.findings.clone(),
+    )
+}
+
+/// Returns whether a hazard is gone, given the problems with some changes. The victims of a deadlock
+/// may keep the outages that they would have without it.
+fn is_cured(hazard: &Hazard, after: &[Problem]) -> bool {
+    let mut left = after.iter().filter(|it| it.finding.affects_verdict());
+    !left.any(|it| {
+        hazard.problems.iter().any(|own| match hazard.cause {
+            Cause::WebhookDeadlock => it.cause == own.cause,
+            _ => {
+                it.finding.key() == own.finding.key()
+                    || (it.cause, &it.subject) == (own.cause, &own.subject)
+            }
+        })
+    })
+}
+
+/// Returns whether a change is made for a hazard.
+fn concerns(change: &Change, hazard: &Hazard) -> bool {
+    let names = |(namespace, name): &(String, String)| {
+        let objects = hazard.problems.iter().map(|it| &it.object);
+        objects.into_iter().any(|it| it.namespace.as_ref() == Some(namespace) && it.name == *name)
+    };
+    match change {
+        Change::Restart(key)
+        | Change::Scale(key, _)
+        | Change::DropCordonToleration(key)
+        | Change::CreatePacingBudget(key) => {
+            *key == hazard.key() || hazard.lead().culprits.contains(key)
+        }
+        Change::Suspend(job) => names(job),
+        Change::Uncordon(_) => true,
+        _ => change.budget().is_some_and(names),
+    }
+}
+
+/// Returns the cure of each hazard that the changes of a plan prevent, by its first finding.
+pub(super) fn of_plan(
+    search: &mut Search<'_>,
+    document: &DrainPreflight,
+    changes: &[Change],
+    whole: &Evaluation,
+) -> Vec<(FindingKey, Cure)> {
+    let (mut cures, mut separate) = (Vec::new(), 0);
+    let snapshot = search.clusters.base;
+    let left = problems(snapshot, &whole.document);
+    for group in risks::group(&problems(snapshot, document)) {
+        let cured = Vec::from_iter(group.iter().filter(|it| is_cured(it, &left)));
+        let own = changes.iter().filter(|change| cured.iter().any(|it| concerns(change, it)));
+        let own = Vec::from_iter(own.cloned());
+        let is_part = !own.is_empty() && own.len() < changes.len() && separate < MAX_SEPARATE_CURES;
+        separate += usize::from(is_part);
+        let part = is_part.then(|| search.evaluate(&own)).flatten();
+        let is_enough = |part: &Rc<Evaluation>| {
+            let left = problems(snapshot, &part.document);
+            cured.iter().all(|it| is_cured(it, &left))
+        };
+        let cure = match part.filter(is_enough) {
+            Some(part) => cure(search, document, &own, &part),
+            None => Cure { is_whole_plan: true, ..cure(search, document, changes, whole) },
+        };
+        cures.extend(cured.iter().map(|it| (it.lead().finding.key(), cure.clone())));
+    }
+    cures
+}
+
+fn cure(
+    search: &Search<'_>,
+    document: &DrainPreflight,
+    changes: &[Change],
+    after: &Evaluation,
+) -> Cure {
+    let (snapshot, request) = (search.clusters.base, search.request);
+    let actions = commands::build_actions(request, snapshot, changes, after).before;
+    let mut steps = summary::describe_steps(changes, snapshot, &request.nodes);
+    steps.pop();
+    let known = BTreeSet::from_iter(
+        super::drain_downtime(document, snapshot, request).into_iter().map(|it| it.subject),
+    );
+    let mut new = after.problems.downtime.clone();
+    new.retain(|it| !known.contains(&it.subject));
+    let mut costs = Vec::from_iter(
+        downtime::describe_grouped_outages(&new).iter().map(|it| capitalize_clause(it)),
+    );
+    costs.extend(request.kubectl.helm_conflict_warning(&actions));
+    // Commands alone do not cure what also needs another drain command.
+    let is_same_drain = after.document.drain_command == document.drain_command
+        && actions.iter().all(|it| !matches!(it, PlanAction::Drain(_) | PlanAction::Manual(_)));
+    let actions = actions.into_iter().filter(|_| is_same_drain);
+    Cure {
+        kind: CureKind::Proven,
+        commands: PlanCommand::from_actions(&request.kubectl, actions),
+        costs,
+        ..Cure::in_words(steps.join(", "))
+    }
+}
+
+/// Returns the risks of a drain whose plans are attached.
+pub(super) fn risks(context: FixContext<'_>, document: &DrainPreflight) -> Vec<Risk> {
+    let plan = document.ways.first();
+    let planned = |hazard: &Hazard| {
+        let mut cures = plan.into_iter().flat_map(|it| &it.cures);
+        cures.find(|(key, _)| *key == hazard.lead().finding.key()).map(|(_, cure)| cure)
+    };
+    let mut all = risks::assemble(&problems(context.snapshot, document), ONE_EVENT, |group| {
+        let parts = risks::split_by(group, |it| planned(it).is_some()).into_values();
+        let cured = parts.map(|hazards| {
+            let mut cure = match planned(hazards[0]) {
+                Some(cure) => cure.clone(),
+                None => unplanned_cure(document, plan, &hazards),
+            };
+            if let Some(plan) = plan.filter(|_| cure.is_whole_plan) {
+                cure.text = plan::join_steps(plan);
+            }
+            let fixes =
+                hazards.iter().filter_map(|it| advice::candidates(context, it).into_iter().next());
+            let fixes = Vec::from_iter(fixes);
+            if !fixes.is_empty() {
+                cure.lasting = Some(describe_fixes(&Vec::from_iter(&fixes)));
+                cure.values = fixes.into_iter().flat_map(|it| it.values).collect();
+            }
+            (hazards, cure)
+        });
+        cured.collect()
+    });
+    // A drain that does not finish needs a person, as does an outage that its uncordon ends.
+    let outlasts_drain = |risk: &Risk| {
+        risk.cause == Cause::WebhookDeadlock
+            || risk.lead().is_some_and(|it| {
+                it.harm.class == HarmClass::DataLoss || it.code == Code::NotAssessed
+            })
+    };
+    let blocks =
+        |risk: &Risk| risk.problems.iter().any(|it| document.drain.is_caused_by(&it.finding));
+    if let Some(index) = all.iter().position(blocks) {
+        let worse = all[..index].iter().rposition(outlasts_drain).map_or(0, |it| it + 1);
+        all[worse..=index].rotate_right(1);
+    }
+    all
+}
+
+/// Returns the step in words for hazards that no simulated change prevents.
+fn unplanned_cure(document: &DrainPreflight, plan: Option<&Plan>, hazards: &[&Hazard]) -> Cure {
+    let Some(plan) = plan else { return advice::advised_step(hazards) };
+    let finding = &hazards[0].lead().finding;
+    let whole = Cure { is_whole_plan: true, ..Cure::default() };
+    let stays_down = || {
+        let loss = document.losses.iter().find(|it| it.matches_workload(&hazards[0].key()))?;
+        let now = Downtime::from_loss(loss);
+        let stays =
+            plan.downtime.iter().any(|it| it.subject == now.subject && it.length >= now.length);
+        (stays && loss.is_down() && document.drain.outcome == DrainOutcome::Finishes)
+            .then_some(now.name)
+    };
+    // The finding about the workload knows why its pod cannot move.
+    let own =
+        hazards[0].problems.iter().filter(|it| it.object == it.subject).map(|it| &*it.finding);
+    let instead = own.chain([&**finding]).find_map(|it| it.remedy.alternative.as_ref());
+    match (instead, plan.is_unchanged_drain) {
+        (Some(instead), true) => Cure::in_words(instead),
+        (None, true) => whole,
+        // The plan leaves this to an operator or to a dry run.
+        _ if !plan.remaining_findings.contains(&finding.key()) || plan.dry_run => whole,
+        _ if matches!(finding.code, Code::LocalData | Code::ReplicaNeverReady)
+            || finding.remedy.timing == RemedyTiming::First =>
+        {
+            advice::advised_step(hazards)
+        }
+        _ => match stays_down() {
+            Some(name) => Cure::in_words(format!("pick a window, as no command keeps {name} up")),
+            None => whole,
+        },
+    }
+}

@@ -1,0 +1,53 @@
+//! Renders the cure of a risk.
+
+use crate::document::phrasing::{capitalize, pluralize, with_period};
+use crate::document::risk::{Cure, CureKind};
+
+use super::page::{Block, Prose};
+use super::plans;
+
+/// The number of commands of a cure that are shown without `-o wide`.
+const MAX_COMMANDS: usize = 4;
+
+/// Returns the cure with its costs, for an answer whose findings show the commands.
+pub(super) fn to_do(cure: &Cure) -> String {
+    let costs = cure.costs.iter().map(|it| with_period(it));
+    Vec::from_iter(std::iter::once(cure.sentence()).chain(costs)).join(" ")
+}
+
+/// Returns the commands of a cure, its Helm values and its costs.
+pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
+    let commands = cure.shown.as_ref().map_or(&[][..], |it| it.commands());
+    let mut blocks = match wide || commands.len() <= MAX_COMMANDS {
+        true => plans::chain_commands(commands, None),
+        false => vec![Prose::aside(format!("-o wide has the {} commands.", commands.len())).into()],
+    };
+    let values = cure.values.iter().map(|it| plans::command_block(it.clone()));
+    if !cure.values.is_empty() {
+        blocks.push(Prose::text("In GPUStack's Helm values, set:").into());
+    }
+    blocks.extend(values);
+    blocks.extend(cure.costs.iter().map(|it| Prose::text(with_period(it)).into()));
+    match cure.other_steps.as_slice() {
+        [] => {}
+        steps if wide => {
+            blocks.extend(steps.iter().map(|it| Prose::text(with_period(&capitalize(it))).into()))
+        }
+        steps => {
+            let text =
+                format!("-o wide has {} for the other workloads.", pluralize(steps.len(), "step"));
+            blocks.push(Prose::aside(text).into());
+        }
+    }
+    blocks
+}
+
+/// Names a cure in a few words, for a table.
+pub(super) fn label(cure: &Cure) -> String {
+    match (cure.kind, cure.label) {
+        (CureKind::ByDesign, _) => "none: by design".to_owned(),
+        (_, "") => "by hand".to_owned(),
+        (CureKind::IfSupported, label) => format!("{label}?"),
+        (_, label) => label.to_owned(),
+    }
+}
