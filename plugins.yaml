@@ -1,5 +1,6 @@
 # Key bindings for k9s: copy to $XDG_CONFIG_HOME/k9s/plugins.yaml, or into the folder k9s/plugins beside it.
 # Shift-H on a node or a pod asks about draining that node; elsewhere it asks about GPUStack's install.
+# Shift-K on a node asks about its failure; on a Deployment it audits the cluster.
 # Names are handed over as arguments, so that none is read as part of a script; $0 is the kubeconfig that k9s uses.
 plugins:
   gpustack-ha-node:
@@ -38,6 +39,13 @@ plugins:
     command: sh
     background: false
     args: [-c, 'export KUBECONFIG="$0" COLUMNS="$(tput cols)"; kubectl gpustack-ha placement "$@" --color=always 2>&1 | less -RKS', $KUBECONFIG, --context, $CONTEXT]
+  gpustack-ha-audit:
+    shortCut: Shift-K
+    description: "HA: audit"
+    scopes: [deployments]
+    command: sh
+    background: false
+    args: [-c, 'export KUBECONFIG="$0" COLUMNS="$(tput cols)"; kubectl gpustack-ha audit "$@" --color=always 2>&1 | less -RKS', $KUBECONFIG, --context, $CONTEXT]
   gpustack-ha-budget:
     shortCut: Shift-H
     description: "HA: disruption budgets"

@@ -16,6 +16,7 @@ jobs:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
+          fetch-depth: 2
       - name: Install
         run: |
           archive=kubectl-gpustack_ha-$VERSION-linux-amd64.tar.gz
@@ -23,6 +24,11 @@ jobs:
           curl --fail --location --remote-name-all "$page/$archive" "$page/checksums.txt"
           sha256sum --check --ignore-missing checksums.txt
           sudo tar --extract --gzip --file "$archive" --directory /usr/local/bin kubectl-gpustack_ha
+      - name: Audit
+        # Fails only on what the pull request adds, so old problems do not block it.
+        run: |
+          git show HEAD^1:cluster.json > "$RUNNER_TEMP/base.json"
+          kubectl gpustack-ha audit -f cluster.json --since "$RUNNER_TEMP/base.json" --fail-on new --accept by-design -o github
       - name: Preflight
         shell: bash
         run: kubectl gpustack-ha drain-preflight --each -f cluster.json -o markdown --fail-on unsafe | tee "$GITHUB_STEP_SUMMARY"

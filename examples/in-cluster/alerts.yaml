@@ -28,6 +28,15 @@ groups:
     annotations:
       summary: "GPUStack's control plane does not survive the loss of one of its nodes"
       description: "Which, and why: kubectl gpustack-ha verify"
+  - alert: AuditFindsMoreUnsafeWorkloads
+    expr: >-
+      gpustack_ha_audit_workloads{verdict="unsafe"}
+      > gpustack_ha_audit_workloads{verdict="unsafe"} offset 1d
+    labels:
+      severity: info
+    annotations:
+      summary: "More workloads than yesterday are unsafe in a {{ $labels.event }}"
+      description: "The risks and their cures: kubectl gpustack-ha audit"
   - alert: DrainPreflightIsOld
     expr: >-
       time() - gpustack_ha_read_timestamp_seconds > 3 * 3600

@@ -30,7 +30,7 @@ pub(crate) fn rules_from_flags_and_annotations(
         let target = Target::Namespace(namespace.metadata.name.clone());
         rules.extend(
             codes_in_annotation(&namespace.metadata)
-                .map(|code| AcceptRule { code, target: target.clone() }),
+                .map(|code| AcceptRule::Code { code, target: target.clone() }),
         );
     }
     let objects = annotated_objects("Deployment", snapshot.deployments.loaded())
@@ -52,7 +52,7 @@ pub(crate) fn rules_from_flags_and_annotations(
             let target = Target::Object(covered);
             rules.extend(
                 codes_in_annotation(metadata)
-                    .map(|code| AcceptRule { code, target: target.clone() }),
+                    .map(|code| AcceptRule::Code { code, target: target.clone() }),
             );
         }
     }

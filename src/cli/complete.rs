@@ -24,6 +24,7 @@ use crate::cluster::files;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::document::accepted::BY_DESIGN;
 use crate::document::codes::Code;
 use crate::gpustack::install::{self, Installations};
 
@@ -252,6 +253,8 @@ enum NameKind {
     User,
     Release,
     Code,
+    /// A finding code, or `by-design`.
+    Accepted,
 }
 
 impl NameKind {
@@ -263,7 +266,8 @@ impl NameKind {
             "cluster" => Self::Cluster,
             "user" => Self::User,
             "release" => Self::Release,
-            "accept" | "code" | "codes" => Self::Code,
+            "accept" => Self::Accepted,
+            "code" | "codes" => Self::Code,
             _ => return None,
         })
     }
@@ -293,10 +297,15 @@ impl NameKind {
             Self::Cluster => without_help(kubeconfig().clusters),
             Self::User => without_help(kubeconfig().users),
             Self::Release => release_candidates(typed),
-            Self::Code => Code::ALL
-                .iter()
-                .map(|code| (code.as_str().to_owned(), code.meaning().to_owned()))
-                .collect(),
+            Self::Code | Self::Accepted => {
+                let codes = Code::ALL.iter().map(|code| (code.as_str(), code.meaning()));
+                let by_design = matches!(self, Self::Accepted)
+                    .then_some((BY_DESIGN, "The outage of GPUStack's worker in its own rollout."));
+                codes
+                    .chain(by_design)
+                    .map(|(name, help)| (name.to_owned(), help.to_owned()))
+                    .collect()
+            }
         };
         let mut names: Vec<_> = names
             .into_iter()
@@ -427,6 +436,7 @@ mod tests {
             candidate_values(&["drain-preflight", "--accept", "webhook-d"]),
             ["webhook-deadlock"]
         );
+        assert_eq!(candidate_values(&["audit", "--accept", "by"]), ["by-design"]);
         assert_eq!(candidate_values(&["explain", "pdb-blocks"]), ["pdb-blocks-drain"]);
         assert_eq!(
             candidate_values(&["drain-preflight", "-f", EXAMPLE, "--release", ""]),

@@ -19,8 +19,7 @@ use crate::maintenance::audit::{self, AuditScope, Evaluator};
 use crate::commands::common::drain_flags::KubectlDrainFlags;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
-    self, DowntimeFlags, DryRunFlag, FailOn, Format, InstallFlags, OutputFlags, SourceFlags,
-    WithFlags,
+    self, DowntimeFlags, DryRunFlag, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags,
 };
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
@@ -41,19 +40,23 @@ pub struct AuditArgs {
     #[arg(value_name = "KIND/NAME")]
     pub workloads: Vec<String>,
 
-    /// Exit 1 on at-risk, unsafe or never
-    #[arg(long, value_parser = flags::view_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    /// Exit 1 on at-risk, unsafe, blocked, new or never
+    #[arg(long, value_parser = flags::fail_on_except(&[]), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
     /// Ignore these findings in the verdict
     ///
-    /// Separate several with commas.
+    /// Separate several with commas. by-design is the outage of GPUStack's worker in its own rollout.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = flags::parse_accept, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<AcceptRule>,
 
     /// The outages that are tolerated.
     #[command(flatten)]
     pub downtime: DowntimeFlags,
+
+    /// The comparison with an earlier result, and the target of the metrics.
+    #[command(flatten)]
+    pub routine: flags::RoutineFlags,
 
     /// Where the objects come from.
     #[command(flatten)]
@@ -118,9 +121,13 @@ impl ReadOnlyCommand for AuditArgs {
             accept: &self.accept,
             fail_on: Some(self.fail_on),
             watch: false,
-            since: None,
-            metrics_to: None,
+            since: self.routine.since.as_deref(),
+            metrics_to: self.routine.metrics_to.as_deref(),
         }
+    }
+
+    fn is_blocked(document: &Audit) -> bool {
+        document.is_blocked
     }
 
     fn max_downtime(&self) -> Option<Duration> {
@@ -164,7 +171,7 @@ impl ReadOnlyCommand for AuditArgs {
             resolve_workloads(snapshot, &built_in, invocation.namespace(), namespace.is_none())?;
         workloads.extend(named.iter().map(workload_ref));
         let scope =
-            AuditScope { namespace, workloads, skips_fixes: self.output.output == Format::Name };
+            AuditScope { namespace, workloads, skips_fixes: !self.output.output.shows_plans() };
         let evaluator = evaluator(options, installations.single(), self.downtime.max_downtime)?;
         let document =
             audit::assess(&evaluator, snapshot, &nodes::resolve(&[], None, snapshot)?, &scope);

@@ -53,7 +53,7 @@ pub struct RolloutPreflightArgs {
 
     /// Ignore these findings in the verdict
     ///
-    /// Separate several with commas.
+    /// Separate several with commas. by-design is the outage of GPUStack's worker in its own rollout.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = flags::parse_accept, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<AcceptRule>,
 

@@ -4,13 +4,21 @@ use std::fmt;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
+use crate::document::risk::Cause;
 
 /// A rule that accepts findings. They are still shown, but do not affect the verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AcceptRule {
-    pub code: Code,
-    pub target: Target,
+pub enum AcceptRule {
+    Code {
+        code: Code,
+        target: Target,
+    },
+    /// The outage that GPUStack's chart intends: that of the worker in its own rollout.
+    ByDesign,
 }
+
+/// The word for [`AcceptRule::ByDesign`].
+pub(crate) const BY_DESIGN: &str = "by-design";
 
 /// The objects for which a code is accepted.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +36,12 @@ impl AcceptRule {
     /// Returns whether the rule accepts the finding.
     pub fn matches(&self, finding: &Finding) -> bool {
         let mut objects = std::iter::once(&finding.object).chain(&finding.aliases);
-        finding.code == self.code && objects.any(|object| self.target.covers(object))
+        match self {
+            Self::Code { code, target } => {
+                finding.code == *code && objects.any(|it| target.covers(it))
+            }
+            Self::ByDesign => finding.cause == Some(Cause::WorkerRollout),
+        }
     }
 }
 
@@ -49,8 +62,9 @@ impl Target {
 
 impl fmt::Display for AcceptRule {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(self.code.as_str())?;
-        match &self.target {
+        let Self::Code { code, target } = self else { return formatter.write_str(BY_DESIGN) };
+        formatter.write_str(code.as_str())?;
+        match target {
             Target::All => Ok(()),
             Target::Name(name) | Target::Object(ObjectRef { name, .. }) => {
                 write!(formatter, "={name}")

@@ -36,6 +36,9 @@ pub struct Audit {
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
+    /// Whether a drain may hang, fail or be refused, or a rollout may stall.
+    #[serde(skip)]
+    pub is_blocked: bool,
 }
 
 /// The three things that can happen to a workload.
@@ -72,6 +75,9 @@ pub struct Problem {
     pub subject: ObjectRef,
     #[serde(skip)]
     pub cause: Cause,
+    /// Whether it may keep its drain or its rollout from finishing.
+    #[serde(skip)]
+    pub blocks: bool,
     /// The workloads whose webhooks deadlock, if that is the cause.
     #[serde(skip)]
     pub culprits: Vec<WorkloadKey>,
@@ -114,6 +120,9 @@ pub struct WorkloadAudit {
     pub rollout: Verdict,
     /// When any one node fails.
     pub node_failure: Verdict,
+    /// The name that people know it by: for the ReplicaSet of an Argo Rollout, that of the Rollout.
+    #[serde(skip)]
+    pub title: String,
     /// The details of the three verdicts.
     #[serde(skip)]
     pub cells: [AuditCell; 3],

@@ -66,7 +66,7 @@ impl Cause {
             Self::OneReplica => "one replica",
             Self::SharedNode => "replicas share a node",
             Self::SharedDomain => "replicas stop together",
-            Self::NoRoom => "no room elsewhere",
+            Self::NoRoom => "fits no other node",
             Self::VolumePinned => "its volume cannot move",
             Self::SpreadCountsFailedNode => "spread counts dead node",
             Self::BlockingBudget => "a PDB blocks drains",

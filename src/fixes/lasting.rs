@@ -86,10 +86,11 @@ fn on_separate_nodes(
             "without a spare node, each rollout stops all of its pods".to_owned(),
         ));
     }
-    let value = context.component(key).and_then(|(location, id)| {
+    let value = context.component(key).map(|(location, id)| {
         values::replicas_with_spread_advice(location, id, count, &constraints, recreates)
+            .ok_or(Blocker::NoHelmValue)
     });
-    Ok(Fix { values: vec![value.ok_or(Blocker::NoHelmValue)?], ..fix })
+    Ok(Fix { values: Vec::from_iter(value.transpose()?), ..fix })
 }
 
 /// Returns the fixes for replicas that all run on one node.

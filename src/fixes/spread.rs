@@ -4,6 +4,7 @@ use serde_json::json;
 
 use crate::cluster::objects::{Pod, TopologySpreadConstraint, from_json};
 use crate::document::action::PlanAction;
+use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::{self, HOSTNAME_LABEL};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{TEMPLATE_HASH, Workload};
@@ -52,7 +53,8 @@ pub(super) fn constraints_over_nodes(
 
 /// Returns whether a workload is a GPUStack component whose replicas need different nodes.
 pub(super) fn binds_host_port(context: FixContext<'_>, key: &WorkloadKey) -> bool {
-    context.component(key).is_some_and(|(_, id)| id.info().health_port_key.is_some())
+    let id = context.deployment(key).and_then(ComponentId::from_deployment);
+    id.is_some_and(|id| id.info().health_port_key.is_some())
 }
 
 /// Lets the required constraints of a Deployment ignore nodes that have failed or are cordoned.

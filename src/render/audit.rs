@@ -1,7 +1,5 @@
 //! Renders the result of `audit`.
 
-use std::collections::BTreeSet;
-
 use super::cures;
 use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
 use crate::document::codes::Code;
@@ -11,17 +9,24 @@ use crate::document::outcome::BLOCKING_CODES;
 use crate::document::phrasing::{
     abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural, with_period,
 };
-use crate::document::risk::CureKind;
+use crate::document::risk::{CureKind, Risk};
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::{
     self, Block, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL,
 };
+use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::terminal::severity_tint;
 
 /// Number of workloads that the table shows without `-o wide`.
 const MAX_ROWS: usize = 4;
+
+/// The longest workload name in the table of risks. A longer one would wrap the row at 80 columns.
+const MAX_NAME_WIDTH: usize = 30;
+
+/// The headings of the sections that the picture of an HTML page replaces.
+pub(super) const PICTURED_SECTIONS: [&str; 3] = ["Risks", "Cures", "Workloads"];
 
 /// Describes what a finding does to its workload, in a few words.
 fn effect(finding: &Finding) -> String {
@@ -42,7 +47,7 @@ fn effect(finding: &Finding) -> String {
     (if finding.certainty == Certainty::Certain { certain } else { possible }).to_owned()
 }
 
-fn cell(cell: &AuditCell) -> Cell {
+pub(super) fn cell(cell: &AuditCell) -> Cell {
     match (&cell.worst, cell.verdict()) {
         (None, Verdict::Unknown) => Cell::new("unknown").tinted(Some(Tint::Unknown)),
         (Some(worst), Verdict::Unknown) => {
@@ -56,7 +61,13 @@ fn cell(cell: &AuditCell) -> Cell {
 impl Audit {
     fn headline(&self, wide: bool) -> Headline {
         let first = self.risks.first().filter(|it| it.severity > Severity::Info);
-        let text = first.map_or_else(|| self.describe_safe(), |it| it.text.clone());
+        let text = match first {
+            Some(risk) if risk.cure.kind == CureKind::ByDesign => {
+                format!("nothing is left to fix. By design, {}", risk.text)
+            }
+            Some(risk) => risk.text.clone(),
+            None => self.describe_safe(),
+        };
         let to_do =
             first.map(|it| it.cure.sentence()).or_else(|| accepted_reminder(&self.findings));
         let notes = self
@@ -80,7 +91,7 @@ impl Audit {
     fn describe_safe(&self) -> String {
         let whom = match self.workloads.as_slice() {
             [] => return format!("{NOTHING_CHECKED}: the cluster has no workload"),
-            [only] => only.name.clone(),
+            [only] => only.title.clone(),
             all => format!("any of the {} workloads", all.len()),
         };
         let events = match self.operator_rollouts().len() {
@@ -111,7 +122,7 @@ impl Audit {
         let rows = self.workloads.iter().filter(|row| {
             row.cells[EventKind::Rollout as usize].coverage.gap().is_some_and(|gap| !gap.decisive)
         });
-        rows.map(|row| row.name.clone()).collect()
+        rows.map(|row| row.title.clone()).collect()
     }
 
     fn describe_operator_rollouts(&self) -> Option<String> {
@@ -134,20 +145,24 @@ impl Audit {
         for (index, risk) in self.risks.iter().enumerate() {
             let name = Cell::new(format!("{} {}", index + 1, risk.cause.title()));
             let workloads = match risk.workloads.as_slice() {
-                [one] => one.name.clone(),
+                [one] if one.name.len() <= MAX_NAME_WIDTH => one.name.clone(),
                 all => all.len().to_string(),
             };
             let cells = vec![
                 name.tinted(Some(severity_tint(risk.severity))),
                 Cell::new(workloads),
-                Cell::new(cures::label(&risk.cure)),
+                Cell::new(cures::label(&risk.cure, "?")),
             ];
             table.push(cells, Vec::from_iter(wide.then(|| risk.text.clone())));
         }
         let has_condition = self.risks.iter().any(|it| it.cure.kind == CureKind::IfSupported);
+        let is_by_design = |it: &Risk| it.cure.kind == CureKind::ByDesign;
+        let by_design = self.risks.iter().skip(1).any(is_by_design);
+        let by_design =
+            by_design.then(|| Prose::text("--accept by-design accepts what is by design.").into());
         let legend =
             has_condition.then(|| Prose::aside("? means: if the application supports it.").into());
-        std::iter::once(table.into()).chain(legend).collect()
+        std::iter::once(table.into()).chain(legend).chain(by_design).collect()
     }
 
     /// Returns the commands of the first cure, or with `wide` every cure.
@@ -163,19 +178,6 @@ impl Audit {
         blocks.collect()
     }
 
-    fn by_design_blocks(&self) -> Vec<Block> {
-        let Some(first) = self.unavoidable.first() else { return Vec::new() };
-        let rules =
-            self.unavoidable.iter().map(|it| format!("{}={}", it.code.as_str(), it.object.name));
-        let text = format!("{} is down in its rollouts.", first.subject.name);
-        let command =
-            format!("--accept {}", Vec::from_iter(BTreeSet::from_iter(rules)).join(" --accept "));
-        vec![
-            Prose::labelled("By design", text).into(),
-            Block::Command { label: String::new(), command },
-        ]
-    }
-
     fn workload_blocks(&self, wide: bool) -> Vec<Block> {
         let mut table = Table::new(&["WORKLOAD", "DRAIN", "ROLLOUT", "NODE FAILS"], 4);
         let shown =
@@ -185,7 +187,7 @@ impl Audit {
         });
         for row in rows.clone().take(shown) {
             let name =
-                if wide { format!("{}/{}", row.namespace, row.name) } else { row.name.clone() };
+                if wide { format!("{}/{}", row.namespace, row.title) } else { row.title.clone() };
             let cells = row.cells.iter().map(cell);
             table.push(std::iter::once(Cell::new(name)).chain(cells).collect(), Vec::new());
         }
@@ -198,13 +200,19 @@ impl Audit {
 
 impl Report for Audit {
     fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new("Audit").for_one_screen();
+        let cluster = self.header.cluster.context.as_ref();
+        let title = cluster.map_or_else(
+            || "Audit of drains, rollouts and node failures".to_owned(),
+            |it| format!("Audit of {it}"),
+        );
+        let mut page = Page::new(title).for_one_screen();
+        page.picture = wide.then(|| super::pictures::audit::picture(self)).flatten();
         page.add_section("", [self.headline(wide).into()]);
-        page.add_section("Risks", self.risk_blocks(wide));
-        page.add_section("Cures", self.cure_blocks(wide));
-        page.add_section("Cures", self.by_design_blocks());
-        page.add_section("Workloads", self.workload_blocks(wide));
-        page.add_findings(self.findings.iter().filter(|_| wide), "", false);
+        let [risks, cures, workloads] = PICTURED_SECTIONS;
+        page.add_section(risks, self.risk_blocks(wide));
+        page.add_section(cures, self.cure_blocks(wide));
+        page.add_section(workloads, self.workload_blocks(wide));
+        page.add_findings(self.findings.iter().filter(|_| wide), "", wide);
         let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);
         page.add_not_assessed(&Vec::from_iter(decisive.cloned()));
         let assumed = self.header.assumed.iter().filter(|it| wide || !it.is_about_unread_objects());
@@ -215,6 +223,10 @@ impl Report for Audit {
     /// Returns the workloads that are at risk.
     fn names(&self) -> Vec<String> {
         self.at_risk().map(|it| format!("{}/{}", it.kind.to_lowercase(), it.name)).collect()
+    }
+
+    fn metrics(&self) -> Option<Vec<Gauge>> {
+        Some(prometheus::audit_metrics(self))
     }
 
     fn findings(&self) -> Option<&[Finding]> {

@@ -42,12 +42,12 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     blocks
 }
 
-/// Names a cure in a few words, for a table.
-pub(super) fn label(cure: &Cure) -> String {
+/// Names a cure in a few words, for a table. `condition` follows one that may not be supported.
+pub(super) fn label(cure: &Cure, condition: &str) -> String {
     match (cure.kind, cure.label) {
         (CureKind::ByDesign, _) => "none: by design".to_owned(),
         (_, "") => "by hand".to_owned(),
-        (CureKind::IfSupported, label) => format!("{label}?"),
+        (CureKind::IfSupported, label) => format!("{label}{condition}"),
         (_, label) => label.to_owned(),
     }
 }

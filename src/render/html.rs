@@ -6,8 +6,10 @@ use std::io::{self, Write};
 use super::page::UNDO_LABEL;
 use crate::document::finding::{RemedyTiming, Severity};
 use crate::document::phrasing::pluralize;
+use crate::render::audit;
 use crate::render::markup::{Markup, css_class};
 use crate::render::page::{self, Block, FindingItem, Headline, Page, Prose, Section};
+use crate::render::pictures::Picture;
 use crate::render::style::Style;
 use crate::render::table::{EMPTY_CELL, Table};
 use crate::render::terminal::{headline_tint, severity_tint};
@@ -40,19 +42,34 @@ pub(crate) fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Resu
             initial-scale=1\">\n<title>{title}</title>\n<style>\n{CSS}</style>\n</head>\n<body>\n<h1>{title}</h1>\n"
     )?;
     let mut picture = page.picture.as_ref();
-    let page = Page { sections: findings_first(&page.sections), ..Page::default() };
+    // The audit's picture has its risks, cures and workloads, and its findings only add evidence.
+    let is_audit = matches!(picture, Some(Picture::Audit(_)));
+    let mut sections = findings_first(&page.sections);
+    sections.retain(|it| !is_audit || !audit::PICTURED_SECTIONS.contains(&it.heading));
+    let page = Page { sections, ..Page::default() };
     for (section, heading) in page.sections_with_headings() {
         writeln!(html.out, "<section>")?;
         if let Some(heading) = heading {
             writeln!(html.out, "<h2>{heading}</h2>")?;
         }
-        html.write_blocks(&section.blocks)?;
+        match section.blocks.as_slice() {
+            [Block::Findings(items)] if is_audit => html.write_folded_findings(items)?,
+            blocks => html.write_blocks(blocks)?,
+        }
         writeln!(html.out, "</section>")?;
         if let Some(picture) = picture.take() {
             writeln!(html.out, "<section class=\"picture\">\n{}</section>", picture.html(markup))?;
         }
     }
     writeln!(html.out, "</body>\n</html>")
+}
+
+/// Returns blocks as HTML, for a picture that contains some.
+pub(super) fn blocks_to_html(markup: Markup, blocks: &[Block]) -> String {
+    let mut bytes = Vec::new();
+    // Writing to a vector cannot fail.
+    let _ = HtmlWriter { markup, headers: true, out: &mut bytes }.write_blocks(blocks);
+    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 /// Puts problems first: findings move above the tables, and checklists to the end.
@@ -193,6 +210,15 @@ impl HtmlWriter<'_> {
             }
         }
         Ok(())
+    }
+
+    fn write_folded_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
+        writeln!(
+            self.out,
+            "<details class=\"more\"><summary>The evidence for each risk</summary>"
+        )?;
+        self.write_findings(items)?;
+        writeln!(self.out, "</details>")
     }
 
     /// Writes a finding. An `info` finding without a location starts collapsed.

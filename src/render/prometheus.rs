@@ -9,6 +9,7 @@ use std::io::{self, Write};
 
 use jiff::Timestamp;
 
+use crate::document::audit::Audit;
 use crate::document::codes::Code;
 use crate::document::each::PerNodePreflights;
 use crate::document::finding::{Finding, Severity, Verdict};
@@ -110,6 +111,36 @@ pub(crate) fn failure_metrics(doc: &NodeFailures) -> Vec<Gauge> {
 fn failure_series(row: &FailureSummary, value: i64) -> Series {
     let label = if row.zone.is_some() { "zone" } else { "node" };
     Series { labels: vec![(label, row.name().to_owned())], value }
+}
+
+/// Returns the metrics for `audit`.
+pub(crate) fn audit_metrics(doc: &Audit) -> Vec<Gauge> {
+    let events = ["drain", "rollout", "nodeFailure"].into_iter().enumerate();
+    let counts = events.flat_map(|(column, event)| {
+        [Verdict::Safe, Verdict::AtRisk, Verdict::Unknown, Verdict::Unsafe].map(|verdict| {
+            let rows = doc.workloads.iter().filter(|row| row.cells[column].verdict() == verdict);
+            let value = i64::try_from(rows.count()).unwrap_or(i64::MAX);
+            Series { value, ..unit_series([("event", event), ("verdict", verdict.as_str())]) }
+        })
+    });
+    vec![
+        Gauge {
+            name: "gpustack_ha_audit_verdict",
+            help: "Verdict of audit, as a label.",
+            series: vec![unit_series([("verdict", doc.verdict.as_str())])],
+        },
+        Gauge {
+            name: "gpustack_ha_audit_workloads",
+            help: "How many workloads have this verdict in this kind of event.",
+            series: counts.collect(),
+        },
+        Gauge {
+            name: "gpustack_ha_audit_cause",
+            help: "How many objects give audit its verdict for this reason. The labels name the first.",
+            series: cause_series(&doc.findings, |_| Some(doc.verdict)),
+        },
+        read_time_metric("audit", &doc.header),
+    ]
 }
 
 /// Returns the metrics for `stuck`.

@@ -90,7 +90,7 @@ fn all_schemas() -> BTreeMap<&'static str, Schema> {
             "rollout-preflight",
             output_schema::<RolloutPreflight>("RolloutPreflight", "rollout-preflight"),
         ),
-        ("audit", output_schema::<Audit>("Audit", "audit")),
+        ("audit", comparable_output_schema::<Audit>("Audit", "audit")),
         ("stuck", output_schema::<StuckNodes>("StuckNodes", "stuck")),
         ("values-lint", output_schema::<ValuesLint>("ValuesLint", "values lint")),
         ("verify", comparable_output_schema::<Verification>("Verification", "verify")),

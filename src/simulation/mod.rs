@@ -2,7 +2,7 @@
 //!
 //! [`eviction`] is the engine of drains and node failures, and [`rollout`] that of rollouts. Both
 //! run several times, and report the [`frequency`] of each result. [`apply`] changes a snapshot and
-//! lets these engines settle it. [`extra_pod`] decides which workloads may get another pod.
+//! lets these engines settle it.
 
 pub(crate) mod apply;
 pub mod eviction;

@@ -26,5 +26,9 @@ cases:
     {ask: [audit, deployment/shop, -n, team], verdict: at-risk, exit: 1, document: {/fixes/0/text: spread shop over nodes}}
   a namespace without problems is safe:
     {ask: [audit, -n, other], verdict: safe, exit: 0, document: {/fixes: []}}
+  an outage blocks nothing:
+    {ask: [audit, --fail-on, blocked], verdict: at-risk, exit: 0, findings: [single-replica]}
+  by-design accepts no other outage:
+    {ask: [audit, -n, team, --accept, by-design], verdict: at-risk, exit: 1, findings: [single-replica]}
   a mistyped namespace does not pass:
     {ask: [audit, -n, taem], exit: 2, says: namespace taem has no workload}

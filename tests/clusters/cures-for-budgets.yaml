@@ -18,7 +18,9 @@ cases:
     shows: [kubectl patch pdb index -n search]
   an integer minimum gets another replica in the audit:
     {ask: [audit, -n, shop], verdict: unsafe, exit: 1, document: {/risks/0/cause: pdb-blocks-drain}, shows: [kubectl scale deployment/web -n shop --replicas=3]}
-  and the same in pdb:
+  the audit's gate sees the blocked drain:
+    {ask: [audit, -n, shop, --fail-on, blocked], verdict: unsafe, exit: 1, findings: [pdb-blocks-drain]}
+  pdb advises the same replica:
     {ask: [pdb, -n, shop], verdict: unsafe, exit: 0, findings: [pdb-never-allows], shows: [kubectl scale deployment/web -n shop --replicas=3]}
   a broker that is down is repaired before another restarts:
     {ask: [n6], verdict: unsafe, outcome: hangs, exit: 1, document: {/risks/0/cause: pdb-blocks-drain}, shows: [repair bus-kafka-0], hides: [manual-rolling-update]}

@@ -22,6 +22,8 @@ cases:
     {ask: [rollout-preflight, deployment/grafana, -n, app], verdict: unsafe, exit: 1, document: {/risks/0/cause: rollout-stalls}, shows: [save the data of claim dashboards], hides: [add a node]}
   an operator's strategy is set in its resource:
     {ask: [rollout-preflight, deployment/chat, -n, models], verdict: unsafe, exit: 1, document: {/risks/0/cause: rollout-stalls}, shows: [InferenceService/chat], hides: [kubectl patch]}
+  a stalled rollout blocks the audit's gate:
+    {ask: [audit, deployment/chat, -n, models, --fail-on, blocked], verdict: unsafe, exit: 1, findings: [rollout-stalls]}
   without nodes nothing calls for Recreate:
     {ask: [audit, -n, ai], without: [Node], verdict: unknown, exit: 3, document: {/fixes: []}, hides: [use Recreate]}
 ---

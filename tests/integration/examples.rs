@@ -73,6 +73,9 @@ const DETAIL_INDENT: &str = "         ";
 /// Maximum line width of an example.
 const WIDTH: usize = 100;
 
+/// Maximum line width of a command in an example.
+const MAX_COMMAND_WIDTH: usize = 120;
+
 fn run_on_recording(command: &str, cluster: &str) -> Value {
     let arguments: &[&str] = match command {
         "drain-preflight" => &["n1"],
@@ -145,7 +148,10 @@ fn format_example(finding: &Value) -> String {
             command = command.replace(" -p ", &format!(" -p \\\n{:16}", ""));
             command = command.replace(" && ", &format!(" &&\n{:16}", ""));
         }
-        shown.push_str(&command);
+        // A command with a long patch is left out, because it cannot be wrapped.
+        if command.lines().all(|line| line.len() <= MAX_COMMAND_WIDTH) {
+            shown.push_str(&command);
+        }
     }
     if !text("/consequence").is_empty() {
         shown.push_str(&wrap_with_label(

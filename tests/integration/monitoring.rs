@@ -200,10 +200,40 @@ fn metrics_name_verdict_outcome_and_cause_of_each_node() {
     let text = stdout_of(&run_on_file(&["verify"], BLOCKING_PDB_EXAMPLE, &["-o", "prometheus"]));
     assert!(text.contains("gpustack_ha_verify_survives_any_node 1"), "{text}");
     assert!(text.contains(r#"gpustack_ha_verify_cause{code="pdb-never-allows","#), "{text}");
+    let text = stdout_of(&run_on_file(&["audit"], BLOCKING_PDB_EXAMPLE, &["-o", "prometheus"]));
+    assert!(text.contains(r#"gpustack_ha_audit_verdict{verdict="unsafe"} 1"#), "{text}");
+    assert!(
+        text.contains(r#"gpustack_ha_audit_workloads{event="drain",verdict="unsafe"} 1"#),
+        "{text}"
+    );
     for command in [&["drain-preflight", "cp-1"][..], &["pdb"]] {
         let text = stderr_of(&run_on_file(command, BLOCKING_PDB_EXAMPLE, &["-o", "prometheus"]));
         assert!(text.contains("no metrics"), "{text}");
     }
+}
+
+#[test]
+fn audit_fails_only_on_what_is_new() {
+    let exit = |example| {
+        let since = ["--since", HA_EXAMPLE, "--fail-on", "new"];
+        run_on_file(&["audit"], example, &since).status.code()
+    };
+    assert_eq!([exit(HA_EXAMPLE), exit(BLOCKING_PDB_EXAMPLE)], [Some(0), Some(1)]);
+}
+
+#[test]
+fn the_example_passes_the_audit_with_its_one_cure() {
+    let audit =
+        |flags: &[&str]| run_on_file(&["audit", "--accept", "by-design"], HA_EXAMPLE, flags);
+    let document: Value = serde_json::from_slice(&audit(&["-o", "json"]).stdout).unwrap();
+    let [risk] = document["risks"].as_array().unwrap().as_slice() else {
+        panic!("{}", document["risks"])
+    };
+    assert_eq!(risk["cause"], "rollout-breaks-spread");
+    let cure = ["--with", risk["cure"]["commands"][0].as_str().unwrap()];
+    assert_eq!(audit(&cure).status.code(), Some(0));
+    let text = stdout_of(&run_on_file(&["audit"], HA_EXAMPLE, &cure));
+    assert!(text.contains("Nothing is left to fix") && text.contains("by-design"), "{text}");
 }
 
 #[test]

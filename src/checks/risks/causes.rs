@@ -8,10 +8,8 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
-use crate::document::harm::HarmClass;
 use crate::document::risk::Cause;
 use crate::fixes::{FixContext, exemption, lasting};
-use crate::gpustack::components::ComponentId;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -91,6 +89,7 @@ pub(crate) fn problem(snapshot: &Snapshot, event: EventInfo<'_>, mut finding: Fi
         message: finding.message.clone(),
         subject: subject(snapshot, &finding).or(own).unwrap_or_else(|| finding.object.clone()),
         cause: own_cause(&finding).unwrap_or(Cause::Other(finding.code)),
+        blocks: finding.code == Code::RolloutStalls,
         culprits: Vec::new(),
         finding: Box::new(finding),
     }
@@ -169,18 +168,12 @@ fn cause_of_outage(snapshot: &Snapshot, event: EventInfo<'_>, problem: &Problem)
     let is_single =
         workloads::desired_replicas(snapshot, &key).map_or(pods.len() == 1, |it| it == 1);
     if event.kind == EventKind::Rollout {
-        let deployment = snapshot.deployments.find(&key.namespace, &key.name);
-        let is_worker =
-            deployment.and_then(ComponentId::from_deployment) == Some(ComponentId::Worker);
         let stays_single = || {
             key.kind == WorkloadKind::StatefulSet
                 || lasting::more_replicas(FixContext::new(snapshot, None), &key).is_err()
         };
         return match workloads::pod_template(snapshot, &key) {
             None => Cause::Other(problem.code),
-            _ if is_worker && problem.finding.harm.class < HarmClass::NeedsAction => {
-                Cause::WorkerRollout
-            }
             _ if is_single && stays_single() => Cause::OneReplica,
             _ => Cause::RolloutStrategy,
         };

@@ -185,10 +185,21 @@ impl<'a> Assessment<'a> {
             .with_consequence(consequence)
             .with_remedy(remedy);
         Some(Finding {
-            cause: rollout.deleted_by.map(|_| Cause::Other(Code::SingleReplica)),
+            cause: match rollout.deleted_by {
+                Some(_) => Some(Cause::Other(Code::SingleReplica)),
+                None => self.intended_cause(rollout, predicted).filter(|_| ends),
+            },
             harm: Harm::of_outage(impact.role.importance(backend), ends, duration),
             ..finding
         })
+    }
+
+    /// Returns the cause of an outage that GPUStack's chart intends.
+    fn intended_cause(&self, rollout: &Rollout, predicted: &Predicted) -> Option<Cause> {
+        let Workload::Deployment(deployment) = &rollout.workload else { return None };
+        let is_worker = ComponentId::from_deployment(deployment) == Some(ComponentId::Worker);
+        (is_worker && predicted.strategy == Strategy::Recreate && rollout.deleted_by.is_none())
+            .then_some(Cause::WorkerRollout)
     }
 
     /// Returns a rolling update that keeps a Deployment up, if its pods may overlap.
@@ -207,7 +218,7 @@ impl<'a> Assessment<'a> {
 
     fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
         Remedy::new(match self.fixes().component(key) {
-            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict".to_owned(),
+            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable, and use --accept by-design. The chart uses Recreate because two versions of its API conflict".to_owned(),
             _ => format!("roll it out when an outage is acceptable, and use --accept {}", code.as_str()),
         })
     }
@@ -251,7 +262,10 @@ impl<'a> Assessment<'a> {
         let duration =
             self.downtime(rollout, predicted).filter(|_| service.lasts == Frequency::Never);
         let when = self.describe_downtime(rollout, predicted, service.lasts);
-        self.backend_findings(&rollout.key(), service, duration, &when)
+        let cause =
+            self.intended_cause(rollout, predicted).filter(|_| service.lasts == Frequency::Never);
+        let findings = self.backend_findings(&rollout.key(), service, duration, &when);
+        findings.into_iter().map(|it| Finding { cause, ..it }).collect()
     }
 
     /// Reports the callers of a Service that `key` serves. `when` says how long they are down.

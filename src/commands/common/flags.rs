@@ -6,6 +6,7 @@ use std::time::Duration;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 
+use crate::document::accepted::BY_DESIGN;
 use crate::document::accepted::{AcceptRule, Target};
 use crate::document::codes::Code;
 
@@ -276,6 +277,9 @@ impl ViewFlags {
 /// # Errors
 /// Fails if the code is unknown or cannot be accepted, or if the name is empty.
 pub(crate) fn parse_accept(text: &str) -> Result<AcceptRule, String> {
+    if text == BY_DESIGN {
+        return Ok(AcceptRule::ByDesign);
+    }
     let (code, name) = match text.split_once('=') {
         Some((code, name)) => (code, Some(name.to_owned())),
         None => (text, None),
@@ -287,7 +291,7 @@ pub(crate) fn parse_accept(text: &str) -> Result<AcceptRule, String> {
     if name.as_ref().is_some_and(String::is_empty) {
         return Err("a name is missing after `=`".to_owned());
     }
-    Ok(AcceptRule { code, target: name.map_or(Target::All, Target::Name) })
+    Ok(AcceptRule::Code { code, target: name.map_or(Target::All, Target::Name) })
 }
 
 /// Parses a finding code.

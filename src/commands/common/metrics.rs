@@ -53,7 +53,7 @@ pub(crate) async fn deliver(
 
 /// Builds the error for a command that has no metrics.
 pub(crate) fn no_metrics_error() -> Failure {
-    let hint = "ask `drain-preflight --each`, `verify` or `stuck`".to_owned();
+    let hint = "ask `audit`, `drain-preflight --each`, `verify` or `stuck`".to_owned();
     Failure::usage("there are no metrics of this", Some(hint))
 }
 

@@ -12,6 +12,7 @@ use crate::cluster::input_error::InputError;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Snapshot};
 use crate::document::accepted::AcceptRule;
+use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::BLOCKING_CODES;
@@ -270,7 +271,11 @@ fn blocked_exit_code(blocked: bool, verdict: Verdict, findings: Option<&[Finding
     let mut findings = findings.into_iter().flatten();
     let causes = findings
         .clone()
-        .filter(|it| BLOCKING_CODES.contains(&it.code) && it.severity > Severity::Info);
+        .filter(|it| {
+            BLOCKING_CODES.contains(&it.code)
+                || matches!(it.code, Code::RolloutStalls | Code::RolloutRejected)
+        })
+        .filter(|it| it.severity > Severity::Info);
     let all_accepted = causes.map(|cause| cause.accepted).min() == Some(true);
     match verdict {
         Verdict::Unknown => 3,

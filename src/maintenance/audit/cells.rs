@@ -238,7 +238,7 @@ impl<'a> CellTable<'a> {
 
     /// Returns the rows, worst first.
     pub(super) fn into_rows(self) -> Vec<WorkloadAudit> {
-        let mut rows = Vec::from_iter(self.rows);
+        let (snapshot, mut rows) = (self.residents.snapshot, Vec::from_iter(self.rows));
         rows.sort_by_cached_key(|(_, cells)| {
             let mut grades = cells.each_ref().map(|cell| {
                 // A rollout that an operator runs ranks below every problem.
@@ -252,7 +252,11 @@ impl<'a> CellTable<'a> {
             let [drain, rollout, node_failure] = cells.each_ref().map(AuditCell::verdict);
             let ObjectRef { kind, namespace, name } = object;
             let namespace = namespace.unwrap_or_default();
-            WorkloadAudit { kind, namespace, name, drain, rollout, node_failure, cells }
+            let set =
+                snapshot.replica_sets.find(&namespace, &name).filter(|_| kind == "ReplicaSet");
+            let title =
+                set.and_then(|it| it.metadata.controller()).map_or(&name, |it| &it.name).clone();
+            WorkloadAudit { title, kind, namespace, name, drain, rollout, node_failure, cells }
         });
         rows.collect()
     }

@@ -13,6 +13,7 @@ use crate::document::audit::{EventKind, Problem};
 use crate::document::coverage::Unsettled;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::harm::HarmClass;
+use crate::document::outcome::BLOCKING_CODES;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::maintenance::independent::evaluate_each;
@@ -98,7 +99,13 @@ impl Evaluator<'_> {
                 let request = DrainRequest { nodes, ..self.drain.clone() };
                 let summary =
                     preflight::summarize_drain_with(baseline, &installations, &request, effort);
-                (problems(snapshot, event, summary.findings), summary.unsettled)
+                let (drain, mut all) =
+                    (&summary.drain, problems(snapshot, event, summary.findings));
+                for problem in all.iter_mut().filter(|_| drain.outcome.may_block(drain.certainty)) {
+                    problem.blocks = BLOCKING_CODES.contains(&problem.code)
+                        || drain.is_caused_by(&problem.finding);
+                }
+                (all, summary.unsettled)
             }
         });
         let mut results = Vec::from_iter(of_nodes.into_iter().cloned().zip(results));

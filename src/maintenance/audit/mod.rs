@@ -71,17 +71,18 @@ pub(crate) fn assess(
     let conclude = |gaps: &BTreeSet<Gap>, about: &ObjectRef| {
         results::finalize_findings(Vec::new(), gaps, about, evaluator.options)
     };
-    let mut unchecked =
-        vec![unread, conclude(&table.gaps(), &object_ref("Cluster", "", "cluster"))];
+    let of_cluster = conclude(&table.gaps(), &object_ref("Cluster", "", "cluster"));
+    let mut unchecked = vec![(EventKind::Rollout, unread), (EventKind::Drain, of_cluster)];
     for (event, problems) in &outcomes {
         problems.iter().for_each(|problem| table.add_problem(event, problem));
         if let Some(open) = questions.get(event) {
             let mut conclusion = conclude(&table.add_gaps(event, problems, open), &event.object());
             conclusion.findings.iter_mut().for_each(|it| it.node = event.node().cloned());
-            unchecked.push(conclusion);
+            unchecked.push((event.kind(), conclusion));
         }
     }
-    let not_assessed = BTreeSet::from_iter(unchecked.iter().flat_map(|it| it.not_assessed.clone()));
+    let not_assessed =
+        BTreeSet::from_iter(unchecked.iter().flat_map(|(_, it)| it.not_assessed.clone()));
     let by_event = outcomes
         .iter()
         .map(|(event, all)| Vec::from_iter(all.iter().filter(|it| counts(event, it))));
@@ -98,10 +99,12 @@ pub(crate) fn assess(
     });
     let problems = Vec::from_iter(by_event.iter().flatten().copied());
     let mut findings = Vec::from_iter(problems.iter().map(|it| (*it.finding).clone()));
-    let gaps = Vec::from_iter(unchecked.into_iter().flat_map(|conclusion| conclusion.findings));
     let (mut risks, mut fixes) = (Vec::new(), Vec::new());
     if !scope.skips_fixes {
-        let unread = causes::problems_by_node(snapshot, EventKind::Drain, &gaps);
+        let unread = unchecked
+            .iter()
+            .flat_map(|(kind, it)| causes::problems_by_node(snapshot, *kind, &it.findings));
+        let unread = Vec::from_iter(unread);
         let all = Vec::from_iter(problems.iter().copied().chain(&unread));
         let found = cures::find(&mut prover, &all, MANY_EVENTS);
         (risks, fixes) = (found.risks, fix_list::build(&prover, found.fixes));
@@ -111,7 +114,7 @@ pub(crate) fn assess(
         findings.extend(notes.iter().filter_map(Risk::lead).cloned());
         risks.extend(notes);
     }
-    findings.extend(gaps);
+    findings.extend(unchecked.into_iter().flat_map(|(_, it)| it.findings));
     results::sort_findings(&mut findings);
 
     let is_prevented = |it: &Problem| {
@@ -126,6 +129,7 @@ pub(crate) fn assess(
     Audit {
         header: results::build_header("Audit", snapshot, evaluator.install),
         verdict: Verdict::from_findings(&findings),
+        is_blocked: problems.iter().any(|it| it.blocks && it.finding.affects_verdict()),
         helm_values: fix_list::merge_values(&fixes),
         risks,
         workloads: table.into_rows(),

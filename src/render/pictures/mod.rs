@@ -4,6 +4,7 @@
 //! with the classes in `pictures.css`. A picture only arranges what the document says. Where the
 //! simulation leaves several outcomes open, it shows all of them or their range.
 
+pub(crate) mod audit;
 pub(crate) mod grid;
 pub(crate) mod moves;
 pub(crate) mod steps;
@@ -15,6 +16,7 @@ use crate::render::markup::Markup;
 /// The picture of a command's result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Picture {
+    Audit(audit::AuditPicture),
     Grid(grid::Grid),
     Moves(moves::Moves),
     Tiles(tiles::Tiles),
@@ -26,6 +28,7 @@ impl Picture {
     /// Returns the picture as HTML.
     pub(super) fn html(&self, markup: Markup) -> String {
         match self {
+            Self::Audit(audit) => audit.html(markup),
             Self::Grid(grid) => grid.html(markup),
             Self::Moves(moves) => moves.html(markup),
             Self::Tiles(tiles) => tiles.html(markup),
