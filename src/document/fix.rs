@@ -83,7 +83,7 @@ impl Cost {
 pub struct Fix {
     /// The change in words, such as `run 2 replicas of web`.
     pub text: String,
-    /// The same for several workloads, whose names follow it: `run another replica of`.
+    /// The text that precedes the names of several workloads, such as `run another replica of`.
     pub plural: &'static str,
     /// The kind of change in two or three words, for a table.
     pub label: &'static str,
@@ -97,7 +97,7 @@ pub struct Fix {
     pub stand_in: Option<Vec<PlanAction>>,
     /// The change as GPUStack's Helm values, each written as `KEY: VALUE`.
     pub values: Vec<String>,
-    /// The same for the chart of GPUStack's server, if that is a release of its own.
+    /// The change as a Helm value of the GPUStack server, if it has a separate release.
     pub server_value: Option<String>,
     pub costs: Vec<Cost>,
 }
