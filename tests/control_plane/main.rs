@@ -228,7 +228,7 @@ fn state_trial(file: &Path) -> Result<(), Failed> {
     if observe_only() || std::env::var_os("VERBOSE").is_some() {
         println!("{output}");
     }
-    if passed { Ok(()) } else { Err(Failed::from(output)) }
+    if passed { Ok(()) } else { Err(outcome::failure(&output)) }
 }
 
 /// Runs the state generated from `seed`. Its file and its result are kept in `target/random/`
@@ -251,7 +251,7 @@ fn random_trial(seed: u64, results: &accuracy::Results) -> Result<(), Failed> {
         return Ok(());
     }
     fs::write(file.with_extension("log"), &output).map_err(|error| error.to_string())?;
-    if passed { Ok(()) } else { Err(Failed::from(output)) }
+    if passed { Ok(()) } else { Err(outcome::failure(&output)) }
 }
 
 /// Returns whether to skip the preflight and only print and check the real drain.

@@ -58,6 +58,13 @@ impl Problems {
     }
 }
 
+/// Builds a trial's failure. Its problems come first, because a CI log may cut a long output.
+pub fn failure(output: &str) -> Failed {
+    let start = ["HARNESS: ", "WRONG: "].iter().filter_map(|it| output.find(it)).min();
+    let (log, problems) = output.split_at(start.unwrap_or(0));
+    Failed::from(format!("{problems}\n{log}"))
+}
+
 /// Ends the trial because of the plugin. A panic would count as a harness failure.
 pub fn exit_with_wrong_result(problem: String) -> ! {
     Problems::from_plugin(vec![problem]).exit()

@@ -161,8 +161,11 @@ fn without_commands(mut document: Value) -> Value {
         }
     }
     if has_plan {
-        // This field describes the commands.
+        // These fields describe the commands.
         document["headline"]["todo"].take();
+        for risk in document["risks"].as_array_mut().into_iter().flatten() {
+            risk["cure"].take();
+        }
     }
     document["noWayOut"].take();
     document
