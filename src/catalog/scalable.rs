@@ -48,7 +48,8 @@ pub(crate) fn proportional_autoscaler<'a>(
     snapshot: &'a Snapshot,
     key: &WorkloadKey,
 ) -> Option<&'a str> {
-    snapshot.deployments.loaded_in_namespace(&key.namespace).iter().find_map(|deployment| {
+    let all = snapshot.deployments.cached_filter(|it| flag_value(it, None, "target").is_some());
+    all.filter(|it| *it.metadata.namespace == key.namespace).find_map(|deployment| {
         let target = flag_value(deployment, None, "target")?;
         let config_map = flag_value(deployment, None, "configmap");
         config_map.filter(|_| target.eq_ignore_ascii_case(&key.kubectl_ref()))

@@ -8,6 +8,7 @@ use std::sync::{Arc, OnceLock};
 use foldhash::HashMap;
 
 use super::coverage::{NotRead, NotReadReason, Scope};
+use super::filter_cache::FilterCache;
 use super::kinds::Kind;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
@@ -112,11 +113,15 @@ pub(super) struct ListingStorage<T> {
     pub(super) by_node: OnceLock<HashMap<Shared<String>, Vec<u32>>>,
     /// Indexes by the hash of namespace and name. Built on first use.
     by_key: OnceLock<HashMap<u64, u32>>,
+    /// Indexes of controlled objects, sorted by namespace and controller name. Built on first use.
+    by_controller: OnceLock<Vec<u32>>,
+    filters: FilterCache,
 }
 
 impl<T> ListingStorage<T> {
     fn new(items: Vec<T>, coverage: BTreeMap<Scope, Result<(), NotRead>>) -> Self {
-        Self { items, coverage, by_node: OnceLock::new(), by_key: OnceLock::new() }
+        let (by_node, by_key, by_controller, filters) = Default::default();
+        Self { items, coverage, by_node, by_key, by_controller, filters }
     }
 }
 
@@ -135,6 +140,8 @@ impl<T: Object> Listing<T> {
         let storage = Arc::make_mut(&mut self.storage);
         storage.by_node.take();
         storage.by_key.take();
+        storage.filters = FilterCache::default();
+        storage.by_controller.take();
         &mut storage.items
     }
 
@@ -265,6 +272,30 @@ impl<T: Object> Listing<T> {
             self.storage.items.partition_point(|item| item.meta().namespace.as_str() <= namespace);
         start..end
     }
+
+    /// Returns the indexes of the stored objects whose controller is called `name`, or has a name
+    /// that starts with `name` and a hyphen, like the ReplicaSets of a Deployment.
+    pub(super) fn indexes_by_controller(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> impl Iterator<Item = usize> + use<'_, T> {
+        let key = |index: &u32| controller_key(&self.storage.items[*index as usize]);
+        let sorted = self.storage.by_controller.get_or_init(|| {
+            let all = (0..).take(self.storage.items.len());
+            let mut controlled = Vec::from_iter(all.filter(|it| key(it).is_some()));
+            controlled.sort_by_key(key);
+            controlled
+        });
+        let start = |name: &str| sorted.partition_point(|it| key(it) < Some((namespace, name)));
+        // In ASCII, the dot follows the hyphen.
+        let [same, after, from, to] = ["", "\0", "-", "."].map(|it| start(&format!("{name}{it}")));
+        sorted[same..after].iter().chain(&sorted[from..to]).map(|it| *it as usize)
+    }
+}
+
+fn controller_key<T: Object>(object: &T) -> Option<(&str, &str)> {
+    Some((&object.meta().namespace, &object.meta().controller()?.name))
 }
 
 impl<T: CopyOnWrite> Listing<T> {
@@ -274,8 +305,15 @@ impl<T: CopyOnWrite> Listing<T> {
         for object in new {
             match self.storage.items.binary_search_by(|item| sort_key(item).cmp(&sort_key(&object)))
             {
-                // The key is unchanged, so the order and the lookup indexes stay valid.
-                Ok(index) => Arc::make_mut(&mut self.storage).items[index] = object,
+                // The key is unchanged, so the order and the index by key stay valid.
+                Ok(index) => {
+                    let storage = Arc::make_mut(&mut self.storage);
+                    if controller_key(&storage.items[index]) != controller_key(&object) {
+                        storage.by_controller.take();
+                    }
+                    storage.filters = FilterCache::default();
+                    storage.items[index] = object;
+                }
                 Err(_) => added.push(object),
             }
         }
@@ -283,6 +321,24 @@ impl<T: CopyOnWrite> Listing<T> {
             self.items_mut().extend(added);
             self.sort_and_dedup();
         }
+    }
+
+    /// Returns the objects that match a filter, which runs only once for the listing and its clones.
+    pub(crate) fn cached_filter<F: Fn(&T) -> bool + 'static>(
+        &self,
+        filter: F,
+    ) -> impl Iterator<Item = &T> + use<'_, T, F> {
+        let indexes = self.storage.filters.get(&self.storage.items, filter);
+        (0..indexes.len()).map(move |at| &self.storage.items[indexes[at]])
+    }
+
+    /// Returns a superset of the objects whose controller has this name.
+    pub(crate) fn maybe_controlled_by(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> impl Iterator<Item = &T> + use<'_, T> {
+        self.indexes_by_controller(namespace, name).map(|index| &self.storage.items[index])
     }
 
     /// Inserts an object, replacing any with the same namespace and name.

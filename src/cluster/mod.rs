@@ -16,6 +16,7 @@ pub mod connect;
 mod coverage;
 pub(crate) mod dry_run_results;
 pub mod files;
+mod filter_cache;
 pub(crate) mod ids;
 pub(crate) mod input_error;
 pub mod kinds;

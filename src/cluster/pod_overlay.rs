@@ -1,6 +1,7 @@
 //! Replacement pods, stored on top of the pods that were read.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Arc;
 
 use rpds::HashTrieMapSync;
@@ -38,6 +39,14 @@ fn arena_push<T>(arena: &boxcar::Vec<T>, new: T) -> u32 {
 }
 
 impl PodOverlay {
+    /// Returns the indexes in a range whose pods were replaced.
+    pub(super) fn indexes_in(&self, range: Range<usize>) -> impl Iterator<Item = usize> {
+        let blocks = self.blocks.iter().enumerate().take(range.end.div_ceil(BLOCK_SIZE));
+        let used = blocks.skip(range.start / BLOCK_SIZE).filter(|(_, number)| **number != 0);
+        let indexes = used.flat_map(|(block, _)| block * BLOCK_SIZE..(block + 1) * BLOCK_SIZE);
+        indexes.filter(move |index| range.contains(index) && self.get(*index).is_some())
+    }
+
     pub(super) fn get(&self, index: usize) -> Option<&Pod> {
         let block = arena_get(&self.block_arena, *self.blocks.get(index / BLOCK_SIZE)?)?;
         arena_get(&self.pods, block[index % BLOCK_SIZE])

@@ -80,6 +80,21 @@ impl Listing<Pod> {
         self.slice(self.namespace_range(namespace))
     }
 
+    /// Returns a superset of the pods whose controller has one of these names, or such a name
+    /// followed by a hyphen. The pods are in order.
+    pub(crate) fn maybe_controlled_by(
+        &self,
+        namespace: &str,
+        names: &[&str],
+    ) -> impl Iterator<Item = &Pod> + use<'_> {
+        let stored = names.iter().flat_map(|it| self.indexes_by_controller(namespace, it));
+        let replaced = self.overlay.indexes_in(self.namespace_range(namespace));
+        let mut indexes = Vec::from_iter(stored.chain(replaced));
+        indexes.sort_unstable();
+        indexes.dedup();
+        indexes.into_iter().map(|index| self.nth(index))
+    }
+
     fn slice(&self, indexes: Range<usize>) -> PodRange<'_> {
         PodRange { all: self, indexes }
     }

@@ -106,7 +106,7 @@ pub(super) fn check_may_overlap<'a>(
         return Err(Blocker::Singleton(harm));
     }
     // Flink's job manager creates pods that name its Deployment as their owner.
-    let pods = snapshot.pods.loaded_in_namespace(namespace).filter(|it| !it.is_finished());
+    let pods = snapshot.pods.maybe_controlled_by(namespace, &[name]).filter(|it| !it.is_finished());
     let mut owners = pods.filter_map(|pod| pod.metadata.controller());
     if deployment.is_some() && owners.any(|it| it.kind == key.kind && it.name == *name) {
         return Err(Blocker::OwnsPods);

@@ -24,8 +24,7 @@ pub(crate) fn pods_of<'a>(
     snapshot: &'a Snapshot,
     key: &'a WorkloadKey,
 ) -> impl Iterator<Item = &'a Pod> {
-    let pods = snapshot.pods.loaded_in_namespace(&key.namespace).filter(|it| !it.is_finished());
-    pods.filter(move |it| workloads::workload_key(snapshot, it).as_ref() == Some(key))
+    workloads::pods_of(snapshot, key).into_iter().filter(|it| !it.is_finished())
 }
 
 /// Returns one more replica: alone, and with a spread in case that two are put on one node.

@@ -122,6 +122,18 @@ fn plan_does_not_scan_the_namespace_for_each_moved_pod() {
 }
 
 #[test]
+fn each_drain_does_not_scan_the_namespace_for_each_finding() {
+    let [small, large] = [30, 120].map(|nodes| {
+        let singles = SingleReplicaCluster { nodes, pods_per_node: 32, pending: 0, cordoned: 0 };
+        let cluster = write_singles(singles);
+        cpu_seconds(preflight_command(0, &["--each"], &cluster), 1)
+    });
+    // Linear growth gives 4, quadratic growth 16.
+    let ratio = large / small;
+    assert!(ratio < 8.0, "four times the nodes take {ratio:.1} times as long");
+}
+
+#[test]
 fn many_pending_pods_do_not_slow_down_a_plan() {
     let plan =
         |cluster, exit_code| cpu_seconds(plugin_command(&PLAN_WITHOUT_ADVICE, &cluster), exit_code);

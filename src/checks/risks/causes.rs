@@ -165,10 +165,6 @@ fn explains_outage(cause: Cause) -> bool {
 fn cause_of_outage(snapshot: &Snapshot, event: EventInfo<'_>, problem: &Problem) -> Cause {
     let key = workload_key(&problem.subject);
     let replicas = workloads::desired_replicas(snapshot, &key);
-    // Finding the pods scans the namespace, so this comes first.
-    if replicas == Some(1) && event.kind != EventKind::Rollout {
-        return Cause::OneReplica;
-    }
     let pods = Vec::from_iter(lasting::pods_of(snapshot, &key));
     let is_single = replicas.map_or(pods.len() == 1, |it| it == 1);
     if event.kind == EventKind::Rollout {

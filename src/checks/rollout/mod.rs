@@ -340,11 +340,9 @@ impl<'a> Assessment<'a> {
     /// Returns the node of each of a workload's Ready pods before the change, which may have scaled
     /// it down since.
     fn ready_pod_nodes_before_change(&self, key: &WorkloadKey) -> Vec<String> {
-        let pods = self.original.pods.loaded_in_namespace(&key.namespace);
+        let pods = workloads::pods_of(self.original, key).into_iter();
         let ready = pods.filter(|pod| pod.is_ready() && self.original.is_pod_running(pod));
-        let own =
-            ready.filter(|pod| workloads::workload_key(self.original, pod).as_ref() == Some(key));
-        own.map(|pod| pod.node_name.to_string()).collect()
+        ready.map(|pod| pod.node_name.to_string()).collect()
     }
 
     fn row(

@@ -164,6 +164,18 @@ pub(crate) fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey
     }
 }
 
+/// Returns the pods that were read of a top-level workload, including those that have finished.
+pub(crate) fn pods_of<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Vec<&'a Pod> {
+    let sets = snapshot.replica_sets.maybe_controlled_by(&key.namespace, &key.name);
+    // A Deployment may adopt a ReplicaSet with any name.
+    let adopted = sets
+        .map(|it| it.metadata.name.as_str())
+        .filter(|it| !it.strip_prefix(key.name.as_str()).is_some_and(|rest| rest.starts_with('-')));
+    let names = Vec::from_iter(adopted.chain([key.name.as_str()]));
+    let pods = snapshot.pods.maybe_controlled_by(&key.namespace, &names);
+    pods.filter(|it| workload_key(snapshot, it).as_ref() == Some(key)).collect()
+}
+
 /// Converts a lookup by name into an owner. An object with a different UID is not the owner.
 fn owner_from_lookup<'a, T: Object>(
     lookup: Result<Option<&'a T>, NotRead>,
@@ -308,6 +320,37 @@ mod tests {
             "{{metadata: {{name: p, namespace: n, ownerReferences: [{owner}]}}}}"
         ))
         .unwrap()
+    }
+
+    #[test]
+    fn pods_of_a_deployment_include_adopted_sets_and_replacements() {
+        let owned = |kind: &str, name: &str, owner_kind: &str, owner: &str| {
+            let version = if kind == "Pod" { "v1" } else { "apps/v1" };
+            format!(
+                "{{apiVersion: {version}, kind: {kind}, metadata: {{name: {name}, namespace: n, \
+                ownerReferences: [{{apiVersion: apps/v1, kind: {owner_kind}, name: {owner}, \
+                controller: true}}]}}}}"
+            )
+        };
+        let mut objects = Vec::from_iter(["web", "web-2"].map(|name| {
+            format!("{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}, namespace: n}}}}")
+        }));
+        for (pod, set, deployment) in
+            [("a", "web-1", "web"), ("b", "old", "web"), ("c", "web-2-1", "web-2")]
+        {
+            objects.push(owned("ReplicaSet", set, "Deployment", deployment));
+            objects.push(owned("Pod", pod, "ReplicaSet", set));
+        }
+        let mut cluster = snapshot(&objects.join("\n---\n"));
+        let names = |cluster: &Snapshot, name: &str| {
+            let pods = pods_of(cluster, &WorkloadKey::new("Deployment", "n", name));
+            String::from_iter(pods.iter().map(|it| it.metadata.name.as_str()))
+        };
+        assert_eq!([names(&cluster, "web"), names(&cluster, "web-2")], ["ab", "c"]);
+        let mut moved = cluster.pods.at(2.into()).clone();
+        "a+".clone_into(&mut moved.metadata.name);
+        cluster.objects.pods.replace_pods([0.into()], vec![(0.into(), moved)]);
+        assert_eq!([names(&cluster, "web"), names(&cluster, "web-2")], ["b", "a+c"]);
     }
 
     #[test]

@@ -5,9 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
-use foldhash::HashMap;
-
-use crate::cluster::ids::{NodeId, PodId};
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Pod, Webhook};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::gap::Gap;
@@ -29,8 +27,6 @@ use super::{daemon_set, revision};
 /// Largest number of other workloads' Pending pods that compete for room.
 const MAX_RIVALS: usize = 200;
 
-type PodsByWorkload = HashMap<WorkloadKey, Vec<PodId>>;
-
 /// A cluster in which rollouts are simulated.
 #[derive(Debug)]
 pub(crate) struct Simulator<'a> {
@@ -48,8 +44,6 @@ pub(crate) struct Simulator<'a> {
     /// Whether only room counts: nodes, ports, volumes and quotas.
     room_only: bool,
     lowest_priority: OnceCell<i64>,
-    /// Cache of pods by namespace and workload.
-    workloads: RefCell<HashMap<String, PodsByWorkload>>,
 }
 
 /// A Service port that the API server calls.
@@ -98,7 +92,7 @@ impl<'a> Simulator<'a> {
                 placement.remove(node, &pod.metadata.namespace, &pod.metadata.name);
             }
         }
-        let (backends, webhooks, pending, lowest_priority, workloads) = Default::default();
+        let (backends, webhooks, pending, lowest_priority) = Default::default();
         Self {
             placement,
             backends,
@@ -108,7 +102,6 @@ impl<'a> Simulator<'a> {
             pending,
             room_only: true,
             lowest_priority,
-            workloads,
         }
     }
 
@@ -123,21 +116,9 @@ impl<'a> Simulator<'a> {
     /// Returns a workload's pods, except those that have finished or are about to be gone.
     pub(crate) fn pods_of(&self, key: &WorkloadKey) -> Vec<&'a Pod> {
         let snapshot = self.placement.snapshot();
-        let mut cache = self.workloads.borrow_mut();
-        let by_workload = cache.entry(key.namespace.clone()).or_insert_with(|| {
-            let mut by_workload = PodsByWorkload::default();
-            for id in snapshot.pods.loaded_in_namespace(&key.namespace).ids() {
-                let pod = snapshot.pods.at(id);
-                if let Some(key) = workloads::workload_key(snapshot, pod)
-                    && !pod.is_finished()
-                    && !is_leaving(snapshot, pod)
-                {
-                    by_workload.entry(key).or_default().push(id);
-                }
-            }
-            by_workload
-        });
-        by_workload.get(key).into_iter().flatten().map(|id| snapshot.pods.at(*id)).collect()
+        let mut pods = workloads::pods_of(snapshot, key);
+        pods.retain(|pod| !pod.is_finished() && !is_leaving(snapshot, pod));
+        pods
     }
 }
 
