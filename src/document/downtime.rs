@@ -1,12 +1,10 @@
 //! Outages caused by a drain, and how long they last.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use serde::{Serialize, Serializer};
 
 use crate::document::drained_by::{DrainedBy, NODE_PLACEHOLDER};
-use crate::document::finding::ObjectRef;
 use crate::document::harm::{Harm, HarmClass};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize, singular_or_plural,
@@ -117,13 +115,6 @@ impl Downtime {
         Self { length, subject, name, kind, until, harm: Harm { class, downtime: None } }
     }
 
-    /// Returns whether it is the outage of this workload.
-    pub(crate) fn is_of_workload(&self, workload: &ObjectRef) -> bool {
-        let ObjectRef { kind, namespace, name } = workload;
-        let namespace = namespace.as_deref().unwrap_or_default();
-        self.subject.ends_with(&format!("{} {name} ({namespace})", kind.to_lowercase()))
-    }
-
     /// Returns the sort key for its harm. The greater key is the worse.
     pub fn rank(&self) -> impl Ord + use<> {
         // Failing requests rank first, because they affect every team. Otherwise a workload ranks
@@ -137,13 +128,6 @@ impl Downtime {
             self.length,
             harm,
         )
-    }
-
-    /// Returns its length for a table cell, such as `~2m`, or `None` if that is unknown.
-    pub(crate) fn format_short_duration(&self) -> Option<String> {
-        let has_an_end = self.length > OutageLength::UntilReplaced || self.until != UNTIL_REPLACED;
-        let end = has_an_end.then(|| self.until.clone()).filter(|until| !until.is_empty());
-        self.harm.downtime.map(DurationRange::format_short).or(end)
     }
 
     /// Builds the outage of a workload that kubectl leaves without a Ready pod.
@@ -348,28 +332,6 @@ fn unique_names(all: &[&Downtime], with_durations: bool) -> Vec<String> {
     names.collect()
 }
 
-/// Describes the worst of several workloads that go down, and counts the others.
-pub(crate) fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
-    let all = sorted_by_harm(all);
-    let Some((worst, others)) = all.split_first() else { return Vec::new() };
-    let mut distinct = BTreeSet::from_iter(others.iter().map(|down| &down.subject));
-    distinct.remove(&worst.subject);
-    let go = match distinct.iter().all(|subject| is_certainly_down(others, subject)) {
-        true => singular_or_plural(distinct.len(), "goes", "go"),
-        false => "may go",
-    };
-    let more = format!("{} {go} down", pluralize(distinct.len(), "more workload"));
-    let mut clauses = describe_grouped_outages([*worst]);
-    if worst.harm.class.is_data_loss() {
-        clauses.iter_mut().for_each(|clause| clause.push_str(", and loses data"));
-    }
-    clauses.into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
-}
-
-fn is_certainly_down(outages: &[&Downtime], subject: &str) -> bool {
-    outages.iter().any(|down| down.subject == subject && down.kind != OutageKind::MayHaveNoReadyPod)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -398,10 +360,6 @@ mod tests {
         assert_eq!(
             describe_grouped_outages([&web, &unknown, &chat]),
             ["chat (~11m), db and web (~10s) have no Ready pod until a replacement is Ready"]
-        );
-        assert_eq!(
-            describe_worst([&web, &api, &chat, &web]),
-            ["chat has no Ready pod for about 11 min", "2 more workloads go down"]
         );
     }
 

@@ -26,6 +26,16 @@ pub enum Severity {
 }
 
 impl Severity {
+    /// Returns the verdict that a finding of this severity leads to.
+    pub(crate) const fn verdict(self) -> Verdict {
+        match self {
+            Self::Info => Verdict::Safe,
+            Self::AtRisk => Verdict::AtRisk,
+            Self::Unknown => Verdict::Unknown,
+            Self::Unsafe => Verdict::Unsafe,
+        }
+    }
+
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Info => "info",
@@ -74,17 +84,8 @@ pub enum Verdict {
 impl Verdict {
     /// Returns the verdict for the worst finding that was not accepted.
     pub(crate) fn from_findings(findings: &[Finding]) -> Self {
-        match findings
-            .iter()
-            .filter(|finding| !finding.accepted)
-            .map(|finding| finding.severity)
-            .max()
-        {
-            None | Some(Severity::Info) => Self::Safe,
-            Some(Severity::AtRisk) => Self::AtRisk,
-            Some(Severity::Unknown) => Self::Unknown,
-            Some(Severity::Unsafe) => Self::Unsafe,
-        }
+        let open = findings.iter().filter(|finding| !finding.accepted);
+        open.map(|finding| finding.severity).max().map_or(Self::Safe, Severity::verdict)
     }
 
     pub const fn as_str(self) -> &'static str {

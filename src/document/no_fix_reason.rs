@@ -12,9 +12,15 @@ pub struct NoFixReason {
     /// Names of the affected workloads; empty if the reason names its own subject.
     pub workloads: Vec<String>,
     pub why: String,
+    /// Whether it is only the message of a finding, which a page shows anyway.
+    pub repeats_finding: bool,
 }
 
 impl NoFixReason {
+    pub(crate) fn for_workload(name: &str, why: String) -> Self {
+        Self { workloads: vec![name.to_owned()], ..why.into() }
+    }
+
     /// Merges entries that have the same reason.
     pub(crate) fn merge_by_reason<'a>(all: impl Iterator<Item = &'a Self>) -> Vec<Self> {
         let mut groups: Vec<Self> = Vec::new();
@@ -30,7 +36,7 @@ impl NoFixReason {
 
 impl From<String> for NoFixReason {
     fn from(why: String) -> Self {
-        Self { workloads: Vec::new(), why }
+        Self { workloads: Vec::new(), why, repeats_finding: false }
     }
 }
 

@@ -143,11 +143,6 @@ pub(crate) const fn singular_or_plural<'a>(
     if count == 1 { one } else { several }
 }
 
-/// Returns whether the text contains the clause, ignoring case and a final period.
-pub(crate) fn contains_clause(text: &str, clause: &str) -> bool {
-    text.to_lowercase().contains(&clause.trim_end_matches('.').to_lowercase())
-}
-
 /// Formats minutes as `90 min`, or whole hours as `2 h`.
 pub(crate) fn format_minutes(minutes: u64) -> String {
     match minutes {

@@ -19,12 +19,25 @@ pub(crate) const MAX_LISTED_COMMANDS: usize = 8;
 /// Describes what a drain costs apart from downtime: lost work and data, and pods that need manual
 /// action.
 pub(crate) fn describe_non_outage_costs(doc: &DrainPreflight) -> Vec<String> {
+    let others = doc.findings.iter().filter(|finding| is_non_outage_cost(doc, finding));
+    let others = others.take(2).map(|finding| finding.message.clone());
+    let stops = describe_what_stops(doc).map(str::to_owned);
+    stops.into_iter().chain(others).chain(describe_interrupted_jobs(doc)).collect()
+}
+
+/// Says what stops working with a part of GPUStack that goes down.
+pub(crate) fn describe_what_stops(doc: &DrainPreflight) -> Option<&'static str> {
+    doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops)
+}
+
+/// Names the Jobs that start over without counting against the verdict.
+pub(crate) fn describe_interrupted_jobs(doc: &DrainPreflight) -> Option<String> {
     let starts_over = |finding: &&Finding| {
         finding.code == Code::JobInterrupted && finding.severity == Severity::Info
     };
     let jobs =
         Vec::from_iter(doc.findings.iter().filter(starts_over).map(|job| job.object.name.clone()));
-    let jobs = (!jobs.is_empty()).then(|| {
+    (!jobs.is_empty()).then(|| {
         let (job, names) = (
             phrasing::singular_or_plural(jobs.len(), "Job", "Jobs"),
             phrasing::abbreviated_sentence_list(&jobs, phrasing::MAX_LISTED_NAMES),
@@ -33,14 +46,7 @@ pub(crate) fn describe_non_outage_costs(doc: &DrainPreflight) -> Vec<String> {
             "{job} {names} {} interrupted",
             phrasing::singular_or_plural(jobs.len(), "is", "are")
         )
-    });
-    let others = doc
-        .findings
-        .iter()
-        .filter(|finding| is_non_outage_cost(doc, finding))
-        .map(|finding| finding.message.clone());
-    let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
-    stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
+    })
 }
 
 /// Returns whether the finding is a cost that counts against the verdict and is not an outage.

@@ -3,9 +3,9 @@
 use serde::{Serialize, Serializer};
 
 use super::action::{PlanAction, PlanCommand};
-use super::audit::Problem;
+use super::audit::{EventKind, Problem};
 use super::codes::Code;
-use super::finding::{Finding, ObjectRef, Remedy, Severity};
+use super::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use super::fix::{Applicability, Cost, Fix, script_of};
 use super::kubectl::CommandBuilder;
 use super::phrasing::{abbreviated_sentence_list, with_period};
@@ -71,8 +71,76 @@ impl Cause {
             Self::SpreadCountsFailedNode => "spread counts dead node",
             Self::BlockingBudget => "a PDB blocks drains",
             Self::RolloutStrategy | Self::WorkerRollout => "rollouts stop all pods",
-            Self::Other(code) => code.as_str(),
+            Self::Other(code) => title_of_code(code),
         }
+    }
+}
+
+/// Returns the cause that a code names, in a few words.
+const fn title_of_code(code: Code) -> &'static str {
+    match code {
+        Code::WebhookUnserved | Code::ConversionWebhookUnserved => "a webhook is down",
+        Code::WebhookBlocksEviction => "a webhook blocks drains",
+        Code::ApiServiceUnserved => "an API is down",
+        Code::ServiceUnserved | Code::ServiceLosesEndpoints => "a Service is down",
+        Code::LocalTrafficDropped => "requests are dropped",
+        Code::HostPortCollision | Code::SurgePortCollision => "host port is in use",
+        Code::PdbOverlap => "PDBs overlap",
+        Code::PdbStale | Code::PdbStatusUncomputable => "a PDB blocks drains",
+        Code::EvictionBypassesBudget => "a PDB is bypassed",
+        Code::DrainRefused | Code::OrphanedDaemonSetPod => "drains are refused",
+        Code::ReplacementNotCreated => "pod is not created",
+        Code::ReplacementGated => "pod stays gated",
+        Code::ReplacementReturns => "pod returns to the node",
+        Code::ReplacementNotRunning => "pod does not run",
+        Code::ReplacementPreempts => "preempts other pods",
+        Code::ReplicaNeverReady => "stays unready",
+        Code::VolumeDetachWait => "waits for its volume",
+        Code::LeaderWithoutStandby => "has no leader",
+        Code::SingleReplica | Code::FailureOutage => "goes down",
+        Code::FailureStaysDown => "stays down",
+        Code::FailureFewerReplicas => "loses replicas",
+        Code::QuorumLost => "may lose quorum",
+        Code::UnmanagedPod | Code::OrphanedPod => "is not recreated",
+        Code::LocalData => "loses data",
+        Code::StuckTerminating | Code::FinalizerHoldsPod | Code::NodePluginDown => {
+            "stays Terminating"
+        }
+        Code::NodeNotResponding => "a node does not respond",
+        Code::JobInterrupted => "is interrupted",
+        Code::RolloutStalls => "rollouts stall",
+        Code::RolloutRejected => "change is rejected",
+        Code::RolloutSharesVolume => "pods share a volume",
+        Code::RolloutBreaksSpread => "loses its spread",
+        Code::DependencyOutage => "its provider is down",
+        Code::ChangeDeletes => "is deleted",
+        Code::ReplicasLowered => "is scaled down",
+        Code::NotAssessed | Code::ChangeNotSimulated => "not checked",
+        _ => code.as_str(),
+    }
+}
+
+impl Problem {
+    /// Returns the cause as a clause, unless the message of the finding names it.
+    pub(crate) fn reason(&self) -> Option<String> {
+        let it = if self.object == self.subject { "it" } else { &self.subject.name };
+        let is_certain = self.finding.certainty == Certainty::Certain;
+        Some(match self.cause {
+            Cause::OneReplica => format!("{it} has one replica"),
+            Cause::SharedNode => format!("{it} runs all its replicas there"),
+            Cause::NeedsFencing => "nothing confirms that the old pod has stopped".to_owned(),
+            Cause::RolloutStrategy | Cause::WorkerRollout => "all old pods stop first".to_owned(),
+            Cause::NoRoom if self.event == EventKind::NodeFailure => {
+                format!("{it} fits on no other node")
+            }
+            Cause::NoRoom if self.event == EventKind::Drain && self.object == self.subject => {
+                let fits = if is_certain { "fits" } else { "may fit" };
+                format!("its replacement {fits} on no other node")
+            }
+            Cause::VolumePinned => "no other node can use its volume".to_owned(),
+            Cause::SpreadCountsFailedNode => "its spread still counts the failed node".to_owned(),
+            _ => return None,
+        })
     }
 }
 
@@ -174,6 +242,18 @@ impl Cure {
             shown: remedy.command.clone(),
             ..Self::in_words(remedy.text_without_final_punctuation())
         }
+    }
+
+    /// Returns the cure for a remedy that describes a lasting fix, with its costs apart.
+    pub(crate) fn from_lasting_remedy(remedy: &Remedy) -> Option<Self> {
+        let fix = remedy.fix.as_deref()?;
+        let more_values = fix.values.iter().skip(1);
+        Some(Self {
+            values: remedy.values_key.iter().chain(more_values).cloned().collect(),
+            costs: Cost::describe_all(&fix.costs),
+            shown: remedy.command.clone(),
+            ..Self::in_words(fix.describe())
+        })
     }
 
     /// Returns the cure for simulated fixes of one applicability.

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::document::action::PlanCommand;
+use crate::document::codes::Code;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 use crate::document::no_fix_reason::NoFixReason;
@@ -122,6 +123,9 @@ pub struct RemainingPod {
     pub terminating: bool,
     /// What blocks its removal; `null` if nothing does.
     pub why: Option<String>,
+    /// The code of the finding in `why`, if that finding is about the pod itself.
+    #[serde(skip)]
+    pub own_code: Option<Code>,
 }
 
 /// A node whose kubelet does not respond.

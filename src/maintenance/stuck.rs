@@ -300,11 +300,15 @@ fn held_node_row(
     let left = rows
         .map(|row| {
             let pod = snapshot.pods.find(&row.namespace, &row.pod);
+            let stays = !row.action.removes_pod();
+            let cause = finding_that_keeps(row, &drain).filter(|_| stays);
+            let is_own = |it: &&Finding| it.object.kind == "Pod" && it.object.name == row.pod;
             RemainingPod {
                 namespace: row.namespace.clone(),
                 pod: row.pod.clone(),
                 terminating: pod.is_some_and(|pod| pod.metadata.is_terminating()),
-                why: (!row.action.removes_pod()).then(|| why_not_evicted(row, &drain)),
+                why: stays.then(|| cause.map_or(&drain.drain.why, |it| &it.message).clone()),
+                own_code: cause.filter(is_own).map(|it| it.code),
             }
         })
         .collect();
@@ -353,12 +357,11 @@ fn seconds_since_timestamp(since: Option<Timestamp>, now: Option<Timestamp>) -> 
     Some((now?.as_second() - since?.as_second()).max(0))
 }
 
-/// Explains why a pod cannot be evicted, preferring a finding about the pod or one of its PDBs.
-fn why_not_evicted(row: &EvictionRow, drain: &DrainPreflight) -> String {
+/// Returns why a pod cannot be evicted, preferring a finding about the pod or one of its PDBs.
+fn finding_that_keeps<'a>(row: &EvictionRow, drain: &'a DrainPreflight) -> Option<&'a Finding> {
     let own =
         findings_blocking_drain(drain).find(|finding| is_pod_or_its_budget(&finding.object, row));
-    let cause = own.or_else(|| findings_blocking_drain(drain).next());
-    cause.map_or_else(|| drain.drain.why.clone(), |finding| finding.message.clone())
+    own.or_else(|| findings_blocking_drain(drain).next())
 }
 
 /// Returns whether `object` is the row's pod or one of its PDBs.

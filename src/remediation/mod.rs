@@ -43,6 +43,7 @@ use crate::document::drain_plan::{BlockedNode, DrainPlan};
 use crate::document::finding::{
     Certainty, ExtraPod, Finding, Remedy, RemedyTiming, Severity, Verdict,
 };
+use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan;
 use crate::document::plan::Plan;
@@ -109,7 +110,10 @@ fn search_and_attach_plans(
             // None of the supported changes addresses the remaining findings.
             let worst = Finding::most_severe(&document.findings);
             let worst = worst.filter(|finding| finding.severity == Severity::Unsafe);
-            document.no_way_out.extend(worst.map(|finding| finding.message.clone().into()));
+            let reason = worst.map(|finding| NoFixReason::from(finding.message.clone()));
+            document
+                .no_way_out
+                .extend(reason.map(|it| NoFixReason { repeats_finding: true, ..it }));
         }
         return None;
     }

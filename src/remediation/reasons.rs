@@ -44,7 +44,7 @@ fn no_fix_reason(
         }
         Problem::NotRemoved { workload: Some(workload), .. } | Problem::Down(workload, _) => {
             if let Some(why) = why_cannot_scale(search, workload) {
-                return Some(NoFixReason { workloads: vec![workload.name.clone()], why });
+                return Some(NoFixReason::for_workload(&workload.name, why));
             }
             finding_about(evaluation, &workload.name)?.message.clone()
         }
@@ -60,7 +60,7 @@ fn no_fix_reason(
 /// Returns why a workload's toleration of the cordon cannot be removed, if the search tried that.
 fn why_tolerations_stay(search: &Search<'_>, workload: &WorkloadKey) -> Option<NoFixReason> {
     let why = search.impossible.get(&Change::DropCordonToleration(workload.clone()))?;
-    Some(NoFixReason { workloads: vec![workload.name.clone()], why: why.clone() })
+    Some(NoFixReason::for_workload(&workload.name, why.clone()))
 }
 
 /// Returns why one of the PDBs must not be loosened, if it protects work in progress.

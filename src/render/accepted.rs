@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::document::accepted::accepted_findings;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
-use crate::render::page::{RESULT_LABEL, Report, TO_DO_LABEL};
+use crate::render::page::Report;
 
 /// Returns the verdict's label: `accepted` instead of `safe` if any finding was accepted.
 pub(crate) fn verdict_label(verdict: Verdict, accepted: bool) -> &'static str {
@@ -62,14 +62,10 @@ impl<'a, D: Report> OutputDocument<'a, D> {
         let page = document.page(false);
         let headline = page.headline().map(|headline| HeadlineJson {
             text: headline.text.clone(),
-            todo: headline.notes.iter().find(|note| note.label.starts_with(TO_DO_LABEL)).map(
-                |note| {
-                    let result = headline.notes.iter().filter(|note| note.label == RESULT_LABEL);
-                    result.fold(note.text.clone(), |text, note| {
-                        format!("{text} {RESULT_LABEL}: {}", note.text)
-                    })
-                },
-            ),
+            todo: headline.to_do.as_ref().map(|to_do| match &headline.plan {
+                Some(plan) => format!("{} {plan}", to_do.text),
+                None => to_do.text.clone(),
+            }),
         });
         Self { document, headline, accepted }
     }

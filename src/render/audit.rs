@@ -1,51 +1,22 @@
 //! Renders the result of `audit`.
 
 use super::cures;
+use super::risks::{self, effect};
 use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
-use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Severity, Verdict};
-use crate::document::harm::HarmClass;
-use crate::document::outcome::BLOCKING_CODES;
+use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::phrasing::{
-    abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural, with_period,
+    abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural,
 };
 use crate::document::risk::{CureKind, Risk};
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{
-    self, Block, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL,
-};
+use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::terminal::severity_tint;
 
-/// Number of workloads that the table shows without `-o wide`.
-const MAX_ROWS: usize = 4;
-
-/// The longest workload name in the table of risks. A longer one would wrap the row at 80 columns.
-const MAX_NAME_WIDTH: usize = 30;
-
 /// The headings of the sections that the picture of an HTML page replaces.
 pub(super) const PICTURED_SECTIONS: [&str; 3] = ["Risks", "Cures", "Workloads"];
-
-/// Describes what a finding does to its workload, in a few words.
-fn effect(finding: &Finding) -> String {
-    let (certain, possible) = match (finding.code, finding.harm.class, finding.harm.downtime) {
-        (Code::WebhookDeadlock, ..) => ("deadlocks", "may deadlock"),
-        (Code::RolloutStalls, ..) => ("stalls", "may stall"),
-        (Code::RolloutBreaksSpread, ..) => ("loses spread", "may lose spread"),
-        (Code::QuorumLost, ..) => ("may lose quorum", "may lose quorum"),
-        (Code::DependencyOutage, ..) => ("hangs", "may hang"),
-        (Code::JobInterrupted, ..) => ("is interrupted", "may be interrupted"),
-        (code, ..) if BLOCKING_CODES.contains(&code) => ("is blocked", "may be blocked"),
-        (_, class, _) if class.is_data_loss() => ("loses data", "may lose data"),
-        (_, HarmClass::NeedsAction | HarmClass::Cascade, _) => ("stays down", "may stay down"),
-        (_, HarmClass::Degraded, _) => ("loses replicas", "may lose replicas"),
-        (.., Some(time)) => return format!("down {}", time.format_short()),
-        _ => ("goes down", "may go down"),
-    };
-    (if finding.certainty == Certainty::Certain { certain } else { possible }).to_owned()
-}
 
 pub(super) fn cell(cell: &AuditCell) -> Cell {
     match (&cell.worst, cell.verdict()) {
@@ -70,21 +41,16 @@ impl Audit {
         };
         let to_do =
             first.map(|it| it.cure.sentence()).or_else(|| accepted_reminder(&self.findings));
-        let notes = self
-            .describe_counts()
-            .map(Prose::text)
-            .into_iter()
-            .chain(self.describe_operator_rollouts().map(|it| Prose::labelled("Not simulated", it)))
-            .chain(to_do.map(|it| Prose::labelled(TO_DO_LABEL, it)));
-        Headline {
-            verdict: self.verdict,
-            accepted: self.findings.iter().any(|it| it.accepted && it.severity > Severity::Info),
-            is_skipped: self.workloads.is_empty(),
-            text: with_period(&capitalize_clause(&text)),
-            notes: notes
-                .chain(page::describe_source(&self.header, wide).map(Prose::text))
-                .collect(),
-        }
+        let counts = self.describe_counts().map(Prose::text);
+        let rollouts = self.describe_operator_rollouts();
+        let notes =
+            counts.into_iter().chain(rollouts.map(|it| Prose::labelled("Not simulated", it)));
+        let stated = Vec::from_iter(first.and_then(Risk::lead));
+        let result = (self.verdict, &self.findings[..], &self.risks[..]);
+        let headline = risks::headline(result, vec![capitalize_clause(&text)], &stated);
+        Headline { is_skipped: self.workloads.is_empty(), notes: notes.collect(), ..headline }
+            .with_to_do(to_do)
+            .with_source(&self.header, wide)
     }
 
     /// Says what was checked, if nothing was found.
@@ -141,19 +107,21 @@ impl Audit {
     }
 
     fn risk_blocks(&self, wide: bool) -> Vec<Block> {
-        let mut table = Table::new(&["RISK", "WORKLOADS", "CURE"], 3).essential();
+        let mut table = Table::new(&["RISK", "CURE", "WORKLOADS"], 2).limited("risk", wide);
         for (index, risk) in self.risks.iter().enumerate() {
             let name = Cell::new(format!("{} {}", index + 1, risk.cause.title()));
-            let workloads = match risk.workloads.as_slice() {
-                [one] if one.name.len() <= MAX_NAME_WIDTH => one.name.clone(),
-                all => all.len().to_string(),
+            let first = risk.workloads.first().map(|it| it.name.as_str());
+            let workloads = match (first, risk.workloads.len()) {
+                (Some(first), count @ 2..) => format!("{first} +{}", count - 1),
+                (first, _) => first.unwrap_or("-").to_owned(),
             };
             let cells = vec![
                 name.tinted(Some(severity_tint(risk.severity))),
-                Cell::new(workloads),
                 Cell::new(cures::label(&risk.cure, "?")),
+                Cell::new(workloads),
             ];
             table.push(cells, Vec::from_iter(wide.then(|| risk.text.clone())));
+            table.grade_last(risk.severity.verdict(), false);
         }
         let has_condition = self.risks.iter().any(|it| it.cure.kind == CureKind::IfSupported);
         let is_by_design = |it: &Risk| it.cure.kind == CureKind::ByDesign;
@@ -161,7 +129,7 @@ impl Audit {
         let by_design =
             by_design.then(|| Prose::text("--accept by-design accepts what is by design.").into());
         let legend =
-            has_condition.then(|| Prose::aside("? means: if the application supports it.").into());
+            has_condition.then(|| Prose::text("? means: if the application supports it.").into());
         std::iter::once(table.into()).chain(legend).chain(by_design).collect()
     }
 
@@ -178,23 +146,18 @@ impl Audit {
         blocks.collect()
     }
 
-    fn workload_blocks(&self, wide: bool) -> Vec<Block> {
+    fn workload_table(&self) -> Table {
         let mut table = Table::new(&["WORKLOAD", "DRAIN", "ROLLOUT", "NODE FAILS"], 4);
-        let shown =
-            if wide { usize::MAX } else { MAX_ROWS + 5_usize.saturating_sub(self.risks.len()) };
-        let rows = self.workloads.iter().filter(|row| {
-            row.is_at_risk() || row.has_gap() || wide && row.rollout == Verdict::Unknown
-        });
-        for row in rows.clone().take(shown) {
-            let name =
-                if wide { format!("{}/{}", row.namespace, row.title) } else { row.title.clone() };
-            let cells = row.cells.iter().map(cell);
-            table.push(std::iter::once(Cell::new(name)).chain(cells).collect(), Vec::new());
+        let is_listed =
+            |it: &&WorkloadAudit| it.is_at_risk() || it.has_gap() || it.rollout == Verdict::Unknown;
+        for row in self.workloads.iter().filter(is_listed) {
+            let name = Cell::namespaced(&row.namespace, &row.title, true);
+            table.push(
+                std::iter::once(name).chain(row.cells.iter().map(cell)).collect(),
+                Vec::new(),
+            );
         }
-        let hidden = rows.count().saturating_sub(shown);
-        let more = (hidden > 0)
-            .then(|| Prose::aside(format!("-o wide shows {hidden} more, and why.")).into());
-        std::iter::once(table.into()).chain(more).collect()
+        table
     }
 }
 
@@ -205,18 +168,19 @@ impl Report for Audit {
             || "Audit of drains, rollouts and node failures".to_owned(),
             |it| format!("Audit of {it}"),
         );
-        let mut page = Page::new(title).for_one_screen();
+        let mut page = Page::new(title);
         page.picture = wide.then(|| super::pictures::audit::picture(self)).flatten();
         page.add_section("", [self.headline(wide).into()]);
         let [risks, cures, workloads] = PICTURED_SECTIONS;
         page.add_section(risks, self.risk_blocks(wide));
         page.add_section(cures, self.cure_blocks(wide));
-        page.add_section(workloads, self.workload_blocks(wide));
-        page.add_findings(self.findings.iter().filter(|_| wide), "", wide);
+        page.add_section(workloads, wide.then(|| self.workload_table().into()));
+        page.add_findings(self.findings.iter().filter(|_| wide), wide);
         let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);
-        page.add_not_assessed(&Vec::from_iter(decisive.cloned()));
+        page.add_not_assessed(&Vec::from_iter(decisive.cloned()), wide);
         let assumed = self.header.assumed.iter().filter(|it| wide || !it.is_about_unread_objects());
         page.add_assumptions(&Vec::from_iter(assumed.cloned()));
+        page.add_wide_hint(!wide && !self.findings.is_empty(), &self.findings);
         page
     }
 

@@ -3,7 +3,8 @@
 
 use crate::document::finding::Severity;
 use crate::document::phrasing::with_period;
-use crate::render::page::{Block, FindingItem, Headline, Page, Prose, Section};
+use crate::render::findings::FindingItem;
+use crate::render::page::{Block, Headline, Page, Prose, Section};
 use crate::render::style::Tint;
 use crate::render::table::{EMPTY_CELL, Row, Table};
 use crate::text::escape;
@@ -77,7 +78,7 @@ fn block_lines(block: &Block) -> Vec<String> {
 
 fn headline_lines(headline: &Headline) -> Vec<String> {
     let first = format!("{}: {}", headline.label(), headline.text);
-    std::iter::once(first).chain(headline.notes.iter().map(format_prose)).collect()
+    std::iter::once(first).chain(headline.lines().map(format_prose)).collect()
 }
 
 fn format_prose(prose: &Prose) -> String {
@@ -107,7 +108,9 @@ fn format_finding(item: &FindingItem) -> Option<String> {
 /// healthy.
 fn table_lines(table: &Table) -> Vec<String> {
     let healthy = |row: &&Row| row.cells.first().is_some_and(|cell| cell.tint == Some(Tint::Good));
-    table.rows().iter().filter(|row| !healthy(row)).map(|row| format_row(table, row)).collect()
+    let (table, omitted) = table.apply_limit();
+    let rows = table.rows().iter().filter(|row| !healthy(row));
+    rows.map(|row| format_row(&table, row)).chain(omitted).collect()
 }
 
 /// Formats a row as a list item, with each value after its header and the notes in parentheses.

@@ -1,9 +1,15 @@
 //! Renders the result of `pdb`.
 
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
 use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView};
+use crate::document::finding::Verdict;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
+use crate::render::page::Block;
 use crate::render::page::{Page, Prose};
 use crate::render::style::Tint;
+use crate::render::table::MIN_ROWS;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
 
@@ -44,7 +50,7 @@ impl view::ViewContent for BudgetRows {
 
     fn add_tables(doc: &BudgetView, page: &mut Page, wide: bool) {
         page.add_section("PDBs", [budget_table(doc, wide).into()]);
-        page.add_section("Without a PDB", [unprotected_table(doc).into()]);
+        page.add_section("Without a PDB", [unprotected_block(doc, wide)]);
         if wide {
             page.add_section("Pods", [pod_table(doc).into()]);
         }
@@ -70,11 +76,25 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
     if namespaces {
         headers.insert(0, "NAMESPACE");
     }
-    let mut table = Table::new(&headers, if namespaces { 2 } else { 1 });
+    let mut table = Table::new(&headers, if namespaces { 2 } else { 1 }).limited("PDB", wide);
     if !wide {
-        table = table.optional(&["GUARDS", "REQUIRED", "HEALTHY"]);
+        table = table.optional(&["GUARDS", "REQUIRED", "HEALTHY", "SPEC"]);
     }
-    for budget in &doc.budgets {
+    let verdicts = doc.findings.iter().filter(|it| it.object.kind == "PodDisruptionBudget");
+    let mut verdicts = Vec::from_iter(verdicts.filter(|it| it.affects_verdict()));
+    verdicts.sort_by_key(|it| it.severity);
+    let verdicts = BTreeMap::from_iter(
+        verdicts
+            .into_iter()
+            .map(|it| ((it.object.namespace.as_ref(), &it.object.name), it.severity.verdict())),
+    );
+    let mut budgets = Vec::from_iter(doc.budgets.iter().map(|it| {
+        (it, verdicts.get(&(Some(&it.namespace), &it.name)).copied().unwrap_or(Verdict::Safe))
+    }));
+    if budgets.len() > MIN_ROWS {
+        budgets.sort_by_key(|(budget, verdict)| (Reverse(*verdict), budget.allowed_now > 0));
+    }
+    for (budget, verdict) in budgets {
         let guards = if wide {
             budget.guards.join(", ")
         } else {
@@ -102,13 +122,21 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
         }
         let self_explanatory = budget.allowed_now > 0 && !wide && !budget.wants.ends_with('%');
         table.push(cells, if self_explanatory { Vec::new() } else { vec![budget.why.clone()] });
+        table.grade_last(verdict, false);
     }
     table
 }
 
-fn unprotected_table(doc: &BudgetView) -> Table {
+/// Lists the workloads without a PDB. Without `wide`, many of them are only counted.
+fn unprotected_block(doc: &BudgetView, wide: bool) -> Block {
+    let all = Vec::from_iter(doc.components.iter().filter(|it| it.budgets.is_empty()));
+    if !wide && all.len() > MIN_ROWS {
+        let names = Vec::from_iter(all.iter().map(|it| it.name.clone()));
+        let names = abbreviated_list(&names, MAX_LISTED_NAMES);
+        return Prose::labelled("Without a PDB", format!("{names}.")).into();
+    }
     let mut table = Table::new(&["WITHOUT A PDB", "REPLICAS", "NAMESPACE"], 1);
-    for component in doc.components.iter().filter(|component| component.budgets.is_empty()) {
+    for component in all {
         table.push(
             vec![
                 Cell::new(format!("{}/{}", component.kind.to_lowercase(), component.name)),
@@ -120,7 +148,7 @@ fn unprotected_table(doc: &BudgetView) -> Table {
             Vec::new(),
         );
     }
-    table
+    table.into()
 }
 
 fn pod_table(doc: &BudgetView) -> Table {

@@ -24,8 +24,11 @@ pub(crate) fn page(doc: &DrainPreflight) -> Page {
     let full_page = doc.page(false);
     let mut page = Page::new(format!("{}, by namespace", full_page.title));
     // Drop the notes, which are instructions for the cluster administrator.
-    let headline =
-        full_page.headline().map(|headline| Headline { notes: Vec::new(), ..headline.clone() });
+    let headline = full_page.headline().map(|headline| Headline {
+        to_do: None,
+        notes: Vec::new(),
+        ..headline.clone()
+    });
     page.add_section("", headline.map(Block::from));
     let mut rows: BTreeMap<&str, Vec<&EvictionRow>> = BTreeMap::new();
     for row in doc.removed_pods() {
@@ -49,7 +52,7 @@ pub(crate) fn page(doc: &DrainPreflight) -> Page {
         paragraphs.push(Prose::labelled(unaffected.join(", "), with_period(pods)));
     }
     page.add_section("Namespaces", paragraphs.into_iter().map(Block::from));
-    page.add_not_assessed(&doc.not_assessed);
+    page.add_not_assessed(&doc.not_assessed, true);
     page.add_assumptions(&doc.header.assumed);
     page
 }

@@ -47,7 +47,9 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
                 Prose::text(describe_baseline(self.changes)),
                 Prose::labelled("All in all", now.text.clone()),
             ];
-            page.add_section("", [Headline { text: summary.clone(), notes, ..now.clone() }.into()]);
+            let stated = self.new_findings().filter(|_| new.len() == 1).map(Finding::key).collect();
+            let headline = Headline { text: summary, stated, to_do: None, notes, ..now.clone() };
+            page.add_section("", [headline.into()]);
         }
         let lines = |label: &str, texts: Vec<String>| {
             let lines = texts.into_iter().map(|text| Prose::labelled(label, text).into());
@@ -60,7 +62,7 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
             "Resolved",
             lines("resolved", gone.iter().map(describe_resolved).collect()),
         );
-        page.add_findings(self.new_findings(), &summary, wide);
+        page.add_findings(self.new_findings(), wide);
         if wide {
             full_page.sections.retain(|section| section.heading != "Findings");
             page.sections.append(&mut full_page.sections);

@@ -2,6 +2,7 @@
 
 use crate::document::phrasing::{capitalize, pluralize, with_period};
 use crate::document::risk::{Cure, CureKind};
+use crate::document::script::Script;
 
 use super::page::{Block, Prose};
 use super::plans;
@@ -9,19 +10,18 @@ use super::plans;
 /// The number of commands of a cure that are shown without `-o wide`.
 const MAX_COMMANDS: usize = 4;
 
-/// Returns the cure with its costs, for an answer whose findings show the commands.
-pub(super) fn to_do(cure: &Cure) -> String {
-    let costs = cure.costs.iter().map(|it| with_period(it));
-    Vec::from_iter(std::iter::once(cure.sentence()).chain(costs)).join(" ")
-}
-
 /// Returns the commands of a cure, its Helm values and its costs.
 pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     let commands = cure.shown.as_ref().map_or(&[][..], |it| it.commands());
     let mut blocks = match wide || commands.len() <= MAX_COMMANDS {
         true => plans::chain_commands(commands, None),
-        false => vec![Prose::aside(format!("-o wide has the {} commands.", commands.len())).into()],
+        false => vec![Prose::text(format!("-o wide has the {} commands.", commands.len())).into()],
     };
+    if let Some(Block::Command { label, .. }) = blocks.first_mut()
+        && cure.shown.as_ref().is_some_and(Script::is_read_only)
+    {
+        "Details".clone_into(label);
+    }
     let values = cure.values.iter().map(|it| plans::command_block(it.clone()));
     if !cure.values.is_empty() {
         blocks.push(Prose::text("In GPUStack's Helm values, set:").into());
@@ -36,7 +36,7 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
         steps => {
             let text =
                 format!("-o wide has {} for the other workloads.", pluralize(steps.len(), "step"));
-            blocks.push(Prose::aside(text).into());
+            blocks.push(Prose::text(text).into());
         }
     }
     blocks

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use crate::document::codes::Code;
-use crate::document::downtime;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Verdict};
@@ -13,19 +12,18 @@ use crate::document::phrasing::{
 };
 use crate::document::plan::Plan;
 use crate::render::accepted::verdict_label;
-use crate::render::page::{self, Block, Headline, Page, Prose, RESULT_LABEL, Report, TO_DO_LABEL};
+use crate::render::page::{Block, Headline, Page, Prose, RESULT_LABEL, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{each, plans};
 
-/// Maximum number of "Not together" node groups shown without `-o wide`.
-const MAX_SHOWN_CONFLICTS: usize = 5;
+/// Maximum number of "Not together" node groups that are shown without `-o wide`.
+const MAX_SHOWN_CONFLICTS: usize = 2;
 
 impl Report for DrainPlan {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Drain plan");
-        let headline = headline(self);
-        let headline_text = headline.text.clone();
+        let headline = headline(self, wide);
         page.picture = wide.then(|| super::pictures::steps::picture(self)).flatten();
         page.add_section("", [headline.into()]);
         page.add_section("Steps", [step_table(self, wide).into()]);
@@ -42,7 +40,7 @@ impl Report for DrainPlan {
             std::iter::once(Block::Task(text)).chain(step_commands(step))
         });
         page.add_section("To tick", [Block::TicketOnly(tasks.collect())]);
-        page.add_section("Blocked", [blocked_table(&self.blocked).into()]);
+        page.add_section("Blocked", [blocked_table(&self.blocked, wide).into()]);
         page.add_section("Fixes", fix_blocks(&self.blocked));
         for node in &self.blocked {
             page.add_section(
@@ -50,10 +48,8 @@ impl Report for DrainPlan {
                 node.ways.first().map(|plan| plan_blocks(&node.node, plan)).unwrap_or_default(),
             );
         }
-        let shown = if wide { self.never_together.len() } else { MAX_SHOWN_CONFLICTS };
-        let more = self.never_together.len().saturating_sub(shown);
-        let more = (more > 0).then(|| format!("{more} more groups: -o wide shows each."));
-        let conflicts = self.never_together.iter().take(shown).map(|group| {
+        let shows_conflicts = wide || self.never_together.len() <= MAX_SHOWN_CONFLICTS;
+        let conflicts = self.never_together.iter().filter(|_| shows_conflicts).map(|group| {
             let nodes = if wide {
                 group.nodes.join(" ")
             } else {
@@ -61,8 +57,7 @@ impl Report for DrainPlan {
             };
             Block::from(Prose::labelled("Not together", format!("{nodes}: {}", group.why)))
         });
-        let more = more.map(|more| Prose::labelled("Not together", more).into());
-        page.add_section("Not together", conflicts.chain(more));
+        page.add_section("Not together", conflicts);
         let listed = |finding: &&Finding| wide || !concerns_blocked_node(self, finding);
         let mut findings = Vec::from_iter(self.findings.iter().filter(listed).cloned());
         // Each step already ends with an uncordon, so show the alternative remedy instead.
@@ -74,14 +69,15 @@ impl Report for DrainPlan {
                 *remedy = Remedy::new(instead);
             }
         }
-        page.add_findings(&findings, &headline_text, wide);
+        let omits_findings = page.add_findings_or_table(&findings, wide);
         let unread =
             Finding::most_severe(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
         if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
-            page.move_fix_to_headline(&unread.remedy);
+            page.add_fix(&unread.remedy);
         }
-        page.add_not_assessed(&self.not_assessed);
+        page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed);
+        page.add_wide_hint(omits_findings || !shows_conflicts, &[]);
         page
     }
 
@@ -131,18 +127,16 @@ fn step_commands(step: &PlanStep) -> Vec<Block> {
 /// Describes the plan of a step, and the outages that remain with it.
 fn describe_preparation(plan: &Plan) -> String {
     let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps).join(", and ");
-    let down = Vec::from_iter(plan.downtime.iter().map(|down| down.name.clone()));
-    match down.as_slice() {
+    let down = plan.downtime.iter().filter(|it| !it.follows_from_workload_outage());
+    match Vec::from_iter(down).as_slice() {
         [] => format!("first {steps}. Then no workload goes down"),
-        names => format!(
-            "first {steps}. Still down then: {}",
-            abbreviated_sentence_list(names, MAX_LISTED_NAMES)
-        ),
+        [one] => format!("first {steps}. Still down then: {}", one.name),
+        all => format!("first {steps}. {} workloads still go down", all.len()),
     }
 }
 
-fn blocked_table(nodes: &[BlockedNode]) -> Table {
-    let mut table = Table::new(&["BLOCKED", "WHY"], 1);
+fn blocked_table(nodes: &[BlockedNode], wide: bool) -> Table {
+    let mut table = Table::new(&["BLOCKED", "WHY"], 1).limited("blocked node", wide);
     for (index, node) in nodes.iter().enumerate() {
         let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..index]);
         if let Some(same) =
@@ -213,7 +207,7 @@ fn plan_blocks(node: &str, plan: &Plan) -> Vec<Block> {
     blocks
 }
 
-fn headline(doc: &DrainPlan) -> Headline {
+fn headline(doc: &DrainPlan, wide: bool) -> Headline {
     let planned: usize = doc.steps.iter().map(|step| step.nodes.len()).sum();
     let all = planned + doc.blocked.len();
     let blocked: Vec<String> = doc.blocked.iter().map(|node| node.node.clone()).collect();
@@ -233,7 +227,6 @@ fn headline(doc: &DrainPlan) -> Headline {
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
     let totals =
         join_counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
-    sentences[0].extend(totals.map(|totals| format!(", with {totals}")));
     let worst = Finding::most_severe(&doc.findings).filter(|_| blocked.is_empty());
     sentences.extend(match &doc.header.provided {
         Some(provided) => Some(format!("This holds {}", provided.describe())),
@@ -244,7 +237,11 @@ fn headline(doc: &DrainPlan) -> Headline {
     let todo = match doc.blocked.first() {
         Some(node) => node.remedy.sentence_above_command(),
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
-            "fix the unsafe steps first (below). The script from -o sh stops before them".to_owned()
+            let remedy = worst.map(|it| &it.remedy).filter(|it| it.timing != RemedyTiming::Never);
+            let fix = remedy
+                .map(|it| it.alternative.as_deref().unwrap_or(it.text_without_final_punctuation()));
+            let fix = fix.filter(|it| !it.is_empty()).unwrap_or("fix the unsafe steps first");
+            format!("{fix}. The script from -o sh stops before an unsafe step")
         }
         None if doc.verdict == Verdict::Unknown => unread.map_or_else(
             || "see what was not checked".to_owned(),
@@ -254,20 +251,19 @@ fn headline(doc: &DrainPlan) -> Headline {
             -o sh prints a script that does that"
             .to_owned(),
     };
+    let totals = totals.map(|it| Prose::labelled("In all", with_period(&it)));
+    let notes = result.iter().map(|it| Prose::labelled(RESULT_LABEL, it)).chain(totals);
     Headline {
-        verdict: doc.verdict,
-        accepted: crate::document::accepted::accepted_findings(&doc.findings).next().is_some(),
-        is_skipped: false,
-        text: join_sentences(&sentences),
-        notes: other_outages(doc)
-            .into_iter()
-            .chain([Prose::labelled(TO_DO_LABEL, with_period(&todo))])
-            .chain(result.map(|result| Prose::labelled(RESULT_LABEL, result)))
+        stated: Vec::from_iter(worst.filter(|_| doc.header.provided.is_none()).map(Finding::key)),
+        notes: notes
             .chain(duration_note(doc))
-            .chain(page::describe_source(&doc.header, false).map(Prose::text))
             .chain(OtherDrainer::notes(&doc.other_drainers))
             .collect(),
+        plan: result.map(|it| format!("{RESULT_LABEL}: {it}")),
+        ..Headline::new(doc.verdict, &doc.findings, join_sentences(&sentences))
     }
+    .with_to_do(with_period(&todo))
+    .with_source(&doc.header, wide)
 }
 
 /// Returns the note with the plan's estimated duration.
@@ -291,23 +287,14 @@ fn step_duration(step: &PlanStep) -> String {
     estimate.map_or_else(|| "-".to_owned(), |estimate| estimate.seconds.format_short())
 }
 
-/// Names the worst outage that the headline leaves out, and counts the rest.
-fn other_outages(doc: &DrainPlan) -> Option<Prose> {
-    let first = Finding::most_severe(&doc.findings).filter(|_| doc.blocked.is_empty());
-    let in_headline = first.filter(|finding| finding.code != Code::LocalData).map(|it| &it.object);
-    let known = doc.steps.iter().filter(|step| step.verdict != Verdict::Unknown);
-    let omitted = known
-        .flat_map(|step| &step.down)
-        .filter(|down| in_headline.is_none_or(|it| !down.is_of_workload(it)));
-    let clauses = downtime::describe_worst(omitted);
-    (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
-}
-
 fn step_table(doc: &DrainPlan, wide: bool) -> Table {
     let mut table = Table::new(
         &["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS", "TIME", "DOWN"],
-        5,
+        3,
     );
+    let optional: &[&str] = if wide { &[] } else { &["LEADERS", "EVICTED", "PENDING", "TIME"] };
+    table = table.optional(optional).limited("step", wide);
+    let worst = doc.steps.iter().rev().max_by_key(|step| step.verdict).map(|step| step.number);
     for step in &doc.steps {
         table.push(
             vec![
@@ -324,8 +311,9 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
                     names => names,
                 }),
             ],
-            step_notes(doc, step, MAX_LISTED_NAMES),
+            step_notes(doc, step, if wide { step.wait_for.len().max(MAX_LISTED_NAMES) } else { 2 }),
         );
+        table.grade_last(step.verdict, worst == Some(step.number));
     }
     table
 }
@@ -354,12 +342,28 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String>
     let etcd_note = step
         .checks_etcd_members
         .then(|| "first check that the other etcd members are up".to_owned());
+    let by_hand = |code: Code, when: &'static str| {
+        let own = doc.findings.iter().filter(move |it| {
+            it.code == code
+                && it.affects_verdict()
+                && it.node.as_ref().is_some_and(|it| step.nodes.contains(it))
+        });
+        own.map(move |it| {
+            let step = it.remedy.text_without_final_punctuation();
+            match it.object.kind.as_str() {
+                "Pod" => format!("{when} {step}"),
+                _ => format!("{when}, for {}: {step}", it.object.name),
+            }
+        })
+    };
     api_note
         .into_iter()
         .chain(etcd_note)
         .chain(cordon_note)
         .chain(not_ready_note)
         .chain(step.plan.as_ref().map(describe_preparation))
+        .chain(by_hand(Code::LocalData, "first"))
+        .chain(by_hand(Code::ReplicaNeverReady, "then"))
         .chain(describe_waits(step, max_names))
         .chain(model_note)
         .collect()

@@ -3,7 +3,7 @@
 use crate::document::drain_report::{DrainReport, RealDrainOutcome};
 use crate::document::finding::Verdict;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize, with_period};
-use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{Block, Headline, Page, Prose, Report};
 
 impl Report for DrainReport {
     fn page(&self, _wide: bool) -> Page {
@@ -39,10 +39,9 @@ impl Report for DrainReport {
             }
             _ => "fix what stopped it, then run the same command again.",
         };
-        let notes = vec![Prose::labelled(TO_DO_LABEL, to_do)];
         page.add_section(
             "",
-            [Headline { verdict, accepted: false, is_skipped: false, text, notes }.into()],
+            [Headline::new(verdict, &[], text).with_to_do(to_do.to_owned()).into()],
         );
         let moves = self.leaders.iter().map(|moved| {
             let text = match moved.to.as_str() {

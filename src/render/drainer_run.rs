@@ -1,6 +1,5 @@
 //! Renders the result of `drain-preflight --by`.
 
-use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::drainer_run::{DrainerRun, OtherDrainer, RunStep};
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -11,42 +10,44 @@ use crate::document::phrasing::{
 };
 use crate::document::preflight::CountRange;
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{self, Block, Headline, Page, Prose, RESULT_LABEL, Report, TO_DO_LABEL};
+use crate::render::page::{Block, Headline, Page, Prose, RESULT_LABEL, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::style::Tint;
+use crate::render::table::MIN_ROWS;
 use crate::render::table::{Cell, Table};
 
 impl Report for DrainerRun {
     fn page(&self, wide: bool) -> Page {
         let headline = headline(self, wide);
-        let headline_text = headline.text.clone();
         let mut page = Page::new(format!(
             "{}: {}",
             self.by.subject.clone(),
             crate::document::phrasing::describe_nodes(&self.nodes)
         ));
         page.add_section("", [headline.into()]);
-        page.add_section("What to do", plan_blocks(self, wide));
-        page.add_section("Settings", setting_blocks(self));
         page.add_section("Nodes", [step_table(self, wide).into()]);
-        page.add_section("Afterwards", note_blocks(self));
-        let mut items = page::finding_items(self.findings.iter().collect(), &headline_text, wide);
+        let mut findings = self.findings.clone();
         if (!self.ways.is_empty() || data_loss_finding(self).is_some()) && !wide {
             // The plan replaces the findings' own remedies. If data would be lost, they are dropped
             // too, because a PDB that protects those replicas must not be loosened.
-            let others = items.iter_mut().filter(|item| item.code != Code::LocalData);
-            others.for_each(|item| item.remedy = Remedy::default());
+            let others = findings.iter_mut().filter(|it| it.code != Code::LocalData);
+            others.for_each(|it| it.remedy = Remedy::default());
         }
-        page.add_items(items);
-        if let Some(finding) = finding_to_fix(self)
-            && self.ways.is_empty()
-            && !wide
-        {
-            page.move_fix_to_headline(&finding.remedy);
+        let omits_findings = !wide && page.add_findings_or_table(&findings, wide);
+        if let Some(finding) = finding_to_fix(self).filter(|_| self.ways.is_empty() && !wide) {
+            page.add_fix(&finding.remedy);
         }
-        page.add_not_assessed(&self.not_assessed);
+        let result = self.ways.first().map(plans::describe_result);
+        let result = result.map(|it| Prose::labelled(plans::WITH_PLAN_LABEL, it).into());
+        page.add_section("What to do", result);
+        page.add_section("What to do", plan_blocks(self, wide));
+        page.add_section("Settings", setting_blocks(self));
+        page.add_section("Afterwards", note_blocks(self));
+        page.add_findings(findings.iter().filter(|_| wide), wide);
+        page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed);
         page.add_section("", [Prose::text(describe_drainer(self)).into()]);
+        page.add_wide_hint(omits_findings, &[]);
         page
     }
 
@@ -78,26 +79,24 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         let claims = pluralize(doc.lost_data.len(), "claim");
         text.push_str(&format!(" In all, the old disks hold the data of {claims}, which is lost."));
     }
+    let plan = doc.ways.first().filter(|_| accepted_reminder(&doc.findings).is_none());
+    let to_do = match plan {
+        Some(plan) => {
+            let commands = pluralize(plan.before.len(), "command");
+            let steps = match plan.steps.as_slice() {
+                [] => "prepare the cluster".to_owned(),
+                steps => abbreviated_sentence_list(steps, 2),
+            };
+            let first = plans::repair_prefix(&doc.findings);
+            let first = first.as_deref().unwrap_or("before it begins, ");
+            Some(format!("{first}{steps} ({commands} below)."))
+        }
+        None => accepted_reminder(&doc.findings).or_else(|| {
+            let remedy = finding_to_fix(doc).map(|it| &it.remedy);
+            remedy.filter(|it| !it.text.is_empty()).map(Remedy::sentence_above_command)
+        }),
+    };
     let mut notes = Vec::new();
-    let plan = doc.ways.first();
-    if let Some(reminder) = accepted_reminder(&doc.findings) {
-        notes.push(Prose::labelled(TO_DO_LABEL, reminder));
-    } else if let Some(plan) = plan {
-        let commands = pluralize(plan.before.len(), "command");
-        let steps = if plan.steps.is_empty() {
-            "prepare the cluster".to_owned()
-        } else {
-            abbreviated_sentence_list(&plan.steps, 2)
-        };
-        let first =
-            plans::repair_prefix(&doc.findings).unwrap_or_else(|| "before it begins, ".to_owned());
-        notes.push(Prose::labelled(TO_DO_LABEL, format!("{first}{steps} ({commands} below).")));
-        notes.push(Prose::labelled(RESULT_LABEL, plans::describe_result(plan)));
-    } else if let Some(finding) = finding_to_fix(doc)
-        && !finding.remedy.text.is_empty()
-    {
-        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.sentence_above_command()));
-    }
     if let Some((all, selector)) = &doc.whole_pool {
         let text = format!(
             "It replaces {all} nodes, and each can stop or delay it. To check them all, use -l \
@@ -105,14 +104,14 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         );
         notes.push(Prose::text(text));
     }
-    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
     Headline {
-        verdict: doc.verdict,
-        accepted: accepted_findings(&doc.findings).next().is_some(),
-        is_skipped: false,
-        text,
+        stated: Vec::from_iter(doc.drain.cause.clone()),
+        plan: plan.map(|it| format!("{RESULT_LABEL}: {}", plans::describe_result(it))),
         notes,
+        ..Headline::new(doc.verdict, &doc.findings, text)
     }
+    .with_to_do(to_do)
+    .with_source(&doc.header, wide)
 }
 
 fn describe_drainer(doc: &DrainerRun) -> String {
@@ -148,10 +147,7 @@ fn plan_blocks(doc: &DrainerRun, wide: bool) -> Vec<Block> {
         blocks.extend(plans::chain_commands(&plan.before, None));
         blocks.extend(plans::cleanup_blocks(&plan.after));
     }
-    // Skip the reason that the headline already gives.
-    let reasons =
-        doc.no_way_out.iter().filter(|reason| !doc.drain.why.contains(&reason.to_string()));
-    blocks.extend(plans::explain_no_plan(reasons, doc.ways.is_empty(), wide));
+    blocks.extend(plans::explain_no_plan(&doc.no_way_out, doc.ways.is_empty(), wide));
     blocks
 }
 
@@ -166,17 +162,11 @@ fn setting_blocks(doc: &DrainerRun) -> Vec<Block> {
     blocks
 }
 
-/// Number of steps above which the table shows only the first ones that fail or force pods out.
-const MAX_SHOWN_STEPS: usize = 10;
-
 fn step_table(doc: &DrainerRun, wide: bool) -> Table {
-    let mut table = Table::new(&["NODE", "DRAIN", "EVICTED", "FORCED", "PENDING"], 3);
-    let is_troubled = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
-    let all = wide || doc.steps.len() <= MAX_SHOWN_STEPS;
-    let shown = doc.steps.iter().filter(|step| all || is_troubled(step));
-    let shown =
-        shown.take(if all { usize::MAX } else { MAX_SHOWN_STEPS }).filter(|_| doc.nodes.len() > 1);
-    for step in shown {
+    let headers = ["NODE", "DRAIN", "EVICTED", "FORCED", "PENDING"];
+    let mut table = Table::new(&headers, 3).limited("step", wide);
+    let mut troubled = 0;
+    for step in doc.steps.iter().filter(|_| doc.nodes.len() > 1) {
         let tint = (step.outcome != DrainOutcome::Finishes).then_some(Tint::Bad);
         let outcome = match (step.outcome, step.certainty) {
             (DrainOutcome::Finishes, _) => "finishes".to_owned(),
@@ -196,6 +186,9 @@ fn step_table(doc: &DrainerRun, wide: bool) -> Table {
             ],
             vec![],
         );
+        let is_troubled = step.outcome != DrainOutcome::Finishes || step.forced > 0;
+        troubled += usize::from(is_troubled);
+        table.grade_last(None, is_troubled && troubled <= MIN_ROWS);
     }
     table
 }
@@ -204,7 +197,7 @@ fn note_blocks(doc: &DrainerRun) -> Vec<Block> {
     let mut notes: Vec<(&str, String)> = Vec::new();
     let bad = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
     let troubled_steps = doc.steps.iter().filter(bad).count();
-    if troubled_steps > MAX_SHOWN_STEPS {
+    if troubled_steps > MIN_ROWS {
         notes.push((
             "In all",
             format!("{troubled_steps} of {} nodes; -o wide lists each", doc.nodes.len()),

@@ -3,7 +3,7 @@
 use crate::document::drill_report::{DrillOutcome, DrillReport};
 use crate::document::finding::Verdict;
 use crate::document::phrasing::{pluralize, with_period};
-use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{Block, Headline, Page, Prose, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
@@ -29,9 +29,6 @@ impl DrillReport {
                 ),
             };
             notes.push(Prose::labelled("Predicted", with_period(&text)));
-        }
-        if let Some((instruction, _)) = &self.next_step {
-            notes.push(Prose::labelled(TO_DO_LABEL, format!("{instruction}:")));
         }
         notes
     }
@@ -64,11 +61,12 @@ impl Report for DrillReport {
             }
             _ => (Verdict::Unsafe, with_period(&format!("NOT PASSED: {because}"))),
         };
-        let notes = self.notes();
-        page.add_section(
-            "",
-            [Headline { verdict, accepted: false, is_skipped: false, text, notes }.into()],
-        );
+        let to_do = self
+            .next_step
+            .as_ref()
+            .map(|(instruction, _)| format!("{instruction} (command below)."));
+        let headline = Headline { notes: self.notes(), ..Headline::new(verdict, &[], text) };
+        page.add_section("", [headline.with_to_do(to_do).into()]);
         let command = |label: &str, command: &String| {
             [Block::Command { label: label.to_owned(), command: command.clone() }]
         };

@@ -8,29 +8,38 @@ use crate::document::downtime::{Downtime, OutageKind, OutageLength, sorted_by_ha
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::each::{NodePreflight, PerNodePreflights};
 use crate::document::finding::{Certainty, Finding, Verdict};
+use crate::document::harm::HarmClass;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, join_sentences, pluralize, singular_or_plural, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_sentences, pluralize,
+    singular_or_plural, with_period,
 };
+use crate::document::seconds::DurationRange;
 use crate::render::accepted::{accepted_reminder, verdict_label};
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{Block, Headline, Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
+use crate::render::risks;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
 impl Report for PerNodePreflights {
     fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new("Drain of each node").for_one_screen();
+        let mut page = Page::new("Drain of each node");
         page.picture = wide.then(|| super::pictures::tiles::picture(self)).flatten();
         page.add_section("", [headline(self, wide).into()]);
         page.add_section("Nodes", node_blocks(self, wide));
-        if wide {
-            page.add_findings(&self.findings, "", true);
-        } else if let Some(unread) = unread_data_finding(self) {
-            page.move_fix_to_headline(&unread.remedy);
+        match (unread_data_finding(self), worst_node(self)) {
+            (Some(unread), _) if !wide => page.add_fix(&unread.remedy),
+            (None, Some(worst)) => {
+                let by = self.by.iter().flat_map(|it| ["--by", it.name]);
+                page.add_follow_up("", ["drain-preflight", &worst.node].into_iter().chain(by));
+            }
+            _ => {}
         }
-        page.add_not_assessed(&self.not_assessed);
+        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+        page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed);
+        page.add_wide_hint(!wide && !self.findings.is_empty(), &self.findings);
         page
     }
 
@@ -57,105 +66,106 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
             provided.describe_conditions()
         ))));
     }
-    let reminder = accepted_reminder(&doc.findings);
-    let takes_source_args = reminder.is_none() && unread_data_finding(doc).is_none();
-    let to_do = reminder.or_else(|| to_do_text(doc));
-    notes.extend(
-        to_do.map(|text| Prose { takes_source_args, ..Prose::labelled(TO_DO_LABEL, text) }),
-    );
     if let Some(by) = &doc.by {
         notes.push(Prose::text(format!("Each node as if {} drained it alone.", by.title)));
     }
     notes.extend(OtherDrainer::notes(&doc.other_drainers));
-    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
-    Headline {
-        verdict: doc.verdict,
-        accepted: doc.nodes.iter().any(|row| row.accepted),
-        is_skipped: false,
-        text: join_sentences(&summarize_outcomes(doc)),
-        notes,
-    }
-}
-
-/// Counts the drains by outcome and by impact. Each count matches its column in the table.
-fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
-    let count = |predicate: &dyn Fn(&NodePreflight) -> bool| {
-        doc.nodes.iter().filter(|row| predicate(row)).count()
-    };
-    let mut summary = DrainSummary { total: doc.nodes.len(), clauses: Vec::new() };
-    for (one, several) in [
-        ("hangs", "hang"),
-        ("fails", "fail"),
-        ("is refused", "are refused"),
-        ("may hang", "may hang"),
-        ("may fail", "may fail"),
-        ("is unknown", "are unknown"),
-        ("finishes", "finish"),
-    ] {
-        summary.add_count(count(&|row| outcome_phrase(row) == one), one, several);
-    }
-    let known = |row: &NodePreflight| row.verdict != Verdict::Unknown;
-    summary.add_count(
-        count(&|row| !known(row) && row.outcome != DrainOutcome::Unknown),
-        "has unknown effects",
-        "have unknown effects",
-    );
-    let certainly_down =
-        |row: &NodePreflight| row.outages.iter().any(|down| down.kind == OutageKind::NoReadyPod);
-    summary.add_count(
-        count(&|row| known(row) && certainly_down(row)),
-        "takes a workload down",
-        "take a workload down",
-    );
-    summary.add_count(
-        count(&|row| known(row) && !certainly_down(row) && !row.outages.is_empty()),
-        "may take a workload down",
-        "may take a workload down",
-    );
-    summary.add_count(
-        count(&|row| known(row) && row.pending_pods.least > 0),
-        "leaves pods Pending",
-        "leave pods Pending",
-    );
-    summary.add_count(
-        count(&|row| known(row) && row.pending_pods.least == 0 && row.pending_pods.most > 0),
-        "may leave pods Pending",
-        "may leave pods Pending",
-    );
-    summary.clauses
-}
-
-/// The clauses of the headline, such as `2 of 5 drains hang`.
-struct DrainSummary {
-    total: usize,
-    clauses: Vec<String>,
-}
-
-impl DrainSummary {
-    /// Adds a clause, unless `count` is zero. Only the first clause names the unit.
-    fn add_count(&mut self, count: usize, one: &str, several: &str) {
-        if count == 0 {
-            return;
+    let mut clauses = count_outcomes(doc);
+    let worst = worst_node(doc).filter(|_| doc.nodes.len() > 1 || doc.verdict != Verdict::Unknown);
+    let risk = risks::predicted(&doc.risks).next();
+    match (worst, risk) {
+        (Some(row), _) if row.verdict == Verdict::Unknown => {}
+        (Some(row), _) if is_not_certain_to_finish(row) => {
+            clauses.push(format!("On {}, {}", row.node, row.why));
         }
-        let total = match self.clauses.is_empty() {
-            true => pluralize(self.total, "drain"),
-            false => self.total.to_string(),
-        };
-        self.clauses
-            .push(format!("{count} of {total} {}", singular_or_plural(count, one, several)));
+        (Some(_), Some(risk)) => clauses.push(risk.text.clone()),
+        _ => {}
     }
+    let accepted = doc.nodes.iter().any(|row| row.accepted);
+    Headline { accepted, notes, ..Headline::new(doc.verdict, &[], join_sentences(&clauses)) }
+        .with_to_do(accepted_reminder(&doc.findings).or_else(|| to_do_text(doc)))
+        .with_source(&doc.header, wide)
 }
 
-/// Returns the phrase for a drain's outcome, used in both the table and the headline.
-fn outcome_phrase(row: &NodePreflight) -> &'static str {
+/// Returns the node to fix first: one whose drain does not finish, or else that of the worst risk.
+fn worst_node(doc: &PerNodePreflights) -> Option<&NodePreflight> {
+    let first = doc.nodes.first().filter(|row| row.verdict != Verdict::Safe)?;
+    let problem = risks::predicted(&doc.risks).next().and_then(|it| it.problems.first());
+    let node = problem.and_then(|it| it.node.as_ref());
+    let is_decided = first.verdict == Verdict::Unknown || is_not_certain_to_finish(first);
+    doc.nodes.iter().find(|row| !is_decided && Some(&row.node) == node).or(Some(first))
+}
+
+/// Counts the drains that do not finish. If all finish, counts those that are safe.
+fn count_outcomes(doc: &PerNodePreflights) -> Vec<String> {
+    let all = pluralize(doc.nodes.len(), "drain");
+    let mut clauses = Vec::new();
+    for outcome in ROW_OUTCOMES {
+        let count = doc.nodes.iter().filter(|row| outcome_of(row) == outcome).count();
+        let total = if clauses.is_empty() { all.clone() } else { doc.nodes.len().to_string() };
+        let verb = singular_or_plural(count, outcome.one, outcome.several);
+        clauses.extend((count > 0).then(|| format!("{count} of {total} {verb}")));
+    }
+    if !clauses.is_empty() {
+        return clauses;
+    }
+    let with = |verdict: Verdict| {
+        let rows = doc.nodes.iter().filter(move |row| row.verdict == verdict);
+        Vec::from_iter(BTreeSet::from_iter(rows.map(|row| row.node.clone())))
+    };
+    let finish = match doc.nodes.len() {
+        1 => "The only drain finishes".to_owned(),
+        2 => "Both drains finish".to_owned(),
+        _ => format!("All {all} finish"),
+    };
+    vec![match (with(Verdict::Safe).as_slice(), with(Verdict::Unknown).as_slice()) {
+        (safe, _) if safe.len() == doc.nodes.len() && doc.findings.is_empty() => {
+            format!("{finish} safely")
+        }
+        (safe, _) if safe.len() == doc.nodes.len() => finish,
+        (_, unknown @ [_, ..]) => {
+            format!(
+                "{finish}, but the effects on {} are unknown",
+                abbreviated_sentence_list(unknown, 2)
+            )
+        }
+        ([], _) if doc.nodes.len() == 1 => format!("{finish}, but is not safe"),
+        ([], _) => format!("{finish}, but none is safe"),
+        ([one], _) => format!("{finish}, but only {one} is safe"),
+        (safe, _) => format!("{finish}, but only {} are safe", safe.len()),
+    }]
+}
+
+/// The words for a drain's outcome: in a cell, and after a count of one or of several drains.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct RowOutcome {
+    cell: &'static str,
+    one: &'static str,
+    several: &'static str,
+}
+
+const FINISHES: RowOutcome = RowOutcome { cell: "finishes", one: "finishes", several: "finish" };
+
+/// The outcomes other than [`FINISHES`], worst first.
+const ROW_OUTCOMES: [RowOutcome; 6] = [
+    RowOutcome { cell: "hangs", one: "hangs", several: "hang" },
+    RowOutcome { cell: "fails", one: "fails", several: "fail" },
+    RowOutcome { cell: "refused", one: "is refused", several: "are refused" },
+    RowOutcome { cell: "may hang", one: "may hang", several: "may hang" },
+    RowOutcome { cell: "may fail", one: "may fail", several: "may fail" },
+    RowOutcome { cell: "unknown", one: "is unknown", several: "are unknown" },
+];
+
+fn outcome_of(row: &NodePreflight) -> RowOutcome {
+    let [hangs, fails, refused, may_hang, may_fail, unknown] = ROW_OUTCOMES;
     match (row.outcome, row.certainty) {
-        (DrainOutcome::Unknown | DrainOutcome::NotReached, _) => "is unknown",
-        (DrainOutcome::Finishes, Certainty::Certain) => "finishes",
-        (DrainOutcome::Hangs, Certainty::Certain) => "hangs",
-        (DrainOutcome::Fails, Certainty::Certain) => "fails",
-        (DrainOutcome::Refused, Certainty::Certain) => "is refused",
-        (DrainOutcome::Finishes | DrainOutcome::Hangs, Certainty::Possible) => "may hang",
-        (DrainOutcome::Fails | DrainOutcome::Refused, Certainty::Possible) => "may fail",
+        (DrainOutcome::Unknown | DrainOutcome::NotReached, _) => unknown,
+        (DrainOutcome::Finishes, Certainty::Certain) => FINISHES,
+        (DrainOutcome::Hangs, Certainty::Certain) => hangs,
+        (DrainOutcome::Fails, Certainty::Certain) => fails,
+        (DrainOutcome::Refused, Certainty::Certain) => refused,
+        (DrainOutcome::Finishes | DrainOutcome::Hangs, Certainty::Possible) => may_hang,
+        (DrainOutcome::Fails | DrainOutcome::Refused, Certainty::Possible) => may_fail,
     }
 }
 
@@ -169,19 +179,14 @@ fn to_do_text(doc: &PerNodePreflights) -> Option<String> {
     if let Some(unread) = unread_data_finding(doc) {
         return Some(unread.remedy.sentence_above_command());
     }
-    let worst = doc.nodes.first()?;
-    if worst.verdict == Verdict::Safe {
-        return Some("drain one node at a time. `drain-plan` finds the best order.".to_owned());
-    }
+    let Some(worst) = worst_node(doc) else {
+        let text = "drain one node at a time. `drain-plan` finds the best order.";
+        return doc.nodes.first().map(|_| text.to_owned());
+    };
     // Nodes are sorted worst first, so the least disruptive one is last.
     let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe);
-    let by = doc.by.as_ref().map(|it| format!(" --by {}", it.name)).unwrap_or_default();
-    let safe = safe.map(|row| format!(" You can start with {}, which is safe.", row.node));
-    Some(format!(
-        "run `drain-preflight {}{by}` for the fix of the worst node.{}",
-        worst.node,
-        safe.unwrap_or_default()
-    ))
+    let safe = safe.map(|row| format!(" You can start with {}.", row.node)).unwrap_or_default();
+    Some(format!("get the fix for {} (command below).{safe}", worst.node))
 }
 
 fn is_not_certain_to_finish(row: &NodePreflight) -> bool {
@@ -192,11 +197,13 @@ fn is_not_certain_to_finish(row: &NodePreflight) -> bool {
 const MAX_SHOWN_CAUSES: usize = 8;
 
 fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
-    let mut table = Table::new(
-        &["NODE", "VERDICT", "DRAIN", "EVICTED", "PENDING", "DOWN", "LEADERS", "FINDINGS"],
-        3,
-    );
+    let headers =
+        ["NODE", "VERDICT", "DRAIN", "EVICTED", "PENDING", "DOWN", "LEADERS", "FINDINGS", "WORST"];
+    let optional: &[&str] = if wide { &[] } else { &["EVICTED", "PENDING"] };
+    let mut table = Table::new(&headers, 2).optional(optional).limited("node", wide);
     let any_pending = doc.nodes.iter().any(|row| row.pending_pods.most > 0);
+    let all_finish = !doc.nodes.iter().any(is_not_certain_to_finish);
+    let (problems, worst) = (risks::by_node(&doc.risks), worst_node(doc).map(|it| &it.node));
     let mut causes: Vec<&String> = Vec::new();
     for row in &doc.nodes {
         let verdict = match &row.provided {
@@ -208,33 +215,34 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         let placeholder = if known { "-" } else { "?" };
         let cell =
             |shown: bool, text: String| Cell::new(if shown { text.as_str() } else { placeholder });
+        let down =
+            if wide { list_outages(&row.outages, wide) } else { row.outages.len().to_string() };
+        let harm = problems.get(row.node.as_str()).and_then(|it| risks::describe_worst(it));
         let cells = vec![
             Cell::new(&row.node),
             Cell::new(verdict).tinted(Some(Tint::for_verdict(row.verdict, row.accepted))),
-            Cell::new(outcome_phrase(row).trim_start_matches("is "))
+            cell(wide || !all_finish, outcome_of(row).cell.to_owned())
                 .tinted(is_not_certain_to_finish(row).then_some(Tint::Bad)),
             cell(row.outcome != DrainOutcome::Unknown, row.evicted.to_string()),
             cell(known && (any_pending || wide), row.pending_pods.to_string()),
-            cell(known && !row.outages.is_empty(), list_outages(&row.outages, wide)),
+            cell(known && !row.outages.is_empty(), down),
             cell(wide, row.leaders.to_string()),
             cell(wide, codes.join(", ")),
+            cell(!wide && harm.is_some(), harm.clone().unwrap_or_default()),
         ];
-        let new = verdict_cause(row)
-            .filter(|cause| !causes.contains(cause) && (wide || causes.len() < MAX_SHOWN_CAUSES));
+        // The last column is too short to say what blocks a drain.
+        let needs_cause = wide || harm.is_none() || is_not_certain_to_finish(row);
+        let new = verdict_cause(row).filter(|cause| {
+            needs_cause && (wide || causes.len() < MAX_SHOWN_CAUSES) && !causes.contains(cause)
+        });
         causes.extend(new);
         table.push(cells, Vec::from_iter(new.map(|new| cause_with_nodes(doc, new))));
+        table.grade_last(row.verdict, worst == Some(&row.node));
     }
+    let causes = risks::list_causes(&doc.risks, str::to_owned).filter(|_| !wide);
     let caveat = "Each row assumes that you drain only this node, in the cluster as it is now.";
-    let caveat = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(caveat).into());
-    let codes = BTreeSet::from_iter(doc.findings.iter().map(|finding| finding.code.as_str()));
-    let codes = (!wide && !codes.is_empty()).then(|| {
-        Prose::labelled(
-            "Findings",
-            format!("{} (-o wide shows each).", Vec::from_iter(codes).join(", ")),
-        )
-        .into()
-    });
-    std::iter::once(table.into()).chain(codes).chain(caveat).collect()
+    let caveat = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(caveat));
+    std::iter::once(table.into()).chain(causes.into_iter().chain(caveat).map(Block::from)).collect()
 }
 
 /// Returns why a node's verdict is not `safe`.
@@ -263,16 +271,15 @@ pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
         all.filter(|it| matches!(it.kind, OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod));
     let names = Vec::from_iter(outages.map(name_with_duration));
     match names.as_slice() {
-        [worst, others @ ..] if !wide && !others.is_empty() => {
-            format!("{worst} and {} more", others.len())
-        }
+        [worst, others @ ..] if !wide && !others.is_empty() => format!("{worst} +{}", others.len()),
         _ => names.join(", "),
     }
 }
 
 fn name_with_duration(down: &Downtime) -> String {
     let length = match down.length {
-        OutageLength::UntilReplaced => down.format_short_duration(),
+        _ if down.harm.class == HarmClass::NeedsAction => Some("until you act".to_owned()),
+        OutageLength::UntilReplaced => down.harm.downtime.map(DurationRange::format_short),
         OutageLength::UntilUncordoned | OutageLength::Permanent => None,
     };
     let data = down.harm.class.is_data_loss().then(|| "loses data".to_owned());

@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use crate::document::finding::Certainty;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, contains_clause, join_counts, join_sentences, pluralize, singular_or_plural,
+    MAX_LISTED_NAMES, join_counts, join_sentences, pluralize, singular_or_plural,
 };
 use crate::document::preflight::{
-    DrainPreflight, EvictionRow, NodeReason, PodAction, ReplacementInfo, ReplacementOutcome,
+    CountRange, DrainPreflight, EvictionRow, NodeReason, PodAction, ReplacementInfo,
+    ReplacementOutcome,
 };
-use crate::render::losses;
 use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
-use crate::render::table::{Cell, EMPTY_CELL, Table};
+use crate::render::table::{Cell, EMPTY_CELL, MIN_ROWS, Table};
 
 /// Returns the pods sorted by node, then by eviction round.
 pub(crate) fn sorted_rows(doc: &DrainPreflight) -> Vec<&EvictionRow> {
@@ -26,49 +26,55 @@ pub(crate) fn sorted_rows(doc: &DrainPreflight) -> Vec<&EvictionRow> {
     rows
 }
 
-/// Builds the pod table, with the reasons why replacements cannot be scheduled unless `shown_text`
-/// already contains them. If there are more than `rows` rows, shows only the pods that are not
-/// evicted or deleted.
-pub(crate) fn blocks(
-    doc: &DrainPreflight,
-    shown_text: &str,
-    rows: usize,
-    wide: bool,
-) -> Vec<Block> {
+/// Builds the pod table, with the reasons why replacements cannot be scheduled. Without `wide`,
+/// the pods that block the drain come first, and those that stay are only counted.
+pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     let all = sorted_rows(doc).into_iter();
     let mut groups = if wide {
         all.map(|row| vec![row]).collect()
     } else {
         group_rows(all.filter(|row| row.action != PodAction::Keep))
     };
-    let many = groups.len() > rows;
-    if many {
-        groups.retain(|group| !group[0].action.removes_pod());
-        groups.truncate(rows);
+    if !wide && groups.len() > MIN_ROWS {
+        let lands = |row: &EvictionRow| row.replacement.outcome == ReplacementOutcome::Lands;
+        groups.sort_by_key(|group| (group[0].action.removes_pod(), lands(group[0])));
     }
     let columns = OptionalColumns::for_document(doc, wide);
-    let mut table = Table::new(&columns.headers(), columns.fixed_count());
+    let mut table = Table::new(&columns.headers(), columns.fixed_count()).limited("row", wide);
     if !wide && groups.iter().all(|group| group[0].action.removes_pod()) {
         table = table.optional(&["PDB"]);
     }
     for group in &groups {
-        let below =
-            Vec::from_iter(replacement_reasons(doc, &group[0].replacement, shown_text, wide));
+        // The evidence of the risk already has the reasons.
+        let is_explained = !wide && !doc.risks.is_empty();
+        let below = replacement_reasons(doc, &group[0].replacement, wide).filter(|_| !is_explained);
+        let below = Vec::from_iter(below);
         table.push_with_shared_notes(columns.cells(group, group[0], wide), below);
     }
     let mut totals = Vec::new();
     // If there is no problem, the headline already has these numbers.
-    if many && doc.deciding_finding().is_some() {
+    if table.omits_rows() && doc.deciding_finding().is_some() {
         let gone = doc.removed_pods().count();
         totals.extend((gone > 0).then(|| {
             format!("{} {} evicted", pluralize(gone, "pod"), singular_or_plural(gone, "is", "are"))
         }));
-        totals.extend(losses::describe_pending(doc));
+        totals.extend(describe_pending(doc));
     }
     totals.extend(describe_skipped_pods(&doc.evictions).filter(|_| !wide));
-    totals.extend(many.then(|| "-o wide lists each pod".to_owned()));
-    let totals = (!totals.is_empty()).then(|| Prose::aside(join_sentences(&totals)).into());
+    let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
     std::iter::once(table.into()).chain(totals).collect()
+}
+
+/// Summarizes the Pending pods, such as `1 to 4 pods stay Pending`. Returns `None` if there are
+/// none.
+pub(crate) fn describe_pending(doc: &DrainPreflight) -> Option<String> {
+    Some(match doc.after.pending_pods {
+        CountRange { most: 0, .. } => return None,
+        CountRange { least: 0, most: 1 } => "1 pod may stay Pending".to_owned(),
+        CountRange { least: 0, most } => format!("up to {most} pods may stay Pending"),
+        CountRange { most: 1, .. } => "1 pod stays Pending".to_owned(),
+        span => format!("{span} pods stay Pending"),
+    })
 }
 
 /// Groups pods that share a controller, a node and an outcome, in order of first appearance.
@@ -214,11 +220,10 @@ fn replacement_cell(replacement: &ReplacementInfo, wide: bool) -> String {
 }
 
 /// Explains why nodes reject a replacement pod. Without `wide`, includes only reasons that are not
-/// obvious or already shown.
+/// obvious.
 fn replacement_reasons(
     doc: &DrainPreflight,
     replacement: &ReplacementInfo,
-    shown_text: &str,
     wide: bool,
 ) -> Option<String> {
     // Other outcomes are explained by the findings and the "Not checked" section.
@@ -227,9 +232,7 @@ fn replacement_reasons(
     let drained = |reason: &NodeReason| {
         reason.count > 0 && reason.nodes.iter().all(|node| doc.nodes.contains(node))
     };
-    let is_informative = |reason: &&NodeReason| {
-        wide || waits && !drained(reason) && !contains_clause(shown_text, &reason.reason)
-    };
+    let is_informative = |reason: &&NodeReason| wide || waits && !drained(reason);
     let reasons = Vec::from_iter(
         replacement.reasons.iter().filter(is_informative).map(|reason| node_reason(reason, wide)),
     );

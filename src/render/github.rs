@@ -8,7 +8,8 @@ use std::io::{self, Write};
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::outcome::BLOCKING_CODES;
-use crate::render::page::{Block, FindingItem, Gate, Page};
+use crate::render::findings::FindingItem;
+use crate::render::page::{Block, Gate, Page};
 use crate::text::escape;
 
 /// Writes an annotation for each unaccepted finding that is more severe than `info`.

@@ -1,45 +1,33 @@
-//! Builds the headline of `drain-preflight`: what happens, what to do, and the result of doing it.
+//! Builds the headline of `drain-preflight`: what happens, why, and what to do.
 
-use crate::document::accepted::accepted_findings;
+use crate::document::audit::Problem;
 use crate::document::codes::Code;
-use crate::document::downtime::{self, Downtime, OutageKind};
+use crate::document::downtime::{self, Downtime};
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::harm::HarmClass;
 use crate::document::outcome::DrainOutcome;
-use crate::document::phrasing::{
-    self, contains_clause, join_sentences, singular_or_plural, with_period,
-};
+use crate::document::phrasing::{self, join_sentences, singular_or_plural};
 use crate::document::plan;
-use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome, WorkloadLoss};
 use crate::document::risk::{Cause, Risk};
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{self, Headline, Prose, RESULT_LABEL, TO_DO_LABEL};
-use crate::render::{losses, next_node, plans};
+use crate::render::page::{Headline, Prose};
+use crate::render::{evictions, next_node, plans, risks};
 
 pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
-    let text = first_line(doc);
+    let (clauses, stated) = opening(doc);
+    // A conditional result has its own reason.
+    let risks = if doc.header.provided.is_some() { &[] } else { &doc.risks[..] };
+    let headline = risks::headline((doc.verdict, &doc.findings, risks), clauses, &stated);
     let plan = doc.ways.first();
-    let mut notes = Vec::new();
-    // A safe drain may be followed by an unsafe reboot, so that warning comes first.
-    notes.extend(doc.reboot.warning().filter(|_| doc.reboot.verdict == Verdict::Unsafe));
     let changed = plan.filter(|plan| !plan.is_unchanged_drain);
-    notes.extend(other_outages_note(doc).filter(|_| changed.is_some()));
-    notes.push(Prose::labelled(
-        TO_DO_LABEL,
-        format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc)),
-    ));
-    notes.extend(match changed {
-        Some(plan) => Some(Prose::labelled(RESULT_LABEL, plans::describe_result(plan))),
-        None => also_note(doc, plan, &text),
-    });
+    let mut notes = Vec::new();
     // A plan's result already mentions the models that go down with the reboot.
     let only_models = doc.reboot.findings.iter().all(|finding| finding.code == Code::SingleReplica);
-    notes.extend(
-        doc.reboot.warning().filter(|_| {
-            doc.reboot.verdict != Verdict::Unsafe && !(only_models && changed.is_some())
-        }),
-    );
+    let is_in_result = doc.reboot.verdict != Verdict::Unsafe && only_models && changed.is_some();
+    notes.extend(doc.reboot.warning().filter(|_| !is_in_result));
+    notes.extend(also_note(doc, &stated).filter(|_| changed.is_none()));
     if !doc.moving.is_empty() && !wide {
         notes.push(Prose::text("To interrupt no model, move it first: -o wide has the commands."));
     }
@@ -50,18 +38,13 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     );
     notes.extend(already_cordoned_note(doc));
     notes.extend(OtherDrainer::notes(&doc.other_drainers));
-    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
-    Headline {
-        verdict: doc.verdict,
-        accepted: accepted_findings(&doc.findings).next().is_some(),
-        is_skipped: false,
-        text,
-        notes,
-    }
+    Headline { notes, plan: changed.map(|it| plans::summarize(doc, it)), ..headline }
+        .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc)))
+        .with_source(&doc.header, wide)
 }
 
-/// Returns the finding that the first line describes.
-pub(super) fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
+/// Returns the finding that stops the drain, or else the one that decides the verdict.
+fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
     let stops = |finding: &&Finding| finding.affects_verdict() && doc.drain.is_caused_by(finding);
     doc.findings.iter().find(stops).filter(|_| doc.header.provided.is_none()).or_else(|| {
         // Of the findings that decide the verdict, prefer one of the worst risk.
@@ -86,79 +69,71 @@ pub(super) fn finding_to_fix(doc: &DrainPreflight) -> Option<&Finding> {
     advised.find(|it| it.remedy.text_without_final_punctuation() == risk.cure.text).or(Some(lead))
 }
 
-/// Returns the first line: the drain's outcome and the reason for the verdict.
-fn first_line(doc: &DrainPreflight) -> String {
+/// Returns the clauses of the first lines, and the findings that they state.
+fn opening(doc: &DrainPreflight) -> (Vec<String>, Vec<&Finding>) {
     if let Some(provided) = &doc.header.provided {
         let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
         let start = describe_outcome(&doc.nodes, outcome, provided.certainty);
-        return with_period(&format!("{start}, {}", provided.describe()));
+        return (vec![format!("{start}, {}", provided.describe())], Vec::new());
     }
     let start = describe_outcome(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
     let finishes =
         doc.drain.outcome == DrainOutcome::Finishes && doc.drain.certainty == Certainty::Certain;
-    match lead_finding(doc) {
-        // If the drain finishes, the worst finding is what explains the verdict.
-        Some(lead) if finishes => {
-            let cost = |it: &Finding| {
-                let first = doc.risks.first().filter(|risk| risk.cause == Cause::WebhookDeadlock);
-                if let Some(deadlock) =
-                    first.filter(|risk| risk.workloads.len() > 1 && risk.contains(it))
-                {
-                    return deadlock.text.clone();
-                }
-                let impact =
-                    losses::describe_impact(doc, it).filter(|_| it.code != Code::DependencyOutage);
-                it.qualify(&impact.unwrap_or_else(|| it.message.clone()))
-            };
-            let all = more_harmful_finding(doc, lead).into_iter().chain([lead]);
-            format!("{start}, but {}", join_sentences(&Vec::from_iter(all.map(cost))))
+    let worst = doc.risks.first().and_then(|risk| Some((risk, risk.problems.first()?)));
+    let why = &doc.drain.why;
+    match (worst, lead_finding(doc)) {
+        (Some((risk, problem)), _) if finishes => {
+            let mut clauses = describe_risk(doc, risk, problem);
+            clauses[0] = format!("{start}, but {}", clauses[0]);
+            (clauses, vec![&*problem.finding])
         }
-        None if finishes
-            && doc.removed_pods().count() > 0
-            && !doc.losses.iter().any(WorkloadLoss::is_down) =>
-        {
-            format!("{start}: {}. No workload loses its last Ready pod.", doc.drain.why)
+        (_, Some(lead)) if finishes => (vec![format!("{start}, but {}", lead.message)], vec![lead]),
+        (_, Some(lead)) => {
+            let worse = worst.filter(|(risk, _)| !risk.contains(lead)).map(|it| &*it.1.finding);
+            let first = format!("{start}: {}", lead.qualify(why));
+            let clauses =
+                [first].into_iter().chain(worse.map(|it| format!("Worse, {}", it.message)));
+            let cause = Some(lead).filter(|it| doc.drain.is_caused_by(it));
+            (clauses.collect(), cause.into_iter().chain(worse).collect())
         }
-        Some(lead) => {
-            let worse = more_harmful_finding(doc, lead)
-                .map(|it| format!(" Worse, {}", with_period(&it.message)));
-            format!(
-                "{start}: {}{}",
-                with_period(&lead.qualify(&doc.drain.why)),
-                worse.unwrap_or_default()
-            )
+        (_, None) => {
+            let mut clauses = vec![format!("{start}: {why}")];
+            let stays_up = !doc.losses.iter().any(WorkloadLoss::is_down);
+            if finishes && stays_up && doc.removed_pods().count() > 0 {
+                clauses.push("no workload loses its last Ready pod".to_owned());
+            }
+            (clauses, Vec::new())
         }
-        None => format!("{start}: {}", with_period(&doc.drain.why)),
     }
 }
 
-/// Returns the first finding of the worst risk, unless `lead` belongs to that risk. For example,
-/// lost data is only `at-risk`, while a pause of a webhook can be `unsafe`.
-fn more_harmful_finding<'a>(doc: &'a DrainPreflight, lead: &Finding) -> Option<&'a Finding> {
-    doc.risks.first().filter(|risk| !risk.contains(lead))?.lead()
-}
-
-/// Returns the note that names the worst outage that the first line leaves out, and counts the
-/// rest. Without it, a page with advice would only say what goes down after that advice.
-fn other_outages_note(doc: &DrainPreflight) -> Option<Prose> {
-    let lead = lead_finding(doc).filter(|_| doc.header.provided.is_none())?;
-    let first = more_harmful_finding(doc, lead).into_iter().chain([lead]);
-    let first = first.filter(|finding| finding.code != Code::LocalData);
-    let in_first_line =
-        Vec::from_iter(first.flat_map(|finding| losses::headline_workloads(doc, finding)));
-    let counts = |loss: &WorkloadLoss| {
-        doc.findings.iter().any(|it| it.affects_verdict() && loss.matches_finding(it))
+/// Describes the worst problem of a risk: its effect, its cause, and how many others go down.
+fn describe_risk(doc: &DrainPreflight, risk: &Risk, problem: &Problem) -> Vec<String> {
+    if risk.cause == Cause::WebhookDeadlock && risk.workloads.len() > 1 {
+        return vec![risk.text.clone()];
+    }
+    let finding = &*problem.finding;
+    let loss = doc.losses.iter().find(|it| it.is_down() && it.matches_finding(finding));
+    let has_a_length = |it: &&WorkloadLoss| {
+        finding.code == Code::SingleReplica
+            && (it.downtime_seconds.is_some() || it.impact.ready_precondition.is_some())
     };
-    let omitted = doc.losses.iter().filter(|loss| {
-        loss.is_down()
-            && counts(loss)
-            && !in_first_line.contains(loss)
-            && !loss.impact.services.contains(&lead.object)
-    });
-    let clauses = downtime::describe_worst(&Vec::from_iter(
-        omitted.map(|loss| Downtime { harm: loss.outage_harm(), ..Downtime::from_loss(loss) }),
-    ));
-    (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
+    // GPUStack serves again only long after its pod is Ready, so the pod's outage would mislead.
+    let stops = loss.and_then(|it| it.stops).filter(|_| finding.harm.class == HarmClass::Platform);
+    if let Some(stops) = stops {
+        let cause = if risk.cause == Cause::OneReplica { "has one replica" } else { "goes down" };
+        return vec![finding.qualify(stops), format!("{} {cause}", problem.subject.name)];
+    }
+    let effect = match loss.filter(has_a_length) {
+        Some(loss) => {
+            join_sentences(&downtime::describe_grouped_outages([&Downtime::from_loss(loss)]))
+        }
+        None => finding.message.clone(),
+    };
+    // The message about a webhook or an API names its own cause.
+    let reason = problem.reason().filter(|_| problem.object == problem.subject);
+    let is_qualified = finding.condition.is_some() || finding.effect.is_some();
+    [finding.qualify(&effect)].into_iter().chain(reason.filter(|_| !is_qualified)).collect()
 }
 
 fn describe_outcome(nodes: &[String], outcome: DrainOutcome, certainty: Certainty) -> String {
@@ -208,40 +183,22 @@ fn to_do_text(doc: &DrainPreflight) -> String {
     })
 }
 
-/// Returns the "Also" note: effects of the unchanged drain that the first line does not mention.
-fn also_note(doc: &DrainPreflight, plan: Option<&Plan>, first: &str) -> Option<Prose> {
+/// Returns the "Also" note: effects of the unchanged drain that are not risks, and have no row.
+fn also_note(doc: &DrainPreflight, stated: &[&Finding]) -> Option<Prose> {
     // If some data could not be read, the numbers are only a worst case.
     if doc.verdict == Verdict::Unknown || doc.drain.outcome == DrainOutcome::Unknown {
         return None;
     }
-    let lead = lead_finding(doc);
-    // The first line may cover the object without naming it, as part of "and 48 more".
-    let in_first = |lead: &Finding| {
-        contains_clause(first, &lead.object.name)
-            || losses::describe_impact(doc, lead).is_some_and(|cost| contains_clause(first, &cost))
-    };
-    let mentioned = lead
-        .filter(|lead| lead.code != Code::ReplacementPreempts && in_first(lead))
-        .into_iter()
-        .chain(
-            lead.and_then(|lead| more_harmful_finding(doc, lead)).filter(|worse| in_first(worse)),
-        )
-        .filter(|finding| finding.code != Code::LocalData)
-        .flat_map(|finding| losses::headline_workloads(doc, finding))
-        .collect::<Vec<_>>();
-    let mentioned = |name: &str| mentioned.iter().any(|loss| loss.title() == name);
-    let is_about_service = lead.is_some_and(|lead| lead.object.kind == "Service");
-    let down = doc.losses.iter().filter(|loss| loss.is_down()).map(Downtime::from_loss);
-    let mut down = plan.map_or_else(|| down.collect(), |plan| plan.downtime.clone());
-    down.retain(|down| {
-        !(mentioned(&down.name)
-            || is_about_service
-                && matches!(down.kind, OutageKind::RequestsFail | OutageKind::NoEndpoint))
-    });
-    let mut clauses = downtime::describe_grouped_outages(&down);
-    let fewer = plan.into_iter().flat_map(|plan| &plan.fewer_replicas);
-    clauses.extend(plans::describe_fewer_replicas(fewer.filter(|fewer| !mentioned(&fewer.name))));
-    match lead.map(|lead| lead.code) {
+    let mut clauses = Vec::new();
+    let down = Vec::from_iter(doc.losses.iter().filter(|loss| loss.is_down()));
+    if let ([only], None) = (down.as_slice(), doc.deciding_finding()) {
+        clauses.extend(downtime::describe_grouped_outages([&Downtime::from_loss(only)]));
+    }
+    let has_row =
+        |name: &str| doc.risks.iter().flat_map(|it| &it.workloads).any(|it| it.name == name);
+    let fewer = doc.ways.iter().take(1).flat_map(|plan| &plan.fewer_replicas);
+    clauses.extend(plans::describe_fewer_replicas(fewer.filter(|it| !has_row(&it.name))));
+    match lead_finding(doc).map(|lead| lead.code) {
         None => clauses.extend(safe_drain_side_effects(doc)),
         Some(Code::ReplacementPending | Code::GpuCapacityShort | Code::ReplacementNotCreated) => {
             let cordoned =
@@ -250,11 +207,9 @@ fn also_note(doc: &DrainPreflight, plan: Option<&Plan>, first: &str) -> Option<P
         }
         Some(_) => {}
     }
-    clauses.extend(
-        plan::describe_non_outage_costs(doc)
-            .into_iter()
-            .filter(|remark| !contains_clause(first, remark)),
-    );
+    let is_stated = stated.iter().any(|it| it.harm.class == HarmClass::Platform);
+    clauses.extend(plan::describe_what_stops(doc).filter(|_| !is_stated).map(str::to_owned));
+    clauses.extend(plan::describe_interrupted_jobs(doc));
     (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
 }
 
@@ -265,7 +220,7 @@ fn safe_drain_side_effects(doc: &DrainPreflight) -> impl Iterator<Item = String>
         [one] if !doc.losses.iter().any(|loss| loss.matches_finding(one) && loss.is_down()) => {
             Some(one.message.clone())
         }
-        _ => losses::describe_pending(doc).map(|pods| {
+        _ => evictions::describe_pending(doc).map(|pods| {
             format!("{pods} until you uncordon {}", phrasing::describe_nodes(&doc.nodes))
         }),
     };

@@ -7,8 +7,9 @@ use super::page::UNDO_LABEL;
 use crate::document::finding::{RemedyTiming, Severity};
 use crate::document::phrasing::pluralize;
 use crate::render::audit;
+use crate::render::findings::FindingItem;
 use crate::render::markup::{Markup, css_class};
-use crate::render::page::{self, Block, FindingItem, Headline, Page, Prose, Section};
+use crate::render::page::{self, Block, Headline, Page, Prose, Section};
 use crate::render::pictures::Picture;
 use crate::render::style::Style;
 use crate::render::table::{EMPTY_CELL, Table};
@@ -157,7 +158,7 @@ impl HtmlWriter<'_> {
             headline.label(),
             self.markup.prose(&headline.text)
         )?;
-        headline.notes.iter().try_for_each(|note| self.write_prose(note))?;
+        headline.lines().try_for_each(|note| self.write_prose(note))?;
         writeln!(self.out, "</div>\n</div>")
     }
 

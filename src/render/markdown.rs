@@ -3,7 +3,8 @@
 use std::io::{self, Write};
 
 use super::page::UNDO_LABEL;
-use crate::render::page::{self, Block, FindingItem, Headline, Page, Prose};
+use crate::render::findings::FindingItem;
+use crate::render::page::{self, Block, Headline, Page, Prose};
 use crate::render::pictures::grid::{Grid, TextGrid};
 use crate::render::spans::{TextSpan, split_spans};
 use crate::render::table::{Cell, Table};
@@ -101,7 +102,7 @@ impl MarkdownWriter {
 
     fn push_headline(&mut self, headline: &Headline) {
         self.push_block(format!("**{}** {}", headline.label(), self.escape(&headline.text)));
-        for note in &headline.notes {
+        for note in headline.lines() {
             self.push_block(format!("- {}", self.format_labelled(&note.label, &note.text)));
         }
     }
@@ -183,6 +184,7 @@ impl MarkdownWriter {
 
     /// Adds a table. The notes below its rows go into an extra `DETAILS` column.
     fn push_table(&mut self, table: &Table) {
+        let (table, omitted) = table.apply_limit();
         let details = table.rows().iter().any(|row| !row.notes.is_empty());
         let mut headers = table.headers().to_vec();
         headers.extend(details.then_some("DETAILS"));
@@ -198,6 +200,7 @@ impl MarkdownWriter {
             lines.push(line(&cells));
         }
         self.push_block(lines.join("\n"));
+        self.blocks.extend(omitted.map(|it| format!("{it}.")));
     }
 }
 

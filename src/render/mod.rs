@@ -3,8 +3,9 @@
 //! Rendering has two stages. First, each result type implements `page::Report`, which builds a
 //! format-independent `Page` of headlines, tables, findings and commands. These implementations are
 //! in modules named after the result, such as `preflight`, `drain_plan` and `stuck`. `view` is the
-//! shared implementation for the status commands, and `headline`, `evictions`, `losses`,
-//! `models`, `next_node` and `plans` build parts of the preflight page.
+//! shared implementation for the status commands, and `risks` has what the pages of all predictions
+//! share. `headline`, `outages`, `evictions`, `models`, `next_node` and `plans` build parts of the
+//! preflight page.
 //!
 //! Second, one module per format lays the page out: `terminal`, `markdown`, `html`, `github` and
 //! `brief`. Text from the cluster is untrusted, so each of them escapes it. `yaml`, `names`,
@@ -27,11 +28,11 @@ pub(crate) mod drill_report;
 pub(crate) mod each;
 pub(crate) mod evictions;
 pub(crate) mod explanation;
+pub mod findings;
 pub(crate) mod github;
 mod headline;
 pub(crate) mod html;
 pub(crate) mod leases;
-pub(crate) mod losses;
 pub(crate) mod markdown;
 mod markup;
 pub(crate) mod models;
@@ -46,8 +47,8 @@ pub(crate) mod plan_script;
 pub(crate) mod plans;
 pub(crate) mod preflight;
 pub(crate) mod prometheus;
+mod risks;
 mod rollout;
-pub mod screen;
 mod spans;
 pub(crate) mod stuck;
 pub mod style;

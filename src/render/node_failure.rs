@@ -1,11 +1,10 @@
 //! Renders the results of `node-failure`.
 
 use super::cures;
-use crate::document::accepted::accepted_findings;
+use super::risks::{self, Affected};
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
-use crate::document::finding::Remedy;
-use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::node_failure::{
     FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause, WorkloadRecovery,
@@ -14,17 +13,13 @@ use crate::document::phrasing::{
     self, MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
     with_period,
 };
-use crate::document::risk::{Cause, Risk};
 use crate::document::seconds::DurationRange;
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO_LABEL};
 use crate::render::plans;
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
-
-/// The number of table rows that fit on one screen with the rest of the page.
-const MAX_ROWS: usize = 10;
 
 /// Codes whose findings say the same as a row of the table.
 const CODES_SHOWN_IN_TABLE: [Code; 5] = [
@@ -37,13 +32,17 @@ const CODES_SHOWN_IN_TABLE: [Code; 5] = [
 
 impl Report for NodeFailure {
     fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)))
-            .for_one_screen();
-        let headline = headline(self, wide);
-        let headline_text = headline.text.clone();
+        let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)));
         page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
-        page.add_section("", [headline.into()]);
-        page.add_section("Workloads", workload_blocks(self, wide));
+        page.add_section("", [headline(self, wide).into()]);
+        page.add_section("Workloads", [workload_table(self, wide).into()]);
+        let has_row = |object: &ObjectRef| {
+            let mut rows = self.workloads.iter().filter(|row| is_listed(row));
+            rows.any(|row| is_row_of(row, object))
+        };
+        let notes = self.findings.iter();
+        let notes = notes.filter(|it| it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code));
+        let omits_findings = !wide && risks::add_evidence(&mut page, &self.risks, has_row, notes);
         let first = self.risks.first().filter(|_| !wide);
         page.add_section(
             "To do now",
@@ -53,24 +52,14 @@ impl Report for NodeFailure {
             "If it happens",
             emergency_blocks("If it happens", &self.emergency_steps, &self.after_repair),
         );
-        let (in_table, mut findings): (Vec<Finding>, Vec<Finding>) = self
-            .findings
-            .iter()
-            .cloned()
-            .partition(|it| !wide && !it.accepted && CODES_SHOWN_IN_TABLE.contains(&it.code));
-        // "To do now" has the commands of the findings in the table.
-        for finding in findings.iter_mut().filter(|it| it.remedy.command.is_some()) {
-            if in_table.iter().any(|it| it.remedy == finding.remedy) {
-                finding.remedy = Remedy::default();
-            }
-        }
-        page.add_findings(&findings, &headline_text, wide);
-        page.add_not_assessed(&self.not_assessed);
+        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+        page.add_not_assessed(&self.not_assessed, wide);
         page.add_section(
             "Assumed",
             [Prose::labelled("Assumed", describe_assumptions(self)).into()],
         );
         page.add_assumptions(&self.header.assumed);
+        page.add_wide_hint(omits_findings, &self.findings);
         page
     }
 
@@ -87,25 +76,25 @@ impl Report for NodeFailure {
 
 fn headline(doc: &NodeFailure, wide: bool) -> Headline {
     let fails = singular_or_plural(doc.nodes.len(), "fails", "fail");
-    let effects = match &doc.header.provided {
-        Some(provided) => {
-            let best = provided.why.as_deref().unwrap_or("no workload goes down");
-            format!("{best}, provided that {}.", provided.describe_conditions())
-        }
-        None => phrasing::join_sentences(&describe_effects(doc)),
-    };
+    let start = format!("If {} {fails}", phrasing::describe_nodes(&doc.nodes));
     let already = doc.findings.iter().find(|finding| finding.code == Code::NodeNotResponding);
-    let text = match already {
-        Some(finding) => with_period(&finding.message),
-        None => format!("If {} {fails}, {effects}", phrasing::describe_nodes(&doc.nodes)),
+    let worst = risks::predicted(&doc.risks).find(|it| it.severity != Severity::Unknown);
+    let (text, stated) = match (already, &doc.header.provided, worst) {
+        (Some(finding), ..) => (finding.message.clone(), Some(finding)),
+        (_, Some(provided), _) => {
+            let best = provided.why.as_deref().unwrap_or("no workload goes down");
+            (format!("{start}, {best}, provided that {}", provided.describe_conditions()), None)
+        }
+        (.., Some(risk)) => (format!("{start}, {}", risk.text), risk.lead()),
+        _ => (format!("{start}, {}", phrasing::join_sentences(&describe_effects(doc))), None),
     };
-    let mut notes = Vec::new();
-    match doc.risks.first() {
-        Some(risk) => notes.push(Prose::labelled("To do now", risk.cure.sentence())),
-        None => notes.extend(
-            accepted_reminder(&doc.findings).map(|text| Prose::labelled(TO_DO_LABEL, text)),
-        ),
-    }
+    let risks = if already.is_some() || stated.is_none() { &[] } else { &doc.risks[..] };
+    let result = (doc.verdict, &doc.findings[..], risks);
+    let mut headline = risks::headline(result, vec![text], stated.as_slice());
+    headline.to_do = match doc.risks.first() {
+        Some(risk) => Some(Prose::labelled("To do now", risk.cure.sentence())),
+        None => accepted_reminder(&doc.findings).map(|text| Prose::labelled(TO_DO_LABEL, text)),
+    };
     if !doc.emergency_steps.is_empty() {
         let (is, them) = (
             singular_or_plural(doc.nodes.len(), "is", "are"),
@@ -114,16 +103,9 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
         let nodes = phrasing::describe_nodes(&doc.nodes);
         let text =
             format!("make sure that {nodes} {is} off, then taint {them} out-of-service (below).");
-        notes.push(Prose::labelled("If it happens", text));
+        headline.notes.push(Prose::labelled("If it happens", text));
     }
-    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
-    Headline {
-        verdict: doc.verdict,
-        accepted: accepted_findings(&doc.findings).next().is_some(),
-        is_skipped: false,
-        text,
-        notes,
-    }
+    headline.with_source(&doc.header, wide)
 }
 
 /// Returns the sentence that says what an `unknown` verdict depends on.
@@ -132,7 +114,7 @@ fn describe_conditions(header: &Header) -> String {
     conditions.map(|it| format!(" It depends on whether {it}.")).unwrap_or_default()
 }
 
-/// Summarizes the failure in clauses, worst first.
+/// Summarizes a failure that has no risk, in clauses.
 fn describe_effects(doc: &NodeFailure) -> Vec<String> {
     let down = doc.workloads.iter().filter(|row| row.goes_down() && !row.is_covered);
     let (lasting, temporary): (Vec<_>, Vec<_>) = down.partition(|row| row.stays_down());
@@ -152,32 +134,9 @@ fn describe_effects(doc: &NodeFailure) -> Vec<String> {
         let is = singular_or_plural(temporary.len(), "is", "are");
         clauses.push(format!("{subject} {is} down for {}", downtime.format_long()));
     }
-    let mut open =
-        doc.findings.iter().filter(|it| it.affects_verdict() && it.severity != Severity::Unknown);
-    let first = doc.risks.first().filter(|it| it.severity != Severity::Unknown);
-    if let Some(deadlock) = first.filter(|it| it.cause == Cause::WebhookDeadlock) {
-        return vec![deadlock.text.clone()];
-    }
-    let worst = first
-        .and_then(Risk::lead)
-        .filter(|it| !matches!(it.code, Code::FailureStaysDown | Code::FailureOutage));
-    let is_covered = |finding: &&Finding| {
-        !clauses.is_empty() && !finding.stays_up && CODES_SHOWN_IN_TABLE.contains(&finding.code)
-    };
-    if let Some(worst) = worst.filter(|finding| !is_covered(finding)) {
-        clauses.insert(0, worst.message.clone());
-    }
     if clauses.is_empty() {
         clauses.push(describe_no_outage(doc));
     }
-    if let (Some(first), Some(lead)) =
-        (clauses.first_mut(), doc.findings.iter().find(|it| it.affects_verdict()))
-    {
-        *first = lead.qualify(first);
-    }
-    let hidden =
-        open.find(|it| it.code == Code::DependencyOutage && !clauses.contains(&it.message));
-    clauses.extend(hidden.map(|it| it.message.clone()));
     clauses
 }
 
@@ -224,31 +183,33 @@ fn is_listed(row: &WorkloadRecovery) -> bool {
     row.cause != RecoveryCause::DaemonSet && row.lowest < row.before
 }
 
-fn workload_blocks(doc: &NodeFailure, wide: bool) -> Vec<Block> {
-    let listed: Vec<&WorkloadRecovery> =
-        doc.workloads.iter().filter(|row| wide || is_listed(row)).collect();
-    let shown = if wide || listed.len() <= MAX_ROWS + 1 { listed.len() } else { MAX_ROWS };
-    let mut table = Table::new(&["WORKLOAD", "READY", "BACK AFTER", "WHY"], 3);
-    for row in &listed[..shown] {
+fn is_row_of(row: &WorkloadRecovery, object: &ObjectRef) -> bool {
+    object.name == row.name
+        && object.kind == row.kind.as_str()
+        && object.namespace.as_ref() == Some(&row.namespace)
+}
+
+fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
+    let affected = risks::affected(&doc.risks);
+    let headers = ["WORKLOAD", "READY", "BACK AFTER", "EFFECT", "WHY"];
+    let mut table = Table::new(&headers, 3).limited("workload", wide);
+    for row in doc.workloads.iter().filter(|row| wide || is_listed(row)) {
+        let own = affected.iter().find(|it| is_row_of(row, it.subject));
         let tint =
             if row.stays_down() { Some(Tint::Bad) } else { row.goes_down().then_some(Tint::Risk) };
         let role = row.role.as_ref().map(|role| format!(" ({role})")).unwrap_or_default();
         let cells = vec![
-            Cell::new(format!("{}/{}{role}", row.namespace, row.name)),
+            Cell::namespaced(&row.namespace, &format!("{}{role}", row.name), wide),
             Cell::new(format!("{}/{}", row.lowest, row.before)).tinted(tint),
             Cell::new(describe_recovery(row, &doc.nodes)),
+            Cell::new(own.map_or_else(|| "-".to_owned(), Affected::effect)),
             Cell::new(&row.why),
         ];
         table.push(cells, Vec::new());
+        let verdict = own.map_or(Verdict::Safe, |it| it.severity.verdict());
+        table.grade_last(verdict, own.is_some_and(|it| it.leads_a_risk));
     }
-    let mut blocks = vec![table.into()];
-    if let rest @ [_, ..] = &listed[shown..] {
-        let down = rest.iter().filter(|row| row.goes_down()).count();
-        let text =
-            format!("{} more, {down} of them without a Ready pod: -o wide lists each.", rest.len());
-        blocks.push(Prose::aside(text).into());
-    }
-    blocks
+    table
 }
 
 /// Says when a workload has all its Ready pods again.
@@ -313,25 +274,40 @@ impl Report for NodeFailures {
     fn page(&self, wide: bool) -> Page {
         let by_zone = self.failures.iter().any(|row| row.zone.is_some());
         let noun = if by_zone { "zone" } else { "node" };
-        let mut page = Page::new(format!("Failure of each {noun}")).for_one_screen();
+        let mut page = Page::new(format!("Failure of each {noun}"));
         page.picture = wide.then(|| super::pictures::tiles::failures(self)).flatten();
         page.add_section("", [each_headline(self, noun, wide).into()]);
         let headers =
             [if by_zone { "ZONE" } else { "NODE" }, "VERDICT", "STAY DOWN", "RECOVER", "WORST"];
-        let mut table = Table::new(&headers, 4);
-        let shown = if wide { self.failures.len() } else { self.failures.len().min(2 * MAX_ROWS) };
-        for row in &self.failures[..shown] {
-            table.push(summary_cells(row), Vec::new());
+        let optional: &[&str] = if wide { &[] } else { &["RECOVER"] };
+        let mut table = Table::new(&headers, 3).optional(optional).limited(noun, wide);
+        let (problems, worst) = (risks::by_node(&self.risks), worst_failure(self));
+        for row in &self.failures {
+            let own = row.nodes.first().and_then(|it| problems.get(it.as_str())).filter(|_| !wide);
+            let harm = own.and_then(|it| risks::describe_worst(it)).or_else(|| row.worst.clone());
+            table.push(summary_cells(row, harm), Vec::new());
+            table.grade_last(row.verdict, worst.is_some_and(|it| it.nodes == row.nodes));
         }
-        let rest = self.failures.len() - shown;
-        let more = (rest > 0)
-            .then(|| Prose::aside(format!("{rest} more, none worse: -o wide lists each.")));
-        page.add_section("Failures", std::iter::once(table.into()).chain(more.map(Block::from)));
-        if wide {
-            page.add_findings(&self.findings, "", wide);
+        let row_of = |node: &str| failure_of(self, node).map_or(node, |it| it.name()).to_owned();
+        let causes = risks::list_causes(&self.risks, row_of).filter(|_| !wide);
+        page.add_section("Failures", std::iter::once(table.into()).chain(causes.map(Block::from)));
+        match worst {
+            Some(FailureSummary { zone: Some(zone), nodes, .. })
+                if nodes.len() > MAX_LISTED_NAMES && !zone.contains('/') =>
+            {
+                let selector = format!("topology.kubernetes.io/zone={zone}");
+                page.add_follow_up("Details", ["node-failure", "-l", &selector]);
+            }
+            Some(worst) => {
+                let nodes = worst.nodes.iter().map(String::as_str);
+                page.add_follow_up("Details", std::iter::once("node-failure").chain(nodes));
+            }
+            None => {}
         }
-        page.add_not_assessed(&self.not_assessed);
+        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+        page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed);
+        page.add_wide_hint(!wide && !self.findings.is_empty(), &self.findings);
         page
     }
 
@@ -350,63 +326,51 @@ impl Report for NodeFailures {
     }
 }
 
+/// Returns the failure whose findings name this node.
+fn failure_of<'a>(doc: &'a NodeFailures, node: &str) -> Option<&'a FailureSummary> {
+    doc.failures.iter().find(|it| it.nodes.first().is_some_and(|first| first == node))
+}
+
+/// Returns the failure of the worst risk.
+fn worst_failure(doc: &NodeFailures) -> Option<&FailureSummary> {
+    let first = doc.failures.first().filter(|row| row.verdict != Verdict::Safe)?;
+    let node = doc.risks.first().and_then(|it| it.problems.first()?.node.as_deref());
+    node.and_then(|node| failure_of(doc, node)).or(Some(first))
+}
+
 fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
     let worst = doc.failures.iter().filter(|row| row.verdict == doc.verdict);
     let names = Vec::from_iter(worst.map(|row| row.name().to_owned()));
-    let which = format!("{} of {}", names.len(), pluralize(doc.failures.len(), noun));
-    let text = match doc.verdict {
-        Verdict::Safe => format!(
-            "the cluster survives the failure of any one of {}",
-            pluralize(doc.failures.len(), noun)
-        ),
-        Verdict::Unknown => {
-            format!(
-                "the effect of a failure is unknown for {which}: {}",
-                abbreviated_list(&names, MAX_LISTED_NAMES)
-            )
+    let all = pluralize(doc.failures.len(), noun);
+    let which = format!("{} of {all}", names.len());
+    let risk = risks::predicted(&doc.risks).next().filter(|_| doc.verdict != Verdict::Unknown);
+    let mut notes = Vec::new();
+    let text = match risk {
+        Some(risk) => {
+            let grade = if doc.verdict == Verdict::Unsafe { "unsafe" } else { "a risk" };
+            notes.push(Prose::text(format!("A failure is {grade} for {which}.")));
+            risk.text.clone()
         }
-        Verdict::AtRisk => format!(
-            "the failure of any one of these is a risk ({which}): {}",
-            abbreviated_list(&names, MAX_LISTED_NAMES)
-        ),
-        Verdict::Unsafe => {
-            format!(
-                "the failure of any one of these is unsafe ({which}): {}",
-                abbreviated_list(&names, MAX_LISTED_NAMES)
-            )
+        None if doc.verdict == Verdict::Safe => {
+            format!("the cluster survives the failure of any one of {all}")
+        }
+        None => {
+            let names = abbreviated_list(&names, MAX_LISTED_NAMES);
+            format!("the effect of a failure is unknown for {which}: {names}")
         }
     };
-    let mut notes = Vec::new();
-    if let Some(first) = doc.failures.first().filter(|row| row.verdict != Verdict::Safe) {
-        let nodes = match first.zone.as_ref() {
-            Some(zone) if first.nodes.len() > MAX_LISTED_NAMES && !zone.contains('/') => {
-                format!("-l topology.kubernetes.io/zone={zone}")
-            }
-            _ => first.nodes.join(" "),
-        };
-        notes.push(
-            Prose::labelled(
-                TO_DO_LABEL,
-                format!("see the details with `kubectl gpustack-ha node-failure {nodes}`."),
-            )
-            .with_source_args(),
-        );
-    }
-    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
-    Headline {
-        verdict: doc.verdict,
-        accepted: accepted_findings(&doc.findings).next().is_some(),
-        is_skipped: false,
-        text: format!(
-            "{}{}",
-            with_period(&capitalize_clause(&text)),
-            describe_conditions(&doc.header)
-        ),
-        notes,
-    }
+    let text =
+        format!("{}{}", with_period(&capitalize_clause(&text)), describe_conditions(&doc.header));
+    let to_do = worst_failure(doc).map(|worst| match risk {
+        Some(risk) => with_period(&risk.cure.text),
+        None => format!("see the details for {} (command below).", worst.name()),
+    });
+    Headline { notes, ..Headline::new(doc.verdict, &doc.findings, text) }
+        .with_to_do(to_do)
+        .with_source(&doc.header, wide)
 }
 
-fn summary_cells(row: &FailureSummary) -> Vec<Cell> {
+fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {
     let lasting = row.workloads.iter().filter(|workload| workload.stays_down()).count();
     let downtimes = row.workloads.iter().filter_map(|workload| workload.downtime_seconds);
     let temporary = downtimes
@@ -424,6 +388,6 @@ fn summary_cells(row: &FailureSummary) -> Vec<Cell> {
         Cell::new(row.verdict.as_str()).tinted(Some(tint)),
         Cell::new(if lasting > 0 { lasting.to_string() } else { EMPTY_CELL.to_owned() }),
         Cell::new(temporary.as_deref().unwrap_or(EMPTY_CELL)),
-        Cell::new(row.worst.as_deref().unwrap_or(EMPTY_CELL)),
+        Cell::new(worst.as_deref().unwrap_or(EMPTY_CELL)),
     ]
 }

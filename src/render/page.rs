@@ -3,32 +3,30 @@
 //! A document implements [`Report`] to build its page, and a renderer lays it out. A page holds
 //! plain, untrusted text, which each renderer escapes for its own format. This module does not deal
 //! with widths, colors or markup.
+//!
+//! Without `-o wide`, an answer has four parts: the headline with its to-do, a table, the commands of
+//! the to-do, and what was not checked. It shows evidence only if there is one risk.
 
 use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::document::codes::Code;
+use crate::document::accepted::accepted_findings;
 use crate::document::finding::{
-    Finding, Location, MissingPermission, NotAssessed, Remedy, Severity, Verdict,
+    Finding, FindingKey, MissingPermission, NotAssessed, Remedy, Verdict,
 };
 use crate::document::header::AssumptionBasis;
 use crate::document::header::{Assumption, Header};
-use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, contains_clause, format_object,
-    with_period,
-};
+use crate::document::phrasing::with_period;
+use crate::document::risk::Cure;
 use crate::render::accepted;
+use crate::render::cures;
+use crate::render::findings::{self, FindingItem};
 use crate::render::pictures::Picture;
 use crate::render::pictures::grid::Grid;
 use crate::render::prometheus::Gauge;
 use crate::render::table::Table;
-
-/// Maximum number of findings with the same code and severity that are shown in full.
-const MAX_FULL_FINDINGS: usize = 3;
-
-/// Heading of the checks that could not be made.
-pub(super) const NOT_CHECKED: &str = "Not checked";
+use crate::text::shell::shell_quote;
 
 /// Label of the recommended action.
 pub(crate) const TO_DO_LABEL: &str = "To do";
@@ -72,8 +70,6 @@ pub struct Page {
     pub picture: Option<Picture>,
     /// The sections, none of which is empty.
     pub sections: Vec<Section>,
-    /// Whether the terminal's default output is shortened to one screen.
-    pub is_for_one_screen: bool,
     /// The gate of `--fail-on`.
     pub gate: Gate,
 }
@@ -96,6 +92,8 @@ pub struct Section {
     /// The heading, for formats that show headings. May be empty.
     pub heading: &'static str,
     pub blocks: Vec<Block>,
+    /// Whether its commands ask about the same cluster, and so need the user's flags.
+    pub takes_source_args: bool,
 }
 
 /// An element of a section.
@@ -164,9 +162,15 @@ pub struct Headline {
     pub accepted: bool,
     /// Whether there was nothing to check. A `safe` verdict is then not called safe.
     pub is_skipped: bool,
-    /// The reason for the verdict, in one sentence.
+    /// The worst risk with its cause, and the reason for the verdict if that is another one.
     pub text: String,
-    /// Lines shown directly below the reason, such as "To do".
+    /// The findings whose messages `text` states, so that the page does not repeat them.
+    pub stated: Vec<FindingKey>,
+    /// The cure of the worst risk.
+    pub to_do: Option<Prose>,
+    /// The steps and the result of a plan, for formats that have the headline but not the page.
+    pub plan: Option<String>,
+    /// Warnings and context, which follow the to-do.
     pub notes: Vec<Prose>,
 }
 
@@ -174,6 +178,28 @@ pub struct Headline {
 pub(crate) const NOTHING_CHECKED: &str = "nothing was checked";
 
 impl Headline {
+    /// Creates a headline without a to-do and without notes.
+    pub(crate) fn new(verdict: Verdict, findings: &[Finding], text: String) -> Self {
+        let accepted = accepted_findings(findings).next().is_some();
+        let (is_skipped, stated, to_do, plan, notes) = Default::default();
+        Self { verdict, accepted, is_skipped, text, stated, to_do, plan, notes }
+    }
+
+    pub(crate) fn with_to_do(self, text: impl Into<Option<String>>) -> Self {
+        Self { to_do: text.into().map(|it| Prose::labelled(TO_DO_LABEL, it)), ..self }
+    }
+
+    /// Adds the line that says where the cluster state came from.
+    pub(crate) fn with_source(mut self, header: &Header, wide: bool) -> Self {
+        self.notes.extend(describe_source(header, wide).map(Prose::text));
+        self
+    }
+
+    /// Returns the lines below the text.
+    pub(crate) fn lines(&self) -> impl Iterator<Item = &Prose> {
+        self.to_do.iter().chain(&self.notes)
+    }
+
     /// Returns whether the verdict is `safe` only because there was nothing to check.
     pub(crate) fn is_empty_pass(&self) -> bool {
         self.is_skipped && self.verdict == Verdict::Safe && !self.accepted
@@ -196,87 +222,12 @@ pub struct Prose {
     /// The label, without its colon. May be empty.
     pub label: String,
     pub text: String,
-    /// Whether it is the first thing to go when the page is shortened.
-    pub is_aside: bool,
-    /// Whether its first command in backticks gets the flags that select the cluster.
-    pub takes_source_args: bool,
-}
-
-/// The displayed form of a finding, or of a group of similar findings.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FindingItem {
-    pub severity: Severity,
-    /// Whether the finding was accepted, and so is excluded from the verdict.
-    pub accepted: bool,
-    pub code: Code,
-    /// The title, which usually names the affected object.
-    pub subject: String,
-    /// The position in an input file that the finding refers to.
-    pub location: Option<Location>,
-    /// The message to display. Empty if the page already shows it elsewhere.
-    pub message: String,
-    /// The finding's message, even if the page already shows it elsewhere.
-    pub sentence: String,
-    /// The recommended fix.
-    pub remedy: Remedy,
-    /// The commands of the fix, if it needs several.
-    pub commands: Vec<String>,
-    pub why: String,
-    /// The evidence, one statement per entry.
-    pub facts: Vec<String>,
-    /// The description of the code. Set only on the first item with that code.
-    pub meaning: Option<&'static str>,
-    /// The `explain` command for the code. Set only on the first item with that code.
-    pub explain: Option<String>,
-}
-
-impl FindingItem {
-    /// Creates an item that shows only a title.
-    pub(crate) fn title_only(finding: &Finding, subject: String) -> Self {
-        Self {
-            severity: finding.severity,
-            accepted: finding.accepted,
-            code: finding.code,
-            subject,
-            location: None,
-            message: String::new(),
-            sentence: with_period(&finding.message),
-            remedy: Remedy::default(),
-            commands: Vec::new(),
-            why: String::new(),
-            facts: Vec::new(),
-            meaning: None,
-            explain: None,
-        }
-    }
-
-    /// Returns the lines of all commands of the fix.
-    pub(crate) fn command_lines(&self) -> Vec<String> {
-        let own = self.remedy.command.iter().map(|script| script.to_string());
-        own.chain(self.commands.iter().cloned()).collect()
-    }
 }
 
 impl Prose {
     /// Creates a paragraph with a label.
     pub(crate) fn labelled(label: impl Into<String>, text: impl Into<String>) -> Self {
-        Self {
-            depth: 0,
-            label: label.into(),
-            text: text.into(),
-            is_aside: false,
-            takes_source_args: false,
-        }
-    }
-
-    /// Marks a paragraph that suggests another command for the same cluster.
-    pub(crate) fn with_source_args(self) -> Self {
-        Self { takes_source_args: true, ..self }
-    }
-
-    /// Creates a paragraph that a shortened page omits, such as a pointer to `-o wide`.
-    pub(crate) fn aside(text: impl Into<String>) -> Self {
-        Self { is_aside: true, ..Self::text(text) }
+        Self { depth: 0, label: label.into(), text: text.into() }
     }
 
     /// Creates a paragraph without a label.
@@ -311,31 +262,53 @@ impl From<Headline> for Block {
 impl Page {
     /// Creates an empty page.
     pub fn new(title: impl Into<String>) -> Self {
-        Self {
-            title: title.into(),
-            picture: None,
-            sections: Vec::new(),
-            is_for_one_screen: false,
-            gate: Gate::default(),
-        }
+        Self { title: title.into(), ..Self::default() }
     }
 
-    /// Lets the terminal's default output omit details, so that it fits on one screen.
-    pub(crate) fn for_one_screen(self) -> Self {
-        Self { is_for_one_screen: true, ..self }
+    /// Adds a command of this plugin that asks a further question about the same cluster.
+    pub(crate) fn add_follow_up(
+        &mut self,
+        label: &str,
+        arguments: impl IntoIterator<Item = impl AsRef<str>>,
+    ) {
+        let arguments = arguments.into_iter().map(|it| format!(" {}", shell_quote(it.as_ref())));
+        let command = format!("kubectl gpustack-ha{}", String::from_iter(arguments));
+        let blocks = vec![Block::Command { label: label.to_owned(), command }];
+        self.sections.push(Section { heading: "Next", blocks, takes_source_args: true });
     }
 
-    /// Adds flags to the commands that the headline suggests.
+    /// Appends flags to the commands of [`Self::add_follow_up`].
     pub(crate) fn add_source_args(&mut self, args: &[String]) {
-        let args = String::from_iter(args.iter().map(|it| format!(" {it}")));
-        for block in self.sections.iter_mut().flat_map(|section| &mut section.blocks) {
-            let Block::Headline(headline) = block else { continue };
-            for note in headline.notes.iter_mut().filter(|it| it.takes_source_args) {
-                if let Some((end, _)) = note.text.match_indices('`').nth(1) {
-                    note.text.insert_str(end, &args);
-                }
+        let sections = self.sections.iter_mut().filter(|it| it.takes_source_args);
+        for block in sections.flat_map(|section| &mut section.blocks) {
+            if let Block::Command { command, .. } = block {
+                command.extend(args.iter().map(|it| format!(" {it}")));
             }
         }
+    }
+
+    /// Raises the limit of the first table that omits rows. Returns false if there is none.
+    pub(crate) fn show_another_row(&mut self) -> bool {
+        let mut blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
+        blocks.any(|it| if let Block::Table(table) = it { table.show_another_row() } else { false })
+    }
+
+    /// Points to `-o wide` if the page omits rows, or if `omits_findings` is set. Names the codes
+    /// of `unnamed` findings, because `--accept` and `explain` need them.
+    pub(crate) fn add_wide_hint(&mut self, omits_findings: bool, unnamed: &[Finding]) {
+        let mut blocks = self.sections.iter().flat_map(|section| &section.blocks);
+        let omits_rows = blocks.any(|it| matches!(it, Block::Table(it) if it.omits_rows()));
+        let codes = unnamed.iter().filter(|it| it.affects_verdict()).map(|it| it.code.as_str());
+        let codes = Vec::from_iter(BTreeSet::from_iter(codes)).join(", ");
+        let text = match (omits_findings, codes.as_str()) {
+            (true, "") => "-o wide has each finding with its evidence and its fix.".to_owned(),
+            (true, _) => {
+                format!("-o wide has each finding with its evidence and its fix: {codes}.")
+            }
+            (false, _) if omits_rows => "-o wide has every row.".to_owned(),
+            (false, _) => return,
+        };
+        self.add_section("", [Prose::text(text).into()]);
     }
 
     /// Adds a line below the verdict.
@@ -372,7 +345,7 @@ impl Page {
             _ => true,
         });
         if !blocks.is_empty() {
-            self.sections.push(Section { heading, blocks });
+            self.sections.push(Section { heading, blocks, takes_source_args: false });
         }
     }
 
@@ -390,15 +363,36 @@ impl Page {
         })
     }
 
-    /// Adds the findings, grouped by code and severity. Shows only the first few of a large group
-    /// in full, and omits text that `shown_text` already contains.
+    /// Adds findings with their evidence. Without `wide`, the messages of the headline are omitted.
     pub(crate) fn add_findings<'a>(
         &mut self,
         findings: impl IntoIterator<Item = &'a Finding>,
-        shown_text: &str,
         wide: bool,
     ) {
-        self.add_items(finding_items(findings.into_iter().collect(), shown_text, wide));
+        self.add_items(findings::items(findings.into_iter().collect(), self.stated(), wide));
+    }
+
+    /// Like [`Self::add_findings`], but without `wide`, findings of several kinds get a table
+    /// instead of their evidence. Returns whether the page omits anything about them.
+    pub(crate) fn add_findings_or_table(&mut self, all: &[Finding], wide: bool) -> bool {
+        let counting = Vec::from_iter(all.iter().filter(|it| it.affects_verdict()));
+        if wide || counting.is_empty() {
+            self.add_findings(all, wide);
+            return false;
+        }
+        match findings::table(&counting) {
+            Some(table) => self.add_section("Findings", [table.into()]),
+            None => {
+                self.add_findings(counting.iter().copied(), wide);
+                return counting.len() < all.len();
+            }
+        }
+        true
+    }
+
+    /// Returns the findings whose messages the headline states.
+    pub(crate) fn stated(&self) -> &[FindingKey] {
+        self.headline().map_or(&[], |it| &it.stated)
     }
 
     /// Adds a "Findings" section, unless `items` is empty.
@@ -408,15 +402,26 @@ impl Page {
         }
     }
 
-    /// Moves the fix that the headline recommends from its finding to directly below the headline.
-    pub(crate) fn move_fix_to_headline(&mut self, remedy: &Remedy) {
+    /// Like [`Self::add_fix`], for a to-do that leaves out the costs of a lasting fix.
+    pub(crate) fn add_lasting_fix(&mut self, remedy: &Remedy) {
+        let Some(cure) = Cure::from_lasting_remedy(remedy) else { return self.add_fix(remedy) };
+        self.remove_from_findings(remedy);
+        self.add_section("What to do", cures::blocks(&cure, false));
+    }
+
+    fn remove_from_findings(&mut self, remedy: &Remedy) {
         let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
         for block in blocks {
             let Block::Findings(items) = block else { continue };
-            for item in items.iter_mut().filter(|item| same_fix(&item.remedy, remedy)) {
+            for item in items.iter_mut().filter(|item| findings::same_fix(&item.remedy, remedy)) {
                 item.remedy = Remedy::default();
             }
         }
+    }
+
+    /// Adds the commands of the to-do, and removes that fix from the findings above.
+    pub(crate) fn add_fix(&mut self, remedy: &Remedy) {
+        self.remove_from_findings(remedy);
         let label = if remedy.is_read_only() { "Details" } else { "" }.to_owned();
         let set = if remedy.command.is_some() { "To make it permanent, set" } else { "Set" };
         let command =
@@ -427,18 +432,18 @@ impl Page {
             .map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
         let values =
             remedy.values_key.as_ref().map(|key| format!("{set} {key} in your Helm values."));
-        let blocks = Vec::from_iter(
-            command.into_iter().chain(undo).chain(values.map(|text| Prose::text(text).into())),
-        );
-        if !blocks.is_empty() {
-            self.sections.insert(1, Section { heading: "", blocks });
-        }
+        let values = values.map(|text| Prose::text(text).into());
+        self.add_section("What to do", command.into_iter().chain(undo).chain(values));
     }
 
-    /// Adds the "Not checked" sections, starting with the gaps that could change the verdict.
-    pub(crate) fn add_not_assessed(&mut self, gaps: &[NotAssessed]) {
-        let (matters, rest): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
+    /// Adds the "Not checked" sections. Gaps that cannot change the verdict are shown only with
+    /// `wide`, or as limits of a `safe` verdict.
+    pub(crate) fn add_not_assessed(&mut self, gaps: &[NotAssessed], wide: bool) {
+        let (matters, mut rest): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
             gaps.iter().partition(|gap| gap.affects_verdict);
+        if !wide && self.headline().is_some_and(|it| it.verdict != Verdict::Safe) {
+            rest.clear();
+        }
         for (title, gaps) in [
             ("Not checked (could change the verdict):", matters),
             ("Not checked (does not change the verdict):", rest),
@@ -446,7 +451,6 @@ impl Page {
             if gaps.is_empty() {
                 continue;
             }
-            let is_aside = !gaps[0].affects_verdict;
             let mut blocks = vec![Prose::text(title).into()];
             for gap in gaps {
                 blocks.push(
@@ -465,12 +469,7 @@ impl Page {
                     );
                 }
             }
-            for block in &mut blocks {
-                if let Block::Prose(prose) = block {
-                    prose.is_aside = is_aside;
-                }
-            }
-            self.add_section(NOT_CHECKED, blocks);
+            self.add_section("Not checked", blocks);
         }
     }
 
@@ -490,7 +489,7 @@ impl Page {
             Some(headline) => drop(headline.notes.splice(0..0, given)),
             None => {
                 let blocks = given.map(Block::from).collect();
-                self.sections.insert(0, Section { heading: "", blocks });
+                self.sections.insert(0, Section { heading: "", blocks, takes_source_args: false });
             }
         }
         let label = if unread.iter().all(|it| it.basis == AssumptionBasis::Unread) {
@@ -506,7 +505,7 @@ impl Page {
 }
 
 /// Returns one line that says where the cluster state came from and when it was read.
-pub(crate) fn describe_source(header: &Header, wide: bool) -> Option<String> {
+fn describe_source(header: &Header, wide: bool) -> Option<String> {
     let cluster = &header.cluster;
     if !wide {
         let read = header.observed_at.as_ref()?;
@@ -542,147 +541,6 @@ pub(crate) fn describe_source(header: &Header, wide: bool) -> Option<String> {
 fn time_of_day(time: &str) -> String {
     let clock = time.split_once('T').and_then(|(_, clock)| clock.get(..5));
     clock.map_or_else(|| time.to_owned(), |clock| format!("{clock} UTC"))
-}
-
-/// Builds the items for findings, grouped by code and severity. Only the first few of a large group
-/// are shown in full.
-pub(crate) fn finding_items(
-    findings: Vec<&Finding>,
-    shown_text: &str,
-    wide: bool,
-) -> Vec<FindingItem> {
-    let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
-        findings.into_iter().partition(|finding| finding.accepted);
-    let mut groups: Vec<Vec<&Finding>> = Vec::new();
-    for finding in open.into_iter().chain(accepted) {
-        let alike = |other: &&Finding| {
-            (other.code, other.severity, other.accepted)
-                == (finding.code, finding.severity, finding.accepted)
-        };
-        match groups.iter_mut().find(|group| group.first().is_some_and(alike)) {
-            Some(group) => group.push(finding),
-            None => groups.push(vec![finding]),
-        }
-    }
-    let mut items = Vec::new();
-    let mut explained = BTreeSet::new();
-    for group in groups {
-        let Some(first) = group.first() else { continue };
-        let shown = match group.len() {
-            count if wide || first.location.is_some() => count,
-            count if first.severity == Severity::Info => usize::from(count == 1),
-            count => count.min(MAX_FULL_FINDINGS),
-        };
-        let first_index = items.len();
-        items.extend(group[..shown].iter().map(|finding| finding_item(finding, shown_text, wide)));
-        if let (true, Some(head)) =
-            (wide || first.severity > Severity::Info, items.get_mut(first_index))
-            && explained.insert(first.code)
-        {
-            head.meaning = wide.then(|| first.code.meaning());
-            head.explain = Some(format!("kubectl gpustack-ha explain {}", first.code.as_str()));
-        }
-        if let rest @ [_, ..] = &group[shown..] {
-            let objects: Vec<String> =
-                rest.iter().map(|finding| format_object(&finding.object)).collect();
-            let subject = match shown {
-                0 => format!(
-                    "{} (-o wide has {} more)",
-                    finding_item(first, shown_text, wide).subject,
-                    rest.len() - 1
-                ),
-                _ => {
-                    format!("{} more: {}", rest.len(), abbreviated_list(&objects, MAX_LISTED_NAMES))
-                }
-            };
-            items.push(FindingItem::title_only(first, subject));
-        }
-    }
-    if wide { items } else { merge_by_fix(items) }
-}
-
-fn same_fix(one: &Remedy, other: &Remedy) -> bool {
-    one == other || one.command.is_some() && one.command == other.command
-}
-
-/// Merges items that share a fix into the worst one, and removes repeated explanations.
-fn merge_by_fix(all: Vec<FindingItem>) -> Vec<FindingItem> {
-    let mut items: Vec<FindingItem> = Vec::new();
-    for mut item in all {
-        // Findings with a file location stay separate, because each needs its own edit.
-        let shares = !item.remedy.text.is_empty() && item.location.is_none();
-        let same = |other: &&mut FindingItem| {
-            shares && other.accepted == item.accepted && same_fix(&other.remedy, &item.remedy)
-        };
-        if let Some(first) = items.iter_mut().find(same) {
-            if !item.message.is_empty() && item.sentence != first.sentence {
-                first.facts.push(format!(
-                    "also {}: {}",
-                    item.code.as_str(),
-                    item.sentence.trim_end_matches('.')
-                ));
-            } else if item.code != first.code && item.severity == Severity::Unsafe {
-                // The headline has its message, but only this line gives its code and its effect.
-                let effect = item.facts.last().unwrap_or(&item.why).trim_end_matches('.');
-                first.facts.push(format!("also {}: {effect}", item.code.as_str()));
-            }
-            continue;
-        }
-        if item.location.is_none() && items.iter().any(|other| other.why == item.why) {
-            item.why.clear();
-        }
-        items.push(item);
-    }
-    items
-}
-
-fn finding_item(finding: &Finding, shown_text: &str, wide: bool) -> FindingItem {
-    let subject = crate::document::phrasing::format_finding_subject(finding);
-    let info = finding.severity == Severity::Info;
-    let named = finding.message.contains(&finding.object.name) && !finding.accepted;
-    let title = match info {
-        true if named && !wide => finding.message.clone(),
-        true => format!("{subject}: {}", finding.message),
-        false => subject,
-    };
-    let mut item = FindingItem::title_only(finding, title);
-    if info && !wide {
-        return item;
-    }
-    if !info
-        && (wide || finding.code != Code::NotAssessed)
-        && !contains_clause(shown_text, &finding.message)
-    {
-        item.message = with_period(&capitalize_clause(&finding.message));
-    }
-    item.location.clone_from(&finding.location);
-    item.remedy = finding.remedy.clone();
-    item.why = with_period(&finding.consequence);
-    item.facts = match wide {
-        true => finding.evidence.clone(),
-        // The "Not checked" section at the end of the page lists these.
-        false if finding.code == Code::NotAssessed => Vec::new(),
-        false => truncate_facts(&Vec::from_iter(
-            finding
-                .evidence
-                .iter()
-                .filter(|fact| {
-                    !contains_clause(shown_text, fact) && !contains_clause(&finding.message, fact)
-                })
-                .cloned(),
-        )),
-    };
-    item
-}
-
-/// Truncates a list of facts, and ends it with the number omitted.
-fn truncate_facts(facts: &[String]) -> Vec<String> {
-    // A single extra fact takes no more space than the line that would count it.
-    if facts.len() <= MAX_LISTED_NAMES {
-        return facts.to_vec();
-    }
-    let more = format!("{} more (-o wide)", facts.len() + 1 - MAX_LISTED_NAMES);
-    facts[..MAX_LISTED_NAMES - 1].iter().cloned().chain([more]).collect()
 }
 
 fn describe_missing_permission(permission: &MissingPermission) -> String {

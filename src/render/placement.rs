@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use std::cmp::Reverse;
+
+use crate::document::finding::Verdict;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, with_period};
 use crate::document::placement::{
     ComponentPlacement, Leadership, LossOfNode, PlacementRows, PlacementStatus, Replica,
@@ -11,6 +14,7 @@ use crate::render::page::{Block, Page, Prose};
 use crate::render::pictures::Picture;
 use crate::render::pictures::grid::{Grid, GridReplica, GridRow, ReplicaMark};
 use crate::render::style::Tint;
+use crate::render::table::MIN_ROWS;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
 
@@ -72,6 +76,8 @@ impl view::ViewContent for PlacementRows {
             page.add_section("Replicas", [replica_table(doc).into()]);
             page.add_section("Losses", [loss_table(doc).into()]);
             page.add_section("Leaders", [election_table(doc).into()]);
+        } else if doc.components.len() > MIN_ROWS + 1 {
+            page.add_section("Components", component_list(doc, wide));
         } else if !doc.components.is_empty() {
             let grid = grid(&doc.components);
             page.add_section("Components", [Block::Grid { grid, list: component_list(doc, wide) }]);
@@ -184,7 +190,12 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
     };
     let name = component_namer(&doc.components);
     let mut table = Table::new(headers, 2).optional(if wide { &[] } else { &["ZONES"] });
-    for component in &doc.components {
+    table = table.limited("workload", wide);
+    let mut components = Vec::from_iter(&doc.components);
+    if !wide && components.len() > MIN_ROWS + 1 {
+        components.sort_by_cached_key(|it| Reverse(grade(it)));
+    }
+    for component in components {
         let (words, tint) = describe_node_loss(component);
         let mut cells = vec![
             Cell::new(name(component)),
@@ -196,8 +207,21 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
         }
         cells.push(Cell::new(words).tinted(tint));
         table.push(cells, unready_reasons(component));
+        table.grade_last(grade(component), false);
     }
     table
+}
+
+/// Grades a workload by its missing replicas, and by what the loss of one node does to it.
+fn grade(component: &ComponentPlacement) -> Verdict {
+    let tints = [describe_node_loss(component).1, ready_cell(component).tint];
+    let verdicts = tints.map(|tint| match tint {
+        Some(Tint::Bad) => Verdict::Unsafe,
+        Some(Tint::Unknown) => Verdict::Unknown,
+        Some(Tint::Risk) => Verdict::AtRisk,
+        _ => Verdict::Safe,
+    });
+    verdicts[0].max(verdicts[1])
 }
 
 /// Lists the replicas' nodes, such as `cp-1(2)* cp-2 cp-3(crash-loops)`. `*` marks a leader.
@@ -422,7 +446,8 @@ fn loss_table(doc: &PlacementStatus) -> Table {
 
 /// Builds the node table. Without `wide`, omits nodes that are Ready and not cordoned.
 fn node_table(doc: &PlacementStatus, wide: bool) -> Table {
-    let mut table = Table::new(&["NODE", "STATE", "HOLDS", "ZONE", "TAINTS"], 2);
+    let mut table =
+        Table::new(&["NODE", "STATE", "HOLDS", "ZONE", "TAINTS"], 2).limited("node", wide);
     for node in &doc.nodes {
         let state = match (node.ready, node.cordoned) {
             (None, _) => "not read",

@@ -1,6 +1,9 @@
 //! Renders remediation plans as text and as a shell script.
 
+use std::collections::BTreeSet;
+
 use crate::document::action::PlanCommand;
+use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, RemedyTiming};
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::plan::MAX_LISTED_COMMANDS;
@@ -8,9 +11,14 @@ use crate::document::plan::{FewerReplicas, Plan, describe_steps, unchanged_drain
 use crate::document::preflight::DrainPreflight;
 use crate::document::risk::{CureKind, Risk};
 use crate::document::{downtime, phrasing};
-use crate::render::page::{Block, Prose};
+use crate::render::page::{Block, Prose, RESULT_LABEL};
 use crate::text::escape;
 use crate::text::shell::{escape_command, shell_quote};
+
+const PLAN_LABEL: &str = "Plan";
+
+/// Label of a plan's result above its commands.
+pub(super) const WITH_PLAN_LABEL: &str = "With the plan";
 
 /// Returns the "To do" text for a plan.
 pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
@@ -26,17 +34,20 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
         )),
         _ => None,
     };
-    let is_repair =
-        |risk: &Risk| risk.lead().is_some_and(|it| it.remedy.timing == RemedyTiming::First);
-    let cure =
-        doc.risks.first().filter(|risk| urgent.is_none() || !is_repair(risk)).map(|it| &it.cure);
-    let cure = cure.filter(|it| !it.is_whole_plan && !plan.steps.contains(&it.text));
-    let cure = cure.map(|cure| match cure.kind {
-        _ if plan.is_unchanged_drain => format!("{}. Or ", cure.text),
-        CureKind::Proven => format!("{}. For all risks, ", cure.text),
-        _ => format!("{}. For the others, ", cure.text),
+    let cure = risk_with_own_cure(doc).filter(|risk| {
+        urgent.is_none() || risk.lead().is_none_or(|it| it.remedy.timing != RemedyTiming::First)
     });
-    let first = String::from_iter(urgent.into_iter().chain(cure));
+    let first = urgent.unwrap_or_default();
+    let steps = match cure.map(|risk| &risk.cure) {
+        None => describe_steps(plan),
+        Some(cure) if plan.is_unchanged_drain => {
+            format!("{}. Or {}", cure.text, describe_steps(plan))
+        }
+        Some(cure) if cure.kind == CureKind::Proven => {
+            format!("{}, as in the plan below", cure.text)
+        }
+        Some(cure) => format!("{}. Then follow the plan below", cure.text),
+    };
     // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {
         remedy.timing == RemedyTiming::After
@@ -58,7 +69,43 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     } else {
         ""
     };
-    format!("{first}{}.{last}{save}", describe_steps(plan))
+    format!("{first}{steps}.{last}{save}")
+}
+
+/// Returns the worst risk, unless its cure is the whole plan.
+fn risk_with_own_cure(doc: &DrainPreflight) -> Option<&Risk> {
+    doc.risks.first().filter(|it| !it.cure.is_whole_plan)
+}
+
+/// Describes the steps of a plan, unless the to-do does, and its result.
+pub(super) fn summarize(doc: &DrainPreflight, plan: &Plan) -> String {
+    let steps =
+        risk_with_own_cure(doc).map(|_| format!("{PLAN_LABEL}: {}. ", describe_steps(plan)));
+    format!("{}{RESULT_LABEL}: {}", steps.unwrap_or_default(), describe_result(plan))
+}
+
+/// Like [`describe_result`], but counts the outages that the table of workloads already lists.
+fn describe_result_below_table(doc: &DrainPreflight, plan: &Plan) -> String {
+    let listed = doc.losses.iter().filter(|it| it.is_down()).map(Downtime::from_loss);
+    let listed = BTreeSet::from_iter(listed.map(|it| it.subject));
+    let (known, new): (Vec<&Downtime>, Vec<&Downtime>) =
+        plan.downtime.iter().partition(|it| listed.contains(&it.subject));
+    if known.len() < 2 {
+        return describe_result(plan);
+    }
+    let mut clauses =
+        vec![format!("it finishes, but {} of these workloads still go down", known.len())];
+    let new = new.into_iter().filter(|it| !it.follows_from_workload_outage());
+    clauses.extend(downtime::describe_grouped_outages(new));
+    clauses.extend(describe_fewer_replicas(plan.fewer_replicas.iter()));
+    clauses.extend(plan.side_effects.iter().cloned());
+    clauses.extend(describe_uncertainty(plan));
+    phrasing::join_sentences(&clauses)
+}
+
+fn describe_uncertainty(plan: &Plan) -> Option<String> {
+    let text = "This is not certain: check again right before you drain";
+    (plan.certainty == Certainty::Possible && !plan.dry_run).then(|| text.to_owned())
 }
 
 /// Returns the start of the "To do" text if something is already broken and needs repair first.
@@ -87,9 +134,7 @@ pub(crate) fn describe_result(plan: &Plan) -> String {
     }
     clauses.extend(describe_fewer_replicas(plan.fewer_replicas.iter()));
     clauses.extend(plan.side_effects.iter().cloned());
-    if plan.certainty == Certainty::Possible && !plan.dry_run {
-        clauses.push("This is not certain: check again right before you drain".to_owned());
-    }
+    clauses.extend(describe_uncertainty(plan));
     phrasing::join_sentences(&clauses)
 }
 
@@ -111,7 +156,24 @@ pub(crate) fn describe_fewer_replicas<'a>(
     }
 }
 
-/// Renders the best plan, or all plans with `wide`.
+/// Introduces the best plan: its steps, unless the to-do has them, and its result. `has_table` says
+/// whether the page has the table of workloads.
+pub(super) fn introduction(doc: &DrainPreflight, has_table: bool) -> Option<Prose> {
+    let plan = doc.ways.first().filter(|plan| !plan.is_unchanged_drain)?;
+    let result = match has_table {
+        true => describe_result_below_table(doc, plan),
+        false => describe_result(plan),
+    };
+    Some(match risk_with_own_cure(doc) {
+        Some(_) => Prose::labelled(
+            PLAN_LABEL,
+            format!("{}. {RESULT_LABEL} {result}", describe_steps(plan)),
+        ),
+        None => Prose::labelled(WITH_PLAN_LABEL, result),
+    })
+}
+
+/// Renders the best plan with its costs, or all plans with `wide`.
 pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     let shown = if wide { doc.ways.len() } else { 1 };
     let mut blocks = Vec::new();
@@ -127,7 +189,7 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
             blocks.push(Prose::text(text).into());
         }
         blocks.extend(restart_note(plan));
-        blocks.extend(permanent_values_note(plan));
+        blocks.extend(permanent_values_note(plan).filter(|_| wide || doc.risks.len() < 2));
     }
     blocks
 }
@@ -174,11 +236,8 @@ pub(crate) fn restart_note(plan: &Plan) -> Option<Block> {
 }
 
 /// Explains why there is no plan, or none without downtime.
-pub(crate) fn explain_no_plan<'a>(
-    reasons: impl Iterator<Item = &'a NoFixReason>,
-    no_plan: bool,
-    wide: bool,
-) -> Vec<Block> {
+pub(crate) fn explain_no_plan(reasons: &[NoFixReason], no_plan: bool, wide: bool) -> Vec<Block> {
+    let reasons = reasons.iter().filter(|it| !it.repeats_finding);
     let reasons =
         if wide { reasons.cloned().collect() } else { NoFixReason::merge_by_reason(reasons) };
     if reasons.is_empty() {
@@ -204,8 +263,7 @@ pub(crate) fn explain_no_plan<'a>(
 pub(crate) fn permanent_values_note(plan: &Plan) -> Option<Block> {
     let settings = phrasing::abbreviated_list(&plan.lasting, phrasing::MAX_LISTED_NAMES);
     (!settings.is_empty()).then(|| {
-        Prose::aside(format!("To be prepared next time, set {settings} in your Helm values."))
-            .into()
+        Prose::text(format!("To be prepared next time, set {settings} in your Helm values.")).into()
     })
 }
 

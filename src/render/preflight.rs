@@ -1,62 +1,21 @@
-//! Renders the result of `drain-preflight`: the verdict and its reason, then what to do, then the
-//! evidence.
-
-use std::cmp::Reverse;
-use std::collections::BTreeSet;
+//! Renders the result of `drain-preflight`.
 
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::no_fix_reason::NoFixReason;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::outcome::DrainOutcome;
-use crate::document::phrasing::{self, MAX_LISTED_NAMES, abbreviated_list};
+use crate::document::phrasing;
 use crate::document::plan;
 use crate::document::preflight::{
     DrainPreflight, LeaderRow, OutageEnd, ServedKind, UnservedRow, WorkloadLoss,
 };
-use crate::render::page::{self, Block, FindingItem, Page, Prose, Report};
+use crate::render::page::{Block, Page, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::{evictions, headline, losses, models, next_node, outages, plans, terminal};
-
-/// Limits on what a page shows below the headline and its commands, which are always included.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct DetailLevel {
-    /// Number of findings shown with their explanation.
-    in_full: usize,
-    /// Total number of findings shown.
-    findings: usize,
-    /// Number of rows in the pod table. 0 omits all tables.
-    rows: usize,
-    /// Number of rows in the table of outages.
-    outages: usize,
-}
-
-const WIDE: DetailLevel = DetailLevel {
-    in_full: usize::MAX,
-    findings: usize::MAX,
-    rows: usize::MAX,
-    outages: usize::MAX,
-};
-const MINIMAL: DetailLevel = DetailLevel { in_full: 0, findings: 0, rows: 0, outages: 0 };
-
-/// Detail levels in decreasing order. The first one that fits on one screen is used.
-const DETAIL_LEVELS: [DetailLevel; 7] = [
-    DetailLevel { in_full: 3, findings: 8, rows: 10, outages: 10 },
-    DetailLevel { in_full: 1, findings: 5, rows: 10, outages: 10 },
-    DetailLevel { in_full: 1, findings: 4, rows: 3, outages: 8 },
-    DetailLevel { in_full: 1, findings: 3, rows: 0, outages: 5 },
-    DetailLevel { in_full: 1, findings: 1, rows: 0, outages: 3 },
-    DetailLevel { in_full: 0, findings: 1, rows: 0, outages: 3 },
-    DetailLevel { in_full: 0, findings: 1, rows: 0, outages: 0 },
-];
+use crate::render::{evictions, headline, models, next_node, outages, plans, risks};
 
 impl Report for DrainPreflight {
     fn page(&self, wide: bool) -> Page {
-        if wide {
-            return build_page(self, WIDE);
-        }
-        let mut pages = DETAIL_LEVELS.into_iter().map(|detail| build_page(self, detail));
-        pages.find(terminal::fits_on_one_screen).unwrap_or_else(|| build_page(self, MINIMAL))
+        build_page(self, wide)
     }
 
     /// Returns the removed pods in eviction order. Like kubectl's `-o name`, omits namespaces.
@@ -77,58 +36,45 @@ impl Report for DrainPreflight {
     }
 }
 
-fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
-    let wide = detail == WIDE;
-    let headline = headline::headline(doc, wide);
-    let mut shown_text =
-        headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
-    let mut page =
-        Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes))).for_one_screen();
+fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
+    let mut page = Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)));
     page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
-    page.add_section("", [headline.into()]);
+    page.add_section("", [headline::headline(doc, wide).into()]);
+    let workloads = outages::table(doc, wide);
+    let has_table = workloads.is_some();
+    page.add_section("Workloads", workloads.map(Block::from));
+    page.add_section("Nodes", [node_table(doc, wide).into()]);
+    page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
+    let mut omits_findings = false;
+    if !wide {
+        page.add_section("Pods", evictions::blocks(doc, wide).into_iter().filter(|_| !has_table));
+        let has_row = |it: &ObjectRef| has_table && it.namespace.is_some();
+        let notes = doc.findings.iter().filter(|it| is_worth_a_note(doc, it, has_table));
+        omits_findings = risks::add_evidence(&mut page, &doc.risks, has_row, notes);
+    }
     let go_ahead = doc.deciding_finding().is_none() && doc.header.provided.is_none();
     if go_ahead {
-        page.add_section("", plans::command_blocks(&plan::unchanged_drain_plan(doc)));
+        page.add_section("What to do", plans::command_blocks(&plan::unchanged_drain_plan(doc)));
     }
+    page.add_section("What to do", plans::introduction(doc, has_table).map(Block::from));
     page.add_section("What to do", plans::blocks(doc, wide));
     let fix = headline::finding_to_fix(doc).map(|finding| &finding.remedy);
-    if wide || detail.in_full > 0 && fix.is_none_or(|fix| fix.command.is_none()) {
-        // Skip reasons that a finding already states, along with its own fix.
-        let new = |reason: &&NoFixReason| {
-            doc.findings.iter().all(|finding| finding.message != reason.why)
-        };
-        page.add_section(
-            "What to do",
-            plans::explain_no_plan(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
-        );
-        shown_text.extend(doc.no_way_out.iter().filter(new).take(2).map(NoFixReason::to_string));
-    }
-    let (items, rest) = shown_findings(doc, &shown_text, detail);
-    shown_text
-        .extend(items.iter().flat_map(|item| item.facts.iter().chain([&item.message])).cloned());
-
-    let changed =
-        doc.ways.first().is_some_and(|plan| !plan.is_unchanged_drain) && !items.is_empty();
-    let label = changed.then(|| Prose::text("Without these commands:").into());
-    let items = (!items.is_empty()).then_some(Block::Findings(items));
-    page.add_section("Findings", label.into_iter().chain(items).chain(rest.map(Block::from)));
-    page.add_section("Outages", outages::blocks(doc, detail.outages));
     if let Some(fix) = fix.filter(|_| !wide) {
-        page.move_fix_to_headline(fix);
+        page.add_fix(fix);
     }
-    if detail.rows > 0 {
-        page.add_section("Nodes", [node_table(doc, wide).into()]);
-        page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
-    }
-    if detail != MINIMAL {
-        page.add_section("Pods", evictions::blocks(doc, &shown_text, detail.rows, wide));
+    let is_one_risk = risks::predicted(&doc.risks).nth(1).is_none();
+    if wide || is_one_risk && fix.is_none_or(|fix| fix.command.is_none()) {
+        let reasons = plans::explain_no_plan(&doc.no_way_out, doc.ways.is_empty(), wide);
+        page.add_section("What to do", reasons);
     }
     if wide {
+        page.add_findings(&doc.findings, wide);
+        page.add_section("Pods", evictions::blocks(doc, wide));
         page.add_section("No endpoints", [unserved_table(doc).into()]);
         page.add_section("Leaders", [leader_table(doc).into()]);
         page.add_section("Afterwards", next_node::blocks(doc));
     }
-    page.add_not_assessed(&doc.not_assessed);
+    page.add_not_assessed(&doc.not_assessed, wide);
     // If no pod is evicted, none is created, so assumptions about unread data do not matter.
     let idle = doc.removed_pods().count() == 0 && doc.deciding_finding().is_none();
     let assumed = doc.header.assumed.iter().filter(|assumed| assumed.is_given() || !idle);
@@ -143,89 +89,27 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
         let label = "Predicted for".to_owned();
         page.add_section("", [Block::Command { label, command: doc.drain_command.clone() }]);
     }
+    page.add_wide_hint(omits_findings, &doc.findings);
     page
 }
 
-/// Returns the findings to show, starting with the headline's, and a note about the omitted ones.
-fn shown_findings(
-    doc: &DrainPreflight,
-    shown_text: &str,
-    detail: DetailLevel,
-) -> (Vec<FindingItem>, Option<Prose>) {
-    if detail == WIDE {
-        return (page::finding_items(doc.findings.iter().collect(), shown_text, true), None);
-    }
-    let lead = headline::lead_finding(doc);
-    let mut others = Vec::from_iter(doc.findings.iter().filter(|finding| Some(*finding) != lead));
-    // The first of several similar findings represents them all, so put the worst loss first.
-    others.sort_by_key(|finding| {
-        (
-            Reverse((finding.severity, finding.rank())),
-            doc.losses.iter().position(|loss| loss.matches_finding(finding)),
-        )
-    });
-    let informative =
-        lead.into_iter().chain(others).filter(|finding| adds_information(doc, finding, shown_text));
-    let mut items = page::finding_items(informative.collect(), shown_text, false);
-    items.extend(losses::group_items(doc));
-    let leads = |item: &FindingItem| {
-        lead.is_some_and(|lead| (lead.code, lead.severity) == (item.code, item.severity))
-    };
-    let harm = |item: &FindingItem| {
-        let alike = |it: &&Finding| (it.code, it.severity) == (item.code, item.severity);
-        doc.findings.iter().filter(alike).map(|finding| finding.harm.class).max()
-    };
-    items.sort_by_cached_key(|item| {
-        (!leads(item), Reverse(item.severity), item.accepted, Reverse(harm(item)))
-    });
-    let rest = items.split_off(items.len().min(detail.findings));
-    // The first line may say the same as the first finding in other words.
-    let reworded = lead.filter(|lead| {
-        lead.code == Code::SingleReplica
-            && losses::describe_impact(doc, lead)
-                .is_some_and(|cost| phrasing::contains_clause(shown_text, &cost))
-    });
-    for (index, item) in items.iter_mut().enumerate() {
-        if phrasing::contains_clause(shown_text, &item.message) || index == 0 && reworded.is_some()
-        {
-            item.message.clear();
-        }
-        item.facts.retain(|fact| !phrasing::contains_clause(shown_text, fact));
-        // A plan fixes all findings, so it replaces their individual remedies.
-        if index >= detail.in_full || !doc.ways.is_empty() {
-            (item.remedy, item.commands) = Default::default();
-        }
-        if index >= detail.in_full {
-            (item.why, item.facts, item.explain) = Default::default();
-        }
-    }
-    let codes = BTreeSet::from_iter(rest.iter().map(|item| item.code.as_str().to_owned()));
-    let more = format!(
-        "More findings with -o wide: {}.",
-        abbreviated_list(&Vec::from_iter(codes), MAX_LISTED_NAMES)
-    );
-    (items, (!rest.is_empty()).then(|| Prose::aside(more)))
-}
-
-/// Returns whether a finding adds information that is not elsewhere on the page.
-fn adds_information(doc: &DrainPreflight, finding: &Finding, shown_text: &str) -> bool {
-    let worse = |other: &Finding| other.affects_verdict() && other.object == finding.object;
+/// Returns whether a drain without a risk shows a finding, because nothing else on its page does.
+fn is_worth_a_note(doc: &DrainPreflight, finding: &Finding, has_table: bool) -> bool {
+    let has_outage = |it: &WorkloadLoss| it.is_down() && it.matches_finding(finding);
     match finding.code {
-        _ if losses::is_already_covered(doc, finding) => false,
-        _ if finding.severity > Severity::Info => true,
+        _ if finding.severity > Severity::Info => !has_table || !doc.losses.iter().any(has_outage),
         Code::DaemonSetPods | Code::NodeAlreadyCordoned | Code::SingleReplica => false,
-        Code::LocalData => true,
         Code::ServiceUnserved => !doc.losses.iter().any(WorkloadLoss::is_down),
-        _ => {
-            !phrasing::contains_clause(shown_text, &finding.message)
-                && !doc.findings.iter().any(worse)
-        }
+        // The headline has these.
+        Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned => false,
+        Code::JobInterrupted => false,
+        _ => true,
     }
 }
 
 /// Builds the table of per-node outcomes for a drain of several nodes.
 fn node_table(doc: &DrainPreflight, wide: bool) -> Table {
-    let mut table = Table::new(&["NODE", "OUTCOME", "WHY"], 2);
+    let mut table = Table::new(&["NODE", "OUTCOME", "WHY"], 2).limited("node", wide);
     let nodes = &doc.drain.per_node;
     let informative = wide || doc.drain.outcome != DrainOutcome::Finishes;
     for node in nodes.iter().filter(|_| informative && nodes.len() > 1) {
@@ -241,6 +125,10 @@ fn node_table(doc: &DrainPreflight, wide: bool) -> Table {
                 Cell::new(node.why.as_deref().filter(|why| **why != doc.drain.why).unwrap_or("-")),
             ],
             vec![],
+        );
+        table.grade_last(
+            None,
+            node.outcome == doc.drain.outcome && node.outcome != DrainOutcome::Finishes,
         );
     }
     table
@@ -318,6 +206,7 @@ fn format_leader_gap(row: &LeaderRow) -> String {
 mod tests {
     use super::super::documents;
     use super::super::style::Style;
+    use super::super::terminal;
 
     use super::*;
     use crate::document::finding::{Severity, Verdict};

@@ -1,8 +1,11 @@
 //! Renders the result of `rollout-preflight`.
 
 use super::cures;
+use super::risks::{self, Affected};
+use super::terminal::severity_tint;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
+use crate::document::phrasing::join_sentences;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
     with_period,
@@ -12,14 +15,9 @@ use crate::document::rollout::{
     ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
 };
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{
-    self, Block, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL,
-};
+use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-
-/// Number of rollouts that the table shows without `-o wide`.
-const MAX_ROWS: usize = 12;
 
 /// Returns false for a workload that runs no pod, such as a DaemonSet that selects no node.
 fn has_pods(row: &RolloutRow) -> bool {
@@ -87,17 +85,20 @@ impl RolloutPreflight {
 
     fn headline(&self, wide: bool) -> Headline {
         let worst = self.risks.first().and_then(Risk::lead);
-        let known =
-            self.risks.iter().find(|it| it.severity != Severity::Unknown).and_then(Risk::lead);
-        let mut text = match known {
-            Some(it) if self.unfinished() > 0 || is_about_outcome(it) => it.message.clone(),
-            Some(it) if self.automatic().is_empty() && it.code == Code::ReplicasLowered => {
-                it.message.clone()
+        let risk = self.risks.iter().find(|it| it.severity != Severity::Unknown);
+        let known = risk.and_then(Risk::lead);
+        let mut text = match risk.and_then(|it| it.problems.first()) {
+            Some(problem) => {
+                let reason = problem.reason();
+                let clauses = Vec::from_iter([problem.message.clone()].into_iter().chain(reason));
+                let effect = join_sentences(&clauses);
+                match self.automatic().len() {
+                    _ if self.unfinished() > 0 || is_about_outcome(&problem.finding) => effect,
+                    0 if problem.code == Code::ReplicasLowered => effect,
+                    1 if self.rollouts.len() == 1 => format!("the rollout finishes, but {effect}"),
+                    _ => format!("{}, but {effect}", self.describe_all_finished()),
+                }
             }
-            Some(it) if self.rollouts.len() == 1 && self.automatic().len() == 1 => {
-                format!("the rollout finishes, but {}", it.message)
-            }
-            Some(it) => format!("{}, but {}", self.describe_all_finished(), it.message),
             None => self.healthy_summary(),
         };
         // A change that restarts nothing was checked, but a restart that replaces no pod was not.
@@ -124,20 +125,6 @@ impl RolloutPreflight {
             );
             notes.push(Prose::text(count));
         }
-        let others = self.risks.iter().filter(|it| it.severity != Severity::Unknown).skip(1);
-        let deciding =
-            others.clone().find(|it| known.is_some_and(|first| it.severity > first.severity));
-        let first =
-            self.risks.first().into_iter().flat_map(|it| &it.problems).map(|it| &*it.finding);
-        let effect = first.filter(|it| {
-            known.is_some_and(|first| first.code != it.code && first.remedy != it.remedy)
-        });
-        let also = deciding
-            .and_then(Risk::lead)
-            .into_iter()
-            .chain(effect)
-            .chain(others.filter_map(Risk::lead));
-        notes.extend(also.take(1).map(|it| Prose::labelled("Also", with_period(&it.message))));
         let on_delete = self.describe_on_delete().filter(|_| !self.automatic().is_empty());
         notes.extend(on_delete.map(|text| Prose::text(with_period(&text))));
         let lowered = self
@@ -146,51 +133,56 @@ impl RolloutPreflight {
             .filter(|it| it.code == Code::ReplicasLowered && it.severity == Severity::Info);
         notes
             .extend(lowered.take(MAX_LISTED_NAMES).map(|it| Prose::text(with_period(&it.message))));
-        let to_do = self
-            .risks
-            .first()
-            .map(|it| cures::to_do(&it.cure))
-            .or_else(|| accepted_reminder(&self.findings));
-        notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
         notes.extend(self.change.iter().flat_map(|it| describe_change(it, wide)).map(Prose::text));
-        notes.extend(page::describe_source(&self.header, wide).map(Prose::text));
-        Headline {
-            verdict: self.verdict,
-            accepted: self.findings.iter().any(|it| it.accepted && it.severity > Severity::Info),
-            is_skipped,
-            text: with_period(&capitalize_clause(&text)),
-            notes,
-        }
+        let to_do = self.risks.first().map(|it| it.cure.sentence());
+        let stated = Vec::from_iter(worst.into_iter().chain(known));
+        let result = (self.verdict, &self.findings[..], &self.risks[..]);
+        let headline = risks::headline(result, vec![capitalize_clause(&text)], &stated);
+        Headline { is_skipped, notes, ..headline }
+            .with_to_do(to_do.or_else(|| accepted_reminder(&self.findings)))
+            .with_source(&self.header, wide)
     }
 
     fn table(&self, wide: bool) -> Vec<Block> {
-        let headers = ["WORKLOAD", "OUTCOME", "LOWEST", "DOWN FOR", "STRATEGY", "AFTERWARDS"];
-        let mut table =
-            Table::new(&headers, 3).optional(if wide { &[] } else { &["AFTERWARDS", "STRATEGY"] });
-        let rows = Vec::from_iter(self.rollouts.iter().filter(|row| wide || has_pods(row)));
-        let shown = if wide { rows.len() } else { rows.len().min(MAX_ROWS) };
-        let one_namespace = rows.windows(2).all(|it| it[0].namespace == it[1].namespace);
-        for row in &rows[..shown] {
+        let headers =
+            ["WORKLOAD", "OUTCOME", "LOWEST", "DOWN FOR", "STRATEGY", "AFTERWARDS", "EFFECT"];
+        let optional: &[&str] = match self.unfinished() {
+            _ if wide => &[],
+            0 => &["AFTERWARDS", "STRATEGY", "OUTCOME", "LOWEST"],
+            _ => &["AFTERWARDS", "STRATEGY", "LOWEST"],
+        };
+        let mut table = Table::new(&headers, 3).optional(optional).limited("rollout", wide);
+        let affected = risks::affected(&self.risks);
+        let position = |row: &RolloutRow| {
+            affected.iter().position(|it| it.is(&row.kind, &row.namespace, &row.name))
+        };
+        let rows = self.rollouts.iter().filter(|row| wide || has_pods(row));
+        let mut rows = Vec::from_iter(rows.map(|row| (row, position(row))));
+        rows.sort_by_key(|(_, position)| position.unwrap_or(usize::MAX));
+        let one_namespace = rows.windows(2).all(|it| it[0].0.namespace == it[1].0.namespace);
+        for (row, position) in &rows {
+            let own = position.map(|it| &affected[it]);
             let name = match one_namespace {
-                true => row.name.clone(),
-                false => format!("{}/{}", row.namespace, row.name),
+                true => Cell::new(&row.name),
+                false => Cell::namespaced(&row.namespace, &row.name, wide),
             };
             let cells = vec![
-                Cell::new(name),
+                name.tinted(own.map(|it| severity_tint(it.severity))),
                 outcome(row),
                 Cell::new(format!("{}/{}", row.lowest, row.replicas)),
                 Cell::new(downtime_text(row)),
                 Cell::new(&row.strategy),
                 Cell::new(final_state_text(row)),
+                Cell::new(own.map_or_else(|| "-".to_owned(), Affected::effect)),
             ];
             let example = (wide && !row.nodes.is_empty())
                 .then(|| format!("for example on {}", abbreviated_list(&row.nodes, 10)));
             table.push(cells, example.into_iter().collect());
+            let verdict = own.map(|it| it.severity.verdict());
+            let others = (self.verdict != Verdict::Unknown).then_some(Verdict::Safe);
+            table.grade_last(verdict.or(others), own.is_some_and(|it| it.leads_a_risk));
         }
         let mut rest = Vec::new();
-        if shown < rows.len() {
-            rest.push(format!("-o wide shows {} more.", rows.len() - shown));
-        }
         if let without_pods @ 1.. = self.rollouts.len() - rows.len() {
             let verb = singular_or_plural(without_pods, "has", "have");
             rest.push(format!("{} {verb} no pods.", pluralize(without_pods, "workload")));
@@ -202,7 +194,7 @@ impl RolloutPreflight {
                 pluralize(self.unchanged.len(), "workload")
             ));
         }
-        let rest = (!rest.is_empty()).then(|| Prose::aside(rest.join(" ")).into());
+        let rest = (!rest.is_empty()).then(|| Prose::text(rest.join(" ")).into());
         std::iter::once(table.into()).chain(rest).collect()
     }
 }
@@ -285,7 +277,7 @@ fn outcome(row: &RolloutRow) -> Cell {
 
 fn downtime_text(row: &RolloutRow) -> String {
     match row.downtime_seconds {
-        _ if row.lowest > 0 || row.before == 0 || row.replicas == 0 => String::new(),
+        _ if row.lowest > 0 || row.before == 0 || row.replicas == 0 => "-".to_owned(),
         _ if row.after.least == 0 => "until you act".to_owned(),
         Some(seconds) => seconds.format_short(),
         None => "a pod's start".to_owned(),
@@ -310,19 +302,26 @@ fn range(CountRange { least, most }: CountRange) -> String {
 
 impl Report for RolloutPreflight {
     fn page(&self, wide: bool) -> Page {
-        let headline = self.headline(wide);
-        let notes = headline.notes.iter().map(|note| note.text.as_str());
-        let shown_text = Vec::from_iter(notes.chain([headline.text.as_str()])).join(" ");
-        let mut page = Page::new("Rollout preflight").for_one_screen();
+        let mut page = Page::new("Rollout preflight");
         page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
-        page.add_section("", [headline.into()]);
+        page.add_section("", [self.headline(wide).into()]);
         page.add_section("Rollouts", self.table(wide));
-        page.add_findings(&self.findings, &shown_text, wide);
-        if let Some(finding) = self.risks.first().and_then(Risk::lead).filter(|_| !wide) {
-            page.move_fix_to_headline(&finding.remedy);
-        }
-        page.add_not_assessed(&self.not_assessed);
+        let has_row = |it: &ObjectRef| {
+            self.rollouts.iter().filter(|row| has_pods(row)).any(|row| {
+                (&row.name, &row.kind, Some(&row.namespace))
+                    == (&it.name, &it.kind, it.namespace.as_ref())
+            })
+        };
+        // The headline's notes have the lowered replicas.
+        let notes =
+            self.findings.iter().filter(|it| it.code != Code::ReplicasLowered || it.accepted);
+        let omits_findings = !wide && risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        let first = self.risks.first().filter(|_| !wide);
+        page.add_section("What to do", first.iter().flat_map(|it| cures::blocks(&it.cure, wide)));
+        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+        page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed);
+        page.add_wide_hint(omits_findings, &self.findings);
         page
     }
 

@@ -1,6 +1,5 @@
 //! Renders the result of `stuck`.
 
-use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::no_fix_reason::NoFixReason;
@@ -9,10 +8,11 @@ use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, format_duration, pluralize, with_period,
 };
 use crate::document::script::Script;
+use crate::document::stuck::RemainingPod;
 use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
 use crate::render::accepted::accepted_reminder;
 use crate::render::node_failure::emergency_blocks;
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{Block, Headline, Page, Prose, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
@@ -47,9 +47,9 @@ impl Report for StuckNodes {
         }
         page.add_section("Forgotten", fix_blocks(self));
         if wide {
-            page.add_findings(&self.findings, "", wide);
+            page.add_findings(&self.findings, wide);
         }
-        page.add_not_assessed(&self.not_assessed);
+        page.add_not_assessed(&self.not_assessed, wide);
         if !self.nodes.is_empty() {
             page.add_assumptions(&self.header.assumed);
         }
@@ -136,18 +136,9 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         ),
         sentences => sentences.join(". "),
     };
-    let mut notes = Vec::new();
-    if let Some(text) = accepted_reminder(&doc.findings).or(to_do_text(doc)) {
-        notes.push(Prose::labelled(TO_DO_LABEL, text));
-    }
-    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
-    Headline {
-        verdict: doc.verdict,
-        accepted: accepted_findings(&doc.findings).next().is_some(),
-        is_skipped: false,
-        text: with_period(&text),
-        notes,
-    }
+    Headline::new(doc.verdict, &doc.findings, with_period(&text))
+        .with_to_do(accepted_reminder(&doc.findings).or(to_do_text(doc)))
+        .with_source(&doc.header, wide)
 }
 
 /// Appends a sentence about the nodes, with the singular or plural form of its predicate. Appends
@@ -205,19 +196,29 @@ fn node_blocks(doc: &StuckNodes, wide: bool) -> Vec<Block> {
             Cell::new(if node.left.is_empty() { EMPTY_CELL } else { &left }),
         ];
         // Pods that remain for the same reason share one line.
-        let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
-        for pod in &node.left {
-            let Some(why) = &pod.why else { continue };
+        let mut reasons: Vec<(&RemainingPod, Vec<String>)> = Vec::new();
+        for pod in node.left.iter().filter(|it| it.why.is_some()) {
             let name = format!("{} ({})", pod.pod, pod.namespace);
-            let why = why.strip_prefix(&format!("{name} ")).unwrap_or(why);
-            match reasons.iter_mut().find(|(known, _)| *known == why) {
+            let is_alike = |other: &RemainingPod| {
+                other.why == pod.why
+                    || !wide && pod.own_code.is_some() && pod.own_code == other.own_code
+            };
+            match reasons.iter_mut().find(|(first, _)| is_alike(first)) {
                 Some((_, pods)) => pods.push(name),
-                None => reasons.push((why, vec![name])),
+                None => reasons.push((pod, vec![name])),
             }
         }
-        let below = reasons
-            .into_iter()
-            .map(|(why, pods)| format!("{}: {why}", abbreviated_list(&pods, MAX_LISTED_NAMES)));
+        let below = reasons.into_iter().map(|(first, pods)| {
+            let why = first.why.as_deref().unwrap_or_default();
+            // A finding about a pod names that pod.
+            match (first.own_code, &pods[1..]) {
+                (None, _) => format!("{}: {why}", abbreviated_list(&pods, MAX_LISTED_NAMES)),
+                (Some(_), []) => why.to_owned(),
+                (Some(_), others) => {
+                    format!("{why}. Also: {}", abbreviated_list(others, MAX_LISTED_NAMES))
+                }
+            }
+        });
         let ends = node.gives_up.as_ref().map(|end| end.describe(node));
         table.push(cells, below.chain(ends).collect());
     }

@@ -4,14 +4,22 @@
 //! Rows never wrap. If the terminal is too narrow, optional columns are dropped, and then the other
 //! columns move below the row as prose, starting from the right. A name is truncated only if it is
 //! wider than the terminal on its own.
+//!
+//! A table with a row limit shows its first rows, and ends with a line that counts the others.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
+use crate::document::finding::Verdict;
+use crate::document::phrasing::pluralize;
 use crate::render::style::{Style, Tint};
 use crate::text::{escape, truncate_middle, width, wrap};
 
 /// Placeholder for an empty cell.
 pub(crate) const EMPTY_CELL: &str = "<none>";
+
+/// The number of rows that a table with a limit shows on any terminal.
+pub(crate) const MIN_ROWS: usize = 12;
 
 const COLUMN_GAP: usize = 3;
 const INDENT: usize = 3;
@@ -22,13 +30,22 @@ pub struct Cell {
     /// The text, which is never empty.
     pub text: String,
     pub tint: Option<Tint>,
+    /// A shorter text for a narrow terminal.
+    pub short: Option<String>,
 }
 
 impl Cell {
     /// Creates a cell. Empty text is shown as [`EMPTY_CELL`].
     pub fn new(text: impl Into<String>) -> Self {
         let text = text.into();
-        Self { text: if text.is_empty() { EMPTY_CELL.to_owned() } else { text }, tint: None }
+        let text = if text.is_empty() { EMPTY_CELL.to_owned() } else { text };
+        Self { text, tint: None, short: None }
+    }
+
+    /// Creates the cell `namespace/name`. Without `wide`, a narrow terminal drops the namespace,
+    /// unless another row has the same name.
+    pub(crate) fn namespaced(namespace: &str, name: &str, wide: bool) -> Self {
+        Self { short: (!wide).then(|| name.to_owned()), ..Self::new(format!("{namespace}/{name}")) }
     }
 
     /// Sets the cell's color.
@@ -46,6 +63,10 @@ pub struct Row {
     pub notes: Vec<String>,
     /// Whether the next row has the same notes, so that they can be printed once for both.
     pub shares_notes_with_next: bool,
+    /// The verdict by which the row is counted if it is beyond the limit.
+    verdict: Option<Verdict>,
+    /// Whether the row is shown even beyond the limit.
+    is_pinned: bool,
 }
 
 /// A table that adapts its layout to the terminal width.
@@ -56,8 +77,8 @@ pub struct Table {
     /// Headers of the columns that a narrow terminal drops, in that order.
     optional: &'static [&'static str],
     rows: Vec<Row>,
-    /// Whether all rows stay when a page is shortened.
-    is_essential: bool,
+    /// The number of rows to show, and the noun by which the others are counted.
+    limit: Option<(usize, &'static str)>,
 }
 
 /// The column layout for a given terminal width.
@@ -74,7 +95,7 @@ impl Table {
             fixed_columns: fixed.clamp(1, headers.len().max(1)),
             optional: &[],
             rows: Vec::new(),
-            is_essential: false,
+            limit: None,
         }
     }
 
@@ -85,7 +106,15 @@ impl Table {
 
     /// Adds a row. Each entry of `below` is printed on its own line under the row.
     pub fn push(&mut self, cells: Vec<Cell>, below: Vec<String>) {
-        self.rows.push(Row { cells, notes: below, shares_notes_with_next: false });
+        let (shares_notes_with_next, verdict, is_pinned) = Default::default();
+        self.rows.push(Row { cells, notes: below, shares_notes_with_next, verdict, is_pinned });
+    }
+
+    /// Sets the verdict of the last row, and whether it is shown even beyond the limit.
+    pub(crate) fn grade_last(&mut self, verdict: impl Into<Option<Verdict>>, is_pinned: bool) {
+        if let Some(row) = self.rows.last_mut() {
+            (row.verdict, row.is_pinned) = (verdict.into(), is_pinned);
+        }
     }
 
     /// Adds a row. If consecutive rows have the same notes, they are printed only below the last.
@@ -96,25 +125,40 @@ impl Table {
         self.push(cells, below);
     }
 
-    /// Keeps all rows when the page is shortened.
-    pub(crate) fn essential(self) -> Self {
-        Self { is_essential: true, ..self }
+    /// Limits the table to its first rows, unless `wide` is set. `noun` names what a row is.
+    pub(crate) fn limited(self, noun: &'static str, wide: bool) -> Self {
+        Self { limit: (!wide).then_some((MIN_ROWS, noun)), ..self }
     }
 
-    /// Removes the last row, if more than `least` remain. Returns whether it did.
-    pub(super) fn shorten(&mut self, least: usize) -> bool {
-        let is_removed = !self.is_essential && self.rows.len() > least && self.rows.pop().is_some();
-        self.rows.last_mut().into_iter().for_each(|last| last.shares_notes_with_next = false);
-        self.drop_empty_columns();
-        is_removed
+    /// Returns whether the limit omits a row. A single row takes no more space than its count.
+    pub(crate) fn omits_rows(&self) -> bool {
+        self.limit.is_some_and(|(limit, _)| {
+            self.rows.iter().skip(limit).filter(|row| !row.is_pinned).nth(1).is_some()
+        })
     }
 
-    /// Removes the last column, if more than `least` remain. Returns whether it did.
-    pub(super) fn narrow(&mut self, least: usize) -> bool {
-        let is_removed = self.headers.len() > least && self.headers.pop().is_some();
-        self.rows.iter_mut().for_each(|row| row.cells.truncate(self.headers.len()));
-        self.fixed_columns = self.fixed_columns.min(self.headers.len());
-        is_removed
+    /// Raises the limit by one row. Returns false if all rows are already shown.
+    pub(crate) fn show_another_row(&mut self) -> bool {
+        let omits_rows = self.omits_rows();
+        self.limit.iter_mut().for_each(|(limit, _)| *limit += 1);
+        omits_rows
+    }
+
+    /// Returns the rows within the limit, and the line that counts and grades the others.
+    pub(crate) fn apply_limit(&self) -> (Self, Option<String>) {
+        let Some((limit, noun)) = self.limit.filter(|_| self.omits_rows()) else {
+            return (self.clone(), None);
+        };
+        let (mut rows, mut omitted) = (Vec::new(), BTreeMap::new());
+        for (index, row) in self.rows.iter().enumerate() {
+            match index < limit || row.is_pinned {
+                true => rows.push(Row { shares_notes_with_next: false, ..row.clone() }),
+                false => *omitted.entry(row.verdict).or_default() += 1,
+            }
+        }
+        let mut table = Self { headers: self.headers.clone(), rows, limit: None, ..*self };
+        table.drop_empty_columns();
+        (table, Some(count_omitted(&omitted, noun)))
     }
 
     /// Removes the columns in which no row has a value, except the first.
@@ -152,8 +196,11 @@ impl Table {
     /// # Errors
     /// Fails if writing to `out` fails.
     pub fn write(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-        let rows = self.rows.iter().map(|row| row.escaped(style.ascii)).collect();
-        let mut table = Self { headers: self.headers.clone(), rows, ..*self };
+        let (mut table, omitted) = self.apply_limit();
+        table.rows = table.rows.iter().map(|row| row.escaped(style.ascii)).collect();
+        if total_width(&table.widths()) > style.width {
+            table.use_short_cells();
+        }
         for optional in self.optional {
             if total_width(&table.widths()) <= style.width {
                 break;
@@ -162,7 +209,24 @@ impl Table {
                 table.remove_column(column);
             }
         }
-        table.write_escaped(style, out)
+        table.write_escaped(style, out)?;
+        let lines = omitted.iter().flat_map(|it| wrap(it, style.width));
+        lines.into_iter().try_for_each(|line| writeln!(out, "{line}"))
+    }
+
+    /// Replaces the cells by their short texts, except where two of them would look the same.
+    fn use_short_cells(&mut self) {
+        let mut texts: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for cell in self.rows.iter().flat_map(|row| &row.cells) {
+            if let Some(short) = &cell.short {
+                texts.entry(short.clone()).or_default().insert(cell.text.clone());
+            }
+        }
+        for cell in self.rows.iter_mut().flat_map(|row| &mut row.cells) {
+            if let Some(short) = cell.short.take_if(|it| texts[it].len() == 1) {
+                cell.text = short;
+            }
+        }
     }
 
     fn write_escaped(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
@@ -263,21 +327,33 @@ impl Table {
     }
 }
 
+/// Counts omitted rows by verdict, such as `5 more nodes, all safe`.
+fn count_omitted(counts: &BTreeMap<Option<Verdict>, usize>, noun: &str) -> String {
+    let total = pluralize(counts.values().sum(), &format!("more {noun}"));
+    let graded = counts.iter().rev().filter_map(|(it, count)| Some((it.as_ref()?.as_str(), count)));
+    match Vec::from_iter(graded).as_slice() {
+        [] => total,
+        [(verdict, _)] if counts.len() == 1 => format!("{total}, all {verdict}"),
+        all => {
+            let parts = Vec::from_iter(all.iter().map(|(it, count)| format!("{count} {it}")));
+            format!("{total}: {}", parts.join(", "))
+        }
+    }
+}
+
 fn total_width(widths: &[usize]) -> usize {
     widths.iter().sum::<usize>() + COLUMN_GAP * widths.len().saturating_sub(1)
 }
 
 impl Row {
     fn escaped(&self, ascii: bool) -> Self {
-        Self {
-            cells: self
-                .cells
-                .iter()
-                .map(|cell| Cell { text: escape(&cell.text, ascii).into_owned(), tint: cell.tint })
-                .collect(),
-            notes: self.notes.iter().map(|text| escape(text, ascii).into_owned()).collect(),
-            shares_notes_with_next: self.shares_notes_with_next,
-        }
+        let escaped = |text: &String| escape(text, ascii).into_owned();
+        let cells = self.cells.iter().map(|cell| Cell {
+            text: escaped(&cell.text),
+            tint: cell.tint,
+            short: cell.short.as_ref().map(escaped),
+        });
+        Self { cells: cells.collect(), notes: self.notes.iter().map(escaped).collect(), ..*self }
     }
 }
 
@@ -351,6 +427,36 @@ mod tests {
         }
         let text = render(&table, 30, false).split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(text, format!("a b why (these 2): {common} c why: {other}"));
+    }
+
+    fn nodes(count: usize, pinned: usize) -> Table {
+        let mut table = Table::new(&["NODE"], 1).limited("node", false);
+        for index in 0..count {
+            table.push(vec![Cell::new(format!("n{index}"))], Vec::new());
+            let verdict = if index < 14 { Verdict::Unsafe } else { Verdict::Safe };
+            table.grade_last(verdict, index == pinned);
+        }
+        table
+    }
+
+    #[test]
+    fn rows_beyond_the_limit_are_counted_by_verdict() {
+        assert!(render(&nodes(13, 0), 80, false).ends_with("n11\nn12\n"));
+        assert!(render(&nodes(14, 0), 80, false).ends_with("n11\n2 more nodes, all unsafe\n"));
+        let mut table = nodes(20, 17);
+        assert!(render(&table, 80, false).ends_with("n11\nn17\n7 more nodes: 2 unsafe, 5 safe\n"));
+        assert!(table.show_another_row() && table.show_another_row());
+        assert!(render(&table, 80, false).ends_with("n13\nn17\n5 more nodes, all safe\n"));
+    }
+
+    #[test]
+    fn a_narrow_table_keeps_only_the_namespaces_that_distinguish_rows() {
+        let mut table = Table::new(&["WORKLOAD"], 1);
+        for (namespace, name) in [("a", "db"), ("b", "db"), ("monitoring", "web")] {
+            table.push(vec![Cell::namespaced(namespace, name, false)], Vec::new());
+        }
+        assert_eq!(render(&table, 20, false), "a/db\nb/db\nmonitoring/web\n");
+        assert_eq!(render(&table, 10, false), "a/db\nb/db\nweb\n");
     }
 
     #[test]

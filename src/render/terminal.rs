@@ -3,11 +3,14 @@
 use std::io::{self, Write};
 
 use crate::document::finding::Severity;
-use crate::render::page::{Block, FindingItem, Headline, Page, Prose};
+use crate::render::findings::FindingItem;
+use crate::render::page::{Block, Headline, Page, Prose};
 use crate::render::style::{Style, Tint};
 use crate::text::markdown::{MarkdownBlock, parse_blocks};
 use crate::text::{escape, shell, width, wrap, wrap_command};
 
+/// Number of lines beyond which the notes of a headline become a paragraph of their own.
+const MAX_OPENING_LINES: usize = 5;
 /// Indentation of a finding's body, which is also the width of the severity column.
 const BODY_INDENT: usize = 9;
 /// Width of one indentation level.
@@ -43,12 +46,38 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
     Ok(())
 }
 
-/// Returns whether the page fits in 40 lines of 100 columns.
-pub(crate) fn fits_on_one_screen(page: &Page) -> bool {
-    let (style, mut text) =
-        (Style { color: false, width: 100, ascii: false, headers: true }, Vec::new());
-    write(page, &style, &mut text).is_ok()
-        && text.iter().filter(|byte| **byte == b'\n').count() <= 40
+/// Writes the page for a terminal of `height` lines. Its table grows while there is space. If the
+/// page is higher than the terminal, its last lines repeat the opening.
+///
+/// # Errors
+/// Fails if writing to `out` fails.
+pub(crate) fn write_to_screen(
+    mut page: Page,
+    style: &Style,
+    height: usize,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let render = |page: &Page| {
+        let mut text = Vec::new();
+        write(page, style, &mut text).map(|()| text)
+    };
+    // The prompt needs one line.
+    let fits = |text: &[u8]| count_lines(text) < height;
+    let mut text = render(&page)?;
+    while page.show_another_row() {
+        match render(&page)? {
+            longer if fits(&longer) => text = longer,
+            _ => break,
+        }
+    }
+    out.write_all(&text)?;
+    let Some(headline) = page.headline().filter(|_| !fits(&text)) else { return Ok(()) };
+    writeln!(out)?;
+    TerminalWriter { style, out }.write_opening(headline)
+}
+
+fn count_lines(text: &[u8]) -> usize {
+    text.iter().filter(|byte| **byte == b'\n').count()
 }
 
 /// Returns whether a block needs a blank line above it. Each list of commands forms one paragraph
@@ -133,10 +162,24 @@ impl TerminalWriter<'_> {
         Ok(())
     }
 
-    fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
+    /// Writes the verdict, its reason and the to-do.
+    fn write_opening(&mut self, headline: &Headline) -> io::Result<()> {
         let label = format!("{:<BODY_INDENT$}", headline.label());
         self.write_wrapped(&label, Some(headline_tint(headline)), &headline.text)?;
-        headline.notes.iter().try_for_each(|note| self.write_prose(BODY_INDENT, note))
+        headline.to_do.iter().try_for_each(|to_do| self.write_prose(BODY_INDENT, to_do))
+    }
+
+    fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
+        let mut joined = Vec::new();
+        let mut writer = TerminalWriter { style: self.style, out: &mut joined };
+        writer.write_opening(headline)?;
+        headline.notes.iter().try_for_each(|note| writer.write_prose(BODY_INDENT, note))?;
+        if headline.notes.is_empty() || count_lines(&joined) <= MAX_OPENING_LINES {
+            return self.out.write_all(&joined);
+        }
+        self.write_opening(headline)?;
+        writeln!(self.out)?;
+        headline.notes.iter().try_for_each(|note| self.write_prose(0, note))
     }
 
     fn write_prose(&mut self, indent: usize, prose: &Prose) -> io::Result<()> {
@@ -281,4 +324,35 @@ impl TerminalWriter<'_> {
 
 fn with_colon(label: &str) -> String {
     if label.is_empty() { String::new() } else { format!("{label}: ") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::finding::Verdict;
+    use crate::render::table::{Cell, Table};
+
+    /// Returns the lines of a page with 30 rows on a terminal of this height.
+    fn lines_on_screen(height: usize) -> Vec<String> {
+        let mut table = Table::new(&["NODE"], 1).limited("node", false);
+        (0..30).for_each(|index| table.push(vec![Cell::new(format!("n{index}"))], Vec::new()));
+        let mut page = Page::new("");
+        page.add_section("", [Headline::new(Verdict::Unsafe, &[], "No.".to_owned()).into()]);
+        page.add_section("", [table.into()]);
+        let (style, mut out) =
+            (Style { color: false, width: 80, ascii: false, headers: true }, Vec::new());
+        write_to_screen(page, &style, height, &mut out).unwrap();
+        String::from_utf8(out).unwrap().lines().map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn a_table_fills_the_terminal() {
+        assert_eq!(lines_on_screen(24)[21..], ["n18", "11 more nodes"]);
+        assert_eq!(lines_on_screen(50).last().unwrap(), "n29");
+    }
+
+    #[test]
+    fn a_page_that_scrolls_keeps_its_rows_and_repeats_its_opening() {
+        assert_eq!(lines_on_screen(10)[14..], ["n11", "18 more nodes", "", "UNSAFE   No."]);
+    }
 }

@@ -1,8 +1,8 @@
 //! Renders the result of `verify`.
 
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Severity};
-use crate::document::phrasing::{capitalize_clause, pluralize, with_period};
+use crate::document::finding::{Finding, Severity, Verdict};
+use crate::document::phrasing::{capitalize_clause, join_sentences, pluralize, with_period};
 use crate::document::verify::{Verification, VerifyCheck};
 use crate::render::page::{Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
@@ -84,34 +84,27 @@ impl Report for Verification {
         let mut headline = view::headline(&self.header, self.verdict, &urgent, healthy_text, wide);
         // The statement about surviving a node loss already implies these findings.
         let implied = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
-        headline.text = match view::most_urgent_finding(&self.findings) {
-            _ if conditional => headline.text,
+        match view::most_urgent_finding(&self.findings) {
+            _ if conditional => {}
             Some(finding) if finding.severity == Severity::Unknown => {
-                with_period(&format!("{}: {}", self.survives, finding.message))
+                headline.text = with_period(&format!("{}: {}", self.survives, finding.message));
             }
-            Some(_) if self.survives_any_node != Some(false) => headline.text,
+            Some(_) if self.survives_any_node != Some(false) => {}
             Some(finding) if !implied.contains(&finding.code) => {
-                format!(
-                    "{} {}",
-                    with_period(&capitalize_clause(&finding.message)),
-                    with_period(&self.survives)
-                )
+                let clauses = [capitalize_clause(&finding.message), self.survives.clone()];
+                (headline.text, headline.stated) = (join_sentences(&clauses), vec![finding.key()]);
             }
             None if self.survives_any_node.is_none() => {
-                format!("No check fails. {}", with_period(&self.survives))
+                headline.text = format!("No check fails. {}", with_period(&self.survives));
+                headline.stated.clear();
             }
-            _ => with_period(&self.survives),
-        };
+            _ => (headline.text, headline.stated) = (with_period(&self.survives), Vec::new()),
+        }
         let has_outage = self.components.iter().any(|it| it.node_loss_causing_outage().is_some());
-        let audit = match self.survives_any_node {
-            Some(false) => Some("For all workloads, run `kubectl gpustack-ha audit`."),
-            None if has_outage && self.header.install.is_none() => Some(
-                "This verdict leaves such outages out. `kubectl gpustack-ha audit` grades them.",
-            ),
-            _ => None,
-        };
-        headline.notes.extend(audit.map(|text| Prose::text(text).with_source_args()));
-        let headline_text = headline.text.clone();
+        let is_ungraded =
+            self.survives_any_node.is_none() && has_outage && self.header.install.is_none();
+        let note = "This verdict leaves such outages out. `audit` grades them.";
+        headline.notes.extend(is_ungraded.then(|| Prose::text(note)));
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
         page.add_section("", [headline.into()]);
@@ -141,7 +134,7 @@ impl Report for Verification {
                         true => check.what.to_owned(),
                         false => describe_unmet(check),
                     }),
-                    // The findings below the table have the details.
+                    // The code is what `explain` and `--accept` take.
                     Cell::new(match check.code {
                         Some(code) if !wide => code.as_str(),
                         _ => &check.evidence,
@@ -151,18 +144,32 @@ impl Report for Verification {
             );
         }
         if !show_all {
-            for (component, passed) in self.passed_per_component() {
+            let mut passed = self.passed_per_component();
+            if self.verdict != Verdict::Safe && passed.len() > 1 {
+                passed = vec![("all", passed.iter().map(|(_, count)| count).sum())];
+            }
+            for (component, passed) in passed {
                 let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
                 let passed = Cell::new(format!("{} passed", pluralize(passed, "check")));
                 table.push(vec![mark, Cell::new(component), passed, Cell::new("-")], vec![]);
             }
         }
         page.add_section("Checks", [table.into()]);
-        page.add_findings(&self.findings, &headline_text, wide);
-        if let Some(finding) = view::most_urgent_finding(&urgent).filter(|_| !wide) {
-            page.move_fix_to_headline(&finding.remedy);
+        // The table has a row for each finding that counts.
+        let counting = Vec::from_iter(self.findings.iter().filter(|it| it.affects_verdict()));
+        match counting.as_slice() {
+            [_, _, ..] if !wide => {}
+            [only] if !wide => page.add_findings([*only], wide),
+            _ => page.add_findings(&self.findings, wide),
         }
-        page.add_not_assessed(&self.not_assessed);
+        if let Some(finding) = view::most_urgent_finding(&urgent).filter(|_| !wide) {
+            page.add_lasting_fix(&finding.remedy);
+        }
+        if is_ungraded || self.survives_any_node == Some(false) {
+            page.add_follow_up("All workloads", ["audit"]);
+        }
+        page.add_not_assessed(&self.not_assessed, wide);
+        page.add_wide_hint(!wide && counting.len() > 1, &self.findings);
         page
     }
 

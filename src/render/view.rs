@@ -7,9 +7,10 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::header::Header;
 use crate::document::phrasing::{capitalize_clause, with_period};
+use crate::document::risk::Cure;
 use crate::document::view::View;
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{self, Headline, NOTHING_CHECKED, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::page::{Headline, NOTHING_CHECKED, Page, Prose, Report};
 
 /// The command-specific content of a view, shown between its headline and its findings.
 pub trait ViewContent: Serialize + Sized {
@@ -38,16 +39,16 @@ impl<T: ViewContent> Report for View<T> {
             is_skipped,
             ..headline(&self.header, self.verdict, &self.findings, &good, wide)
         };
-        let headline_text = headline.text.clone();
         let mut page = Page::new(T::TITLE);
         page.add_section("", [headline.into()]);
         T::add_tables(self, &mut page, wide);
-        page.add_findings(&self.findings, &headline_text, wide);
+        let omits_findings = page.add_findings_or_table(&self.findings, wide);
         if let Some(finding) = most_urgent_finding(&self.findings).filter(|_| !wide) {
-            page.move_fix_to_headline(&finding.remedy);
+            page.add_lasting_fix(&finding.remedy);
         }
-        page.add_not_assessed(&self.not_assessed);
+        page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed);
+        page.add_wide_hint(omits_findings, &[]);
         page
     }
 
@@ -100,27 +101,23 @@ pub(crate) fn headline(
             "This is the current state. `drain-preflight NODE` predicts a drain.",
         ));
     }
-    if let Some(finding) = worst {
-        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.sentence_above_command()));
-    }
-    if worst.is_none() {
-        notes.extend(accepted_reminder(findings).map(|text| Prose::labelled(TO_DO_LABEL, text)));
-    }
-    notes.extend(page::describe_source(header, wide).map(Prose::text));
-    Headline {
-        verdict,
-        accepted: covered.is_some(),
-        is_skipped: false,
-        text: with_period(&capitalize_clause(&match &header.provided {
-            Some(provided) => format!(
-                "{}. This holds provided that {}",
-                provided.why.as_deref().unwrap_or(good).trim_end_matches('.'),
-                provided.describe_conditions()
-            ),
-            None => worst.or(covered).map_or(good, |finding| finding.message.as_str()).to_owned(),
-        })),
-        notes,
-    }
+    let to_do = worst.map(|finding| match Cure::from_lasting_remedy(&finding.remedy) {
+        Some(cure) => cure.sentence(),
+        None => finding.remedy.sentence_above_command(),
+    });
+    let lead = worst.or(covered).filter(|_| header.provided.is_none());
+    let text = match &header.provided {
+        Some(provided) => format!(
+            "{} This holds provided that {}",
+            with_period(provided.why.as_deref().unwrap_or(good)),
+            provided.describe_conditions()
+        ),
+        None => lead.map_or(good, |finding| finding.message.as_str()).to_owned(),
+    };
+    let headline = Headline::new(verdict, findings, with_period(&capitalize_clause(&text)));
+    Headline { notes, stated: Vec::from_iter(lead.map(Finding::key)), ..headline }
+        .with_to_do(to_do.or_else(|| accepted_reminder(findings)))
+        .with_source(header, wide)
 }
 
 #[cfg(test)]

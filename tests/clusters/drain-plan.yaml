@@ -9,7 +9,7 @@ cases:
     ask: [drain-plan, ash, elm, fir, oak, --max-unavailable, "2"]
     verdict: at-risk
     exit: 1
-    document: {/steps/0/nodes: [ash, fir], /steps/1/nodes: [elm, oak], /steps/2: null, /neverTogether/0/nodes: [ash, elm], /blocked: [], /headline/text: "4 nodes drain in 2 steps, with 4 evictions. But till runs 1 of 2 replicas until you uncordon the nodes."}
+    document: {/steps/0/nodes: [ash, fir], /steps/1/nodes: [elm, oak], /steps/2: null, /neverTogether/0/nodes: [ash, elm], /blocked: [], /headline/text: "4 nodes drain in 2 steps. But till runs 1 of 2 replicas until you uncordon the nodes."}
   a blocked node is reported, and the other nodes are planned:
     ask: [drain-plan]
     verdict: unsafe

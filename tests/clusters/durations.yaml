@@ -57,7 +57,7 @@ cases:
     exit: 1
     document:
       /losses/0/downtimeSeconds: {least: 525, most: 798}
-      /headline/text: Draining slow finishes, but chat has no Ready pod for about 11 min.
+      /headline/text: Draining slow finishes, but chat has no Ready pod for about 11 min. It has one replica.
   pods with different startup times widen the downtime range:
     ask: [pair]
     verdict: at-risk
@@ -110,7 +110,7 @@ cases:
       /losses/0/name: x-dns
       /losses/1/name: model
       /losses/2/name: admin
-      /headline/text: Draining mixed finishes, but x-dns (~10s), model (~11m) and admin (~10s) have no Ready pod until a replacement is Ready. During that time, cluster DNS is down, so no pod can resolve a name.
+      /headline/text: Draining mixed finishes, but x-dns has no Ready pod for about 10 s. During that time, cluster DNS is down, so no pod can resolve a name.
   the advice changes nothing for a tolerated outage:
     ask: [mixed, --max-downtime, 1m]
     verdict: at-risk

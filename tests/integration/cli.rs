@@ -662,7 +662,7 @@ fn first_three_lines(file: &str) -> String {
 #[test]
 fn the_first_three_lines_say_the_verdict_the_reason_and_what_to_do() {
     let unsafe_ = first_three_lines(TWO_REPLICA_EXAMPLE);
-    for part in ["UNSAFE", "hangs", "kueue-manager-pdb", "To do:", "nothing goes down"] {
+    for part in ["UNSAFE", "hangs", "kueue-manager-pdb", "To do:", "to 3 replicas"] {
         assert!(unsafe_.contains(part), "{part:?} is not in {unsafe_}");
     }
     let safe = first_three_lines(HA_EXAMPLE);

@@ -3,6 +3,7 @@
 //! - With less data, no verdict and no cell of the audit becomes `safe`.
 //! - With less room, or with a provider down on another node, an `unsafe` does not improve.
 //! - Each finding that counts is in one risk, the to-do is the first cure, and that cure works.
+//! - The default answer names or counts every risk, every node and every workload that goes down.
 //! - The audit agrees with the command for each event, and a scoped audit with the full one.
 //!
 //! `tests/control_plane/live.rs` checks that a live answer equals the answer from a dump.
@@ -195,7 +196,10 @@ fn stop_provider_elsewhere(object: &mut Value, node: &str) {
 fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
     let (rows, mut violations) = (list(&audit["workloads"]), Vec::new());
     for (command, column) in NODE_COMMANDS {
-        let each = ask(cluster, &format!("{command} --each --complete"))?;
+        let arguments = [command, "--each", "--complete"].map(str::to_owned);
+        let answer = cluster.run_in_process(&arguments, Formats::JsonAndText)?;
+        let each = answer.document.unwrap_or_default();
+        violations.extend(check_nothing_hidden(&each, &answer.page));
         for finding in list(&each["findings"]).iter().filter(|it| it["accepted"] == false) {
             let row = rows.iter().find(|row| identify(row) == identify(&finding["object"]));
             if row.is_some_and(|row| rank(&row[column]) < rank(&finding["severity"])) {
@@ -249,15 +253,15 @@ fn cures(cluster: &Input) -> Result<Vec<String>, Failed> {
         let ask = |commands: &[Value]| {
             let words = line.split(' ').chain(["--complete"]);
             let words = words.chain(commands.iter().flat_map(|it| ["--with", text(it)]));
-            let answer =
-                cluster.run_in_process(&Vec::from_iter(words.map(str::to_owned)), Formats::Json)?;
-            Ok::<_, Failed>(answer.document.unwrap_or_default())
+            cluster.run_in_process(&Vec::from_iter(words.map(str::to_owned)), Formats::JsonAndText)
         };
-        let before = ask(&[])?;
-        let mut found = check_risks(&before);
+        let answer = ask(&[])?;
+        let before = answer.document.unwrap_or_default();
+        let mut found =
+            [check_risks(&before), check_nothing_hidden(&before, &answer.page)].concat();
         let first = &before["risks"][0];
         if let commands @ [_, ..] = list(&first["cure"]["commands"]) {
-            let after = ask(commands)?;
+            let after = ask(commands)?.document.unwrap_or_default();
             let is_same = |it: &Value| {
                 it["cause"] == first["cause"]
                     && list(&it["workloads"])
@@ -293,6 +297,52 @@ pub fn check_risks(document: &Value) -> Vec<String> {
     let (todo, first) = (text(&document["headline"]["todo"]), risks.iter().find(counts));
     if let Some(cure) = first.map(|it| text(&it["cure"]["text"])).filter(|it| !todo.contains(it)) {
         violations.push(format!("the to-do `{todo}` is not the first cure, `{cure}`"));
+    }
+    violations
+}
+
+/// The number of rows that every table shows.
+const MIN_ROWS: usize = 12;
+
+/// Checks that the default answer names or counts what its document has.
+pub fn check_nothing_hidden(document: &Value, page: &str) -> Vec<String> {
+    // Long names wrap after a slash or a hyphen.
+    let joined = String::from_iter(page.split_whitespace());
+    let is_named = |name: &Value| joined.contains(text(name));
+    let risks = list(&document["risks"]);
+    let (rows, noun) = match text(&document["kind"]) {
+        "DrainPreflights" => {
+            (Vec::from_iter(list(&document["nodes"]).iter().map(|it| &it["node"])), "node")
+        }
+        "NodeFailures" => {
+            let rows = list(&document["failures"]).iter();
+            (rows.map(|it| it.get("zone").unwrap_or(&it["nodes"][0])).collect(), "node")
+        }
+        "DrainPreflight" => {
+            let down = list(&document["findings"]).iter();
+            let down = down.filter(|it| it["code"] == "single-replica" && it["severity"] != "info");
+            (down.map(|it| &it["object"]["name"]).collect(), "workload")
+        }
+        "Audit" | "NodeFailure" | "RolloutPreflight" => (Vec::new(), "risk"),
+        _ => return Vec::new(),
+    };
+    let counts_rest = rows.len() > MIN_ROWS && page.contains(&format!(" more {noun}s"));
+    let omitted = rows.into_iter().filter(|it| !counts_rest && !is_named(it));
+    let mut violations = Vec::from_iter(omitted.map(|it| format!("the page omits {it}:\n{page}")));
+    for (index, risk) in risks.iter().enumerate().filter(|(_, it)| it["severity"] != "info") {
+        let lead = &risk["problems"][0];
+        let is_shown = match text(&document["kind"]) {
+            "Audit" => page.contains(&format!("\n{} ", index + 1)) || page.contains(" more risks"),
+            _ if risk["cause"] == "not-assessed" => page.contains("Not checked"),
+            "DrainPreflights" | "NodeFailures" => {
+                page.contains("\nRisks: ") || is_named(&lead["node"]) || counts_rest
+            }
+            _ => {
+                is_named(&lead["object"]["name"])
+                    || list(&risk["workloads"]).first().is_some_and(|it| is_named(&it["name"]))
+            }
+        };
+        violations.extend((!is_shown).then(|| format!("the page hides: {}\n{page}", risk["text"])));
     }
     violations
 }

@@ -27,7 +27,6 @@ use tempfile::NamedTempFile;
 
 use crate::laws;
 use crate::schema;
-use gpustack_ha::render::screen;
 
 /// The terminal width for text output.
 const COLUMNS: usize = 100;
@@ -282,7 +281,7 @@ fn evaluate<Q: ReadOnlyCommand>(
     }
     if formats == Formats::JsonAndText {
         let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
-        terminal::write(&screen::fit(document.page(false)), &style, &mut page)?;
+        terminal::write(&document.page(false), &style, &mut page)?;
     }
     Ok(CommandResult {
         exit: pipeline::exit_code(command, &document, verdict).into(),
@@ -311,6 +310,12 @@ fn check_invariants(arguments: &[String], answer: CommandResult) -> Result<Comma
         && !arguments.iter().any(|it| it == "--by-namespace");
     if let Some(violation) = is_one_answer.then(|| laws::check_risks(document).pop()).flatten() {
         return Err(violation.into());
+    }
+    let has_page = is_one_answer && !answer.page.is_empty();
+    if let Some(hidden) =
+        has_page.then(|| laws::check_nothing_hidden(document, &answer.page).pop()).flatten()
+    {
+        return Err(hidden.into());
     }
     let mut findings = document["findings"].as_array().into_iter().flatten();
     if schema == "drain-preflight"

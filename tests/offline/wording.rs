@@ -162,6 +162,7 @@ fn is_evicted(evictions: &[Value], loss: &Value) -> bool {
 
 fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     let first = text(&document["headline"]["text"]);
+    let words = Vec::from_iter(page.split_whitespace()).join(" ");
     let (losses, plan) = (list(&document["losses"]), &document["ways"][0]);
     let evictions = list(&document["evictions"]);
     let evicted = evictions.iter().filter(|row| row["action"] == "evict").count();
@@ -184,8 +185,9 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
         ("the duration", losses.iter().all(|loss| duration_agrees(loss, first))),
         (
             "the result follows the to-do",
-            head.split_once("nothing goes down").is_none_or(|(before, _)| {
-                before.contains(" To do: ") && before.ends_with(" Then: ")
+            words.split_once("nothing goes down").is_none_or(|(before, _)| {
+                before.contains(" To do: ")
+                    && [" With the plan: ", " Then "].iter().any(|it| before.ends_with(it))
             }),
         ),
         (
@@ -246,15 +248,15 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
         ),
         (
             "nothing goes down",
-            !head.contains("nothing goes down") || list(&plan["downtime"]).is_empty(),
+            !words.contains("nothing goes down") || list(&plan["downtime"]).is_empty(),
         ),
         (
             "a next node after a drain that finishes",
-            !head.contains("Next node") || document["drain"]["outcome"] == "finishes",
+            !words.contains("Next node") || document["drain"]["outcome"] == "finishes",
         ),
         (
             "a replacement to wait for",
-            !head.contains("when the replacement")
+            !words.contains("its preflight when the replacement")
                 || evictions.iter().any(|row| row["replacement"]["outcome"] == "lands"),
         ),
         (
@@ -277,8 +279,7 @@ fn each_claims(document: &Value) -> Claims {
     let ends = |row: &Value, outcome: &str, certainty: &str| {
         row["outcome"] == outcome && row["certainty"] == certainty
     };
-    let pending =
-        |row: &Value, bound: &str| row["verdict"] != "unknown" && row["pendingPods"][bound] != 0;
+    let safe = rows.iter().filter(|row| row["verdict"] == "safe").count();
     vec![
         ("drains that hang", counts(&["hang"], &|row| ends(row, "hangs", "certain"))),
         (
@@ -287,24 +288,28 @@ fn each_claims(document: &Value) -> Claims {
                 ends(row, "hangs", "possible") || ends(row, "finishes", "possible")
             }),
         ),
-        ("drains that finish", counts(&["finish"], &|row| ends(row, "finishes", "certain"))),
-        ("Pending", counts(&["leave"], &|row| pending(row, "least"))),
         (
-            "perhaps Pending",
-            counts(&["may leave"], &|row| pending(row, "most") && !pending(row, "least")),
+            "drains that finish",
+            first.contains(" finish") == rows.iter().all(|row| ends(row, "finishes", "certain"))
+                || first.contains(". On "),
         ),
+        ("safe drains", number_before(&first, &["are safe"]).is_none_or(|count| count == safe)),
+        ("no safe drain", !first.contains("none is safe") || safe == 0),
     ]
 }
 
 fn plan_claims(document: &Value, page: &str) -> Claims {
     let (first, steps) = (text(&document["headline"]["text"]), list(&document["steps"]));
-    let total = |phrase| number_before(first, &[phrase]).unwrap_or(0);
+    let words = Vec::from_iter(page.split_whitespace()).join(" ");
+    let totals =
+        words.split_once("In all:").and_then(|it| it.1.split('.').next()).unwrap_or_default();
+    let total = |phrase| number_before(totals, &[phrase]).unwrap_or(0);
     vec![
         (
             "an accepted step is not shown as safe",
             !steps.iter().any(|step| hides_acceptance(step, page)),
         ),
-        ("steps", total("step") == steps.len()),
+        ("steps", number_before(first, &["step"]).unwrap_or(0) == steps.len()),
         ("what goes wrong in any case", first.contains(text(&document["provided"]["why"]))),
         (
             "evictions",

@@ -35,7 +35,7 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> String {
         Cause::ControlPlaneLost if lead.object.kind == "Node" => {
             format!("{}{}", lead.message, describe_victims(first))
         }
-        cause => match reason(cause, lead) {
+        _ => match lead.reason() {
             Some(reason) => lead.finding.qualify(&format!("{}, because {reason}", lead.message)),
             None => lead.finding.qualify(&lead.message),
         },
@@ -52,24 +52,6 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> String {
             format!("{start}{effect}. {} {has} the same risk", pluralize(others, "more workload"))
         }
     }
-}
-
-/// Returns the cause as a clause, unless the message of the finding names it.
-fn reason(cause: Cause, lead: &Problem) -> Option<String> {
-    let name = &lead.subject.name;
-    let it = if lead.object == lead.subject { "it" } else { name };
-    Some(match cause {
-        Cause::OneReplica => format!("{it} has one replica"),
-        Cause::SharedNode => format!("{it} runs all its replicas there"),
-        Cause::NeedsFencing => "nothing confirms that the old pod has stopped".to_owned(),
-        Cause::RolloutStrategy | Cause::WorkerRollout => "all old pods stop first".to_owned(),
-        Cause::NoRoom if lead.event == EventKind::NodeFailure => {
-            format!("{it} fits on no other node")
-        }
-        Cause::VolumePinned => "no other node can use its volume".to_owned(),
-        Cause::SpreadCountsFailedNode => "its spread still counts the failed node".to_owned(),
-        _ => return None,
-    })
 }
 
 fn describe_deadlock(hazard: &Hazard) -> String {

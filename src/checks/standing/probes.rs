@@ -28,7 +28,10 @@ pub(crate) fn check_missing_probe(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             workload,
             Code::ProbeMissing,
             Severity::Info,
-            "no readiness probe: Ready says only that its containers run".to_owned(),
+            format!(
+                "{} has no readiness probe, so Ready says only that its containers run",
+                workload.key.name
+            ),
         )
         .with_evidence(
             spec.containers

@@ -187,7 +187,11 @@ pub(crate) fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             workload,
             Code::ReplicasShareZone,
             Severity::Info,
-            format!("all {} Ready replicas are in zone {only}", placed.len()),
+            format!(
+                "all {} Ready replicas of {} are in zone {only}",
+                placed.len(),
+                workload.key.name
+            ),
         )
         .with_evidence(vec![format!(
             "zones with nodes that could hold them: {}",
@@ -364,7 +368,7 @@ pub(crate) fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding
             workload,
             Code::SpreadNotEnforced,
             Severity::Info,
-            "its replicas may be scheduled on the same node".to_owned(),
+            format!("the replicas of {} may be scheduled on the same node", workload.key.name),
         )
         .with_evidence(vec![
             "no topology spread constraint with DoNotSchedule over host names that counts its \

@@ -12,8 +12,6 @@ use crate::text::{escape, json};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{Color, Format, OutputFlags};
 use crate::commands::common::metrics;
-use crate::render::page::{Headline, Page, TO_DO_LABEL};
-use crate::render::screen;
 
 /// Prints a document to stdout.
 ///
@@ -30,34 +28,13 @@ pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure>
     let mut out = BufWriter::new(io::stdout().lock());
     let height = terminal_size::terminal_size_of(io::stdout()).map(|(_, it)| usize::from(it.0));
     let written = match height.filter(|_| matches!(flags.output, Format::Table | Format::Wide)) {
-        Some(height) => write_to_terminal(document, flags, height, &mut out),
+        Some(height) => {
+            let page = document.page(flags.output == Format::Wide);
+            terminal::write_to_screen(page, &detect_style(flags), height, &mut out)
+        }
         None => write(document, flags, &mut out),
     };
     check_write(written.and_then(|()| out.flush()))
-}
-
-/// Writes a page, and repeats its verdict if that has scrolled off the screen.
-fn write_to_terminal(
-    document: &impl Report,
-    flags: &OutputFlags,
-    height: usize,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let mut text = Vec::new();
-    write(document, flags, &mut text)?;
-    out.write_all(&text)?;
-    let page = screen::fit(document.page(false));
-    let lines = text.iter().filter(|it| **it == b'\n').count();
-    let Some(headline) = page.headline().filter(|_| lines >= height && page.is_for_one_screen)
-    else {
-        return Ok(());
-    };
-    let mut notes = headline.notes.clone();
-    notes.retain(|it| it.label.starts_with(TO_DO_LABEL));
-    let mut end = Page::new("");
-    end.add_section("", [Headline { notes, ..headline.clone() }.into()]);
-    writeln!(out)?;
-    terminal::write(&end, &detect_style(flags), out)
 }
 
 fn detect_style(flags: &OutputFlags) -> Style {
@@ -114,7 +91,7 @@ pub fn write(document: &impl Report, flags: &OutputFlags, out: &mut dyn Write) -
         Format::Html => html::write(&document.page(true), &style, out),
         Format::Sh => out.write_all(document.script().unwrap_or_default().as_bytes()),
         Format::Prometheus => prometheus::write(&document.metrics().unwrap_or_default(), out),
-        Format::Table => terminal::write(&screen::fit(document.page(false)), &style, out),
+        Format::Table => terminal::write(&document.page(false), &style, out),
         Format::Wide => terminal::write(&document.page(true), &style, out),
     }
 }

@@ -6,7 +6,7 @@ use crate::cluster::{progress, signals};
 use crate::commands::common::failure::Failure;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
-use crate::document::phrasing::{abbreviated_list, contains_clause, pluralize, with_period};
+use crate::document::phrasing::{abbreviated_list, pluralize, with_period};
 use crate::document::preflight::DrainPreflight;
 use crate::render::page::Report;
 use crate::text::{escape, stderr};
@@ -30,9 +30,8 @@ pub(crate) fn print_summary(document: &DrainPreflight) -> Option<String> {
     let page = document.page(false);
     let headline = page.headline()?;
     crate::tell!("{:<9}{}", headline.label(), escape(&headline.text, false));
-    // Use the document's findings, because the page omits those that do not fit on a screen.
     for finding in document.findings.iter().filter(|finding| finding.severity > Severity::Info) {
-        if !contains_clause(&headline.text, &finding.message) {
+        if !headline.stated.contains(&finding.key()) {
             crate::tell!("{:9}{}", "", escape(&with_period(&finding.message), false));
         }
     }

@@ -188,6 +188,7 @@ impl CandidatePlan {
         if let Some(again) = self.interrupted.intersection(&workloads).next() {
             let why = "its replacements hold up the next node, too. Change its pod template first";
             return Err(vec![NoFixReason {
+                repeats_finding: false,
                 workloads: vec![again.name.clone()],
                 why: why.to_owned(),
             }]);

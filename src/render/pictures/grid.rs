@@ -358,7 +358,7 @@ impl Grid {
 /// Builds a header row of the text grid. Unlike [`Cell::new`], keeps empty text empty.
 fn header_row(first: &str, ready: Option<&str>, names: Vec<&str>, last: &str) -> Vec<Cell> {
     let texts = [first].into_iter().chain(ready).chain(names).chain([last]);
-    Vec::from_iter(texts.map(|text| Cell { text: text.to_owned(), tint: None }))
+    Vec::from_iter(texts.map(|text| Cell { text: text.to_owned(), tint: None, short: None }))
 }
 
 /// Returns a sort key that puts the worst tint first.

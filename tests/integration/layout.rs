@@ -1,4 +1,4 @@
-//! Checks that long answers are shortened, and that gates explain themselves.
+//! Checks that long answers count what they omit, and that gates explain themselves.
 
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
@@ -47,6 +47,8 @@ fn answers_with_many_problems_have_a_short_opening() {
         let [page, _] = run(arguments, &cluster);
         assert!(page.lines().take_while(|it| !it.is_empty()).count() <= 5, "{page}");
         assert_eq!(page.matches("-o wide").count(), 1, "{page}");
+        let counts = page.contains("\n18 more ") || page.contains("application-0 +29");
+        assert!(counts && page.contains("application-0"), "{page}");
         assert!(run(&format!("{arguments} -o wide"), &cluster)[0].contains("application-29"));
     }
 }

@@ -1,0 +1,226 @@
+//! Prepares findings for a page: as items with their evidence, or as a table.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, FindingKey, Location, Remedy, Severity};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, format_finding_subject, format_object,
+    with_period,
+};
+use crate::render::table::{Cell, Table};
+use crate::render::terminal::severity_tint;
+
+/// Maximum number of findings with the same code and severity that are shown in full.
+const MAX_FULL_FINDINGS: usize = 3;
+
+/// The displayed form of a finding, or of a group of similar findings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FindingItem {
+    pub severity: Severity,
+    /// Whether the finding was accepted, and so is excluded from the verdict.
+    pub accepted: bool,
+    pub code: Code,
+    /// The title, which usually names the affected object.
+    pub subject: String,
+    /// The position in an input file that the finding refers to.
+    pub location: Option<Location>,
+    /// The message to display. Empty if the page already shows it elsewhere.
+    pub message: String,
+    /// The finding's message, even if the page already shows it elsewhere.
+    pub sentence: String,
+    /// The recommended fix.
+    pub remedy: Remedy,
+    pub why: String,
+    /// The evidence, one statement per entry.
+    pub facts: Vec<String>,
+    /// The description of the code. Set only on the first item with that code.
+    pub meaning: Option<&'static str>,
+    /// The `explain` command for the code. Set only on the first item with that code.
+    pub explain: Option<String>,
+}
+
+impl FindingItem {
+    /// Creates an item that shows only a title.
+    pub(crate) fn title_only(finding: &Finding, subject: String) -> Self {
+        Self {
+            severity: finding.severity,
+            accepted: finding.accepted,
+            code: finding.code,
+            subject,
+            location: None,
+            message: String::new(),
+            sentence: with_period(&finding.message),
+            remedy: Remedy::default(),
+            why: String::new(),
+            facts: Vec::new(),
+            meaning: None,
+            explain: None,
+        }
+    }
+
+    /// Returns the lines of all commands of the fix.
+    pub(crate) fn command_lines(&self) -> Vec<String> {
+        self.remedy.command.iter().map(|script| script.to_string()).collect()
+    }
+}
+
+/// Groups findings by code and severity, in order of first appearance.
+fn group<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Vec<Vec<&'a Finding>> {
+    let mut groups: Vec<Vec<&Finding>> = Vec::new();
+    let key = |it: &Finding| (it.code, it.severity, it.accepted);
+    for finding in findings {
+        match groups.iter_mut().find(|group| key(group[0]) == key(finding)) {
+            Some(group) => group.push(finding),
+            None => groups.push(vec![finding]),
+        }
+    }
+    groups
+}
+
+/// Builds a table with a row for each code, worst first. Returns `None` for a single finding.
+pub(super) fn table(findings: &[&Finding]) -> Option<Table> {
+    let mut groups = group(findings.iter().copied());
+    groups.sort_by_key(|group| Reverse(group[0].severity));
+    let mut table = Table::new(&["FINDING", "SEVERITY", "AFFECTS"], 2).limited("finding", false);
+    for group in groups {
+        let Finding { code, severity, .. } = group[0];
+        let cells = vec![
+            Cell::new(code.as_str()),
+            Cell::new(severity.as_str()).tinted(Some(severity_tint(*severity))),
+            Cell::new(first_and_count(group.iter().map(|it| it.object.name.as_str()))),
+        ];
+        table.push(cells, Vec::new());
+        table.grade_last(severity.verdict(), false);
+    }
+    (findings.len() > 1).then_some(table)
+}
+
+/// Names the first of several names for a table cell, and counts the distinct others: `web +2`.
+pub(super) fn first_and_count<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+    let names = Vec::from_iter(names);
+    match (names.first(), BTreeSet::from_iter(&names).len()) {
+        (Some(first), count @ 2..) => format!("{first} +{}", count - 1),
+        (first, _) => first.copied().unwrap_or_default().to_owned(),
+    }
+}
+
+/// Builds the items for findings, grouped by code and severity. Only the first few of a large group
+/// are shown in full.
+pub(crate) fn items(
+    findings: Vec<&Finding>,
+    stated: &[FindingKey],
+    wide: bool,
+) -> Vec<FindingItem> {
+    let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
+        findings.into_iter().partition(|finding| finding.accepted);
+    let groups = group(open.into_iter().chain(accepted));
+    let mut items = Vec::new();
+    let mut explained = BTreeSet::new();
+    for group in groups {
+        let Some(first) = group.first() else { continue };
+        let shown = match group.len() {
+            count if wide || first.location.is_some() => count,
+            count if first.severity == Severity::Info => usize::from(count == 1),
+            count => count.min(MAX_FULL_FINDINGS),
+        };
+        let first_index = items.len();
+        items.extend(group[..shown].iter().map(|finding| finding_item(finding, stated, wide)));
+        if let (true, Some(head)) =
+            (wide || first.severity > Severity::Info, items.get_mut(first_index))
+            && explained.insert(first.code)
+        {
+            head.meaning = wide.then(|| first.code.meaning());
+            head.explain = Some(format!("kubectl gpustack-ha explain {}", first.code.as_str()));
+        }
+        if let rest @ [_, ..] = &group[shown..] {
+            let objects: Vec<String> =
+                rest.iter().map(|finding| format_object(&finding.object)).collect();
+            let subject = match shown {
+                0 => format!(
+                    "{} (-o wide has {} more)",
+                    finding_item(first, stated, wide).subject,
+                    rest.len() - 1
+                ),
+                _ => {
+                    format!("{} more: {}", rest.len(), abbreviated_list(&objects, MAX_LISTED_NAMES))
+                }
+            };
+            items.push(FindingItem::title_only(first, subject));
+        }
+    }
+    if wide { items } else { merge_by_fix(items) }
+}
+
+pub(super) fn same_fix(one: &Remedy, other: &Remedy) -> bool {
+    one == other || one.command.is_some() && one.command == other.command
+}
+
+/// Merges items that share a fix into the worst one, and removes repeated explanations.
+fn merge_by_fix(all: Vec<FindingItem>) -> Vec<FindingItem> {
+    let mut items: Vec<FindingItem> = Vec::new();
+    for mut item in all {
+        // Findings with a file location stay separate, because each needs its own edit.
+        let shares = !item.remedy.text.is_empty() && item.location.is_none();
+        let same = |other: &&mut FindingItem| {
+            shares && other.accepted == item.accepted && same_fix(&other.remedy, &item.remedy)
+        };
+        if let Some(first) = items.iter_mut().find(same) {
+            if !item.message.is_empty() && item.sentence != first.sentence {
+                first.facts.push(format!(
+                    "also {}: {}",
+                    item.code.as_str(),
+                    item.sentence.trim_end_matches('.')
+                ));
+            } else if item.code != first.code && item.severity == Severity::Unsafe {
+                // The headline has its message, but only this line gives its code and its effect.
+                let effect = item.facts.last().unwrap_or(&item.why).trim_end_matches('.');
+                first.facts.push(format!("also {}: {effect}", item.code.as_str()));
+            }
+            continue;
+        }
+        if item.location.is_none() && items.iter().any(|other| other.why == item.why) {
+            item.why.clear();
+        }
+        items.push(item);
+    }
+    items
+}
+
+fn finding_item(finding: &Finding, stated: &[FindingKey], wide: bool) -> FindingItem {
+    let subject = format_finding_subject(finding);
+    let info = finding.severity == Severity::Info;
+    let title = match info {
+        true if !wide && !finding.accepted && finding.location.is_none() => finding.message.clone(),
+        true => format!("{subject}: {}", finding.message),
+        false => subject,
+    };
+    let mut item = FindingItem::title_only(finding, title);
+    if info && !wide {
+        return item;
+    }
+    if !info && (wide || finding.code != Code::NotAssessed && !stated.contains(&finding.key())) {
+        item.message = with_period(&capitalize_clause(&finding.message));
+    }
+    item.location.clone_from(&finding.location);
+    item.remedy = finding.remedy.clone();
+    item.why = with_period(&finding.consequence);
+    item.facts = match wide {
+        true => finding.evidence.clone(),
+        // The "Not checked" section at the end of the page lists these.
+        false if finding.code == Code::NotAssessed => Vec::new(),
+        false => truncate_facts(&finding.evidence),
+    };
+    item
+}
+
+/// Truncates a list of facts, and ends it with the number omitted.
+fn truncate_facts(facts: &[String]) -> Vec<String> {
+    // A single extra fact takes no more space than the line that would count it.
+    if facts.len() <= MAX_LISTED_NAMES {
+        return facts.to_vec();
+    }
+    let more = format!("{} more (-o wide)", facts.len() + 1 - MAX_LISTED_NAMES);
+    facts[..MAX_LISTED_NAMES - 1].iter().cloned().chain([more]).collect()
+}
