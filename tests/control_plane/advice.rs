@@ -82,7 +82,7 @@ fn run_isolated_trial(file: &Path) -> Result<(), Failed> {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         println!("{name}: {}", line.trim_start_matches("ADVICE: "));
     }
-    if passed { Ok(()) } else { Err(Failed::from(output)) }
+    if passed { Ok(()) } else { Err(crate::outcome::failure(&output)) }
 }
 
 /// Runs the preflight, follows its advice, and returns the problems found.

@@ -9,7 +9,7 @@ use crate::api::Api;
 use crate::cluster::Cluster;
 use crate::kubelet::Kubelets;
 use crate::state::{Drain, State};
-use crate::{COMPONENTS_ENV_VAR, components, load, run_state_isolated};
+use crate::{COMPONENTS_ENV_VAR, components, load, outcome, run_state_isolated};
 
 /// Returns the binary under test. `PREFLIGHT` names another build, such as an optimized one.
 pub fn plugin_binary() -> &'static str {
@@ -72,5 +72,5 @@ fn report_result((passed, output): (bool, String)) -> Result<(), Failed> {
     if std::env::var_os("VERBOSE").is_some() {
         println!("{output}");
     }
-    if passed { Ok(()) } else { Err(Failed::from(output)) }
+    if passed { Ok(()) } else { Err(outcome::failure(&output)) }
 }

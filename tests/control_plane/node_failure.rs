@@ -135,7 +135,7 @@ fn run_isolated_trial(seed: u64) -> Result<(), Failed> {
     if env::var_os("VERBOSE").is_some() {
         println!("{output}");
     }
-    if passed { Ok(()) } else { Err(Failed::from(output)) }
+    if passed { Ok(()) } else { Err(crate::outcome::failure(&output)) }
 }
 
 /// Prints the totals of all trials that ran.
