@@ -1141,7 +1141,16 @@ const OUTPUT_END_MARKER: &str = "<!-- /output -->";
 /// `BLESS=1` updates the manual's output.
 #[test]
 fn the_manual_shows_what_is_printed() {
-    let path = "docs/manual.md";
+    let pages = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs")).unwrap();
+    let names = pages.map(|it| format!("docs/{}", it.unwrap().file_name().to_string_lossy()));
+    let has_output =
+        |path: &String| path.ends_with(".md") && read_repo_file(path).contains(OUTPUT_START_MARKER);
+    let pages = Vec::from_iter(names.filter(has_output));
+    assert!(!pages.is_empty());
+    pages.iter().for_each(|path| assert_output_is_current(path));
+}
+
+fn assert_output_is_current(path: &str) {
     let page = read_repo_file(path);
     let (before, block) = page.split_once(OUTPUT_START_MARKER).unwrap();
     let (words, _) = block.split_once(" -->").unwrap();
