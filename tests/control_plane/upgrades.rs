@@ -154,6 +154,9 @@ fn check_scenarios(site: &Site, is_helm4: bool) -> Vec<String> {
     let mut all = vec![(unchanged(), [""; 2]), (unchanged().with_new_image(), [""; 2])];
     all.extend(scenarios::all());
     all.extend(scenarios::migrations().into_iter().filter(|_| is_helm4));
+    for (upgrade, expected) in &mut all {
+        upgrade.finishes = expected[usize::from(is_helm4)].is_empty();
+    }
     let (upgrades, expected): (Vec<_>, Vec<_>) = all.into_iter().unzip();
     let results = compare_all(site, "scenario", &upgrades).into_iter().zip(expected);
     let problems = results.filter_map(|(comparison, expected)| {

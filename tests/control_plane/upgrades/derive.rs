@@ -21,6 +21,8 @@ pub struct Upgrade {
     pub edit: Option<(Value, Value)>,
     pub after: Vec<Value>,
     pub flags: Vec<String>,
+    /// Whether its rollouts are known to finish, so that a busy machine may take longer for them.
+    pub finishes: bool,
 }
 
 /// The upgrades of each family, such as `misspell`.

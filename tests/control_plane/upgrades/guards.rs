@@ -141,7 +141,7 @@ pub fn check_namespace_admin(site: &Site) -> Option<String> {
     assert!(
         release.upgrade(&["--install", "--create-namespace"].map(str::to_owned)).status.success()
     );
-    assert!(super::observe::settles(&release, super::observe::INSTALL_TIME));
+    assert!(super::observe::settles(&release, super::observe::MAX_ROLLOUT_TIME));
     release.kubectl("create rolebinding owner --clusterrole=admin --user=owner");
     objects.retain(|it| it["kind"] != "Deployment");
     release.write_templates(&objects);

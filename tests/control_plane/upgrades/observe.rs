@@ -13,6 +13,9 @@ use super::release::Release;
 
 pub const INSTALL_TIME: Duration = Duration::from_secs(40);
 
+/// The time for a rollout that is known to finish.
+pub const MAX_ROLLOUT_TIME: Duration = Duration::from_secs(120);
+
 /// The time after which a rollout counts as stalled. One takes about three seconds.
 const ROLLOUT_TIME: Duration = Duration::from_secs(20);
 
@@ -154,7 +157,8 @@ pub fn upgrade(
             ));
         }
     }
-    let finishes = watch_rollouts(release, ROLLOUT_TIME, sample);
+    let limit = if upgrade.finishes { MAX_ROLLOUT_TIME } else { ROLLOUT_TIME };
+    let finishes = watch_rollouts(release, limit, sample);
     let disruption = (!finishes).then(|| "a rollout stalls".to_owned());
     let disruption = disruption
         .or_else(|| down.first().map(|it| format!("{it} has no Ready pod")))

@@ -121,7 +121,9 @@ impl Release<'_> {
                 return Err(String::from_utf8_lossy(&output.stderr).into_owned());
             }
         }
-        if !observe::settles(self, observe::INSTALL_TIME) {
+        let limit =
+            if upgrade.finishes { observe::MAX_ROLLOUT_TIME } else { observe::INSTALL_TIME };
+        if !observe::settles(self, limit) {
             return Err("the install does not become ready".to_owned());
         }
         let label = json!({"metadata": {"labels": {"guarded": "true"}}});

@@ -48,7 +48,9 @@ pub fn all() -> Vec<Scenario> {
         json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "new"}, "date": {}});
     let left_over = json!({"helm.sh/hook": "post-install,pre-upgrade", "helm.sh/hook-delete-policy": "hook-failed"});
     let slow = json!({"spec": {"template": {"metadata": {"annotations": {"test.gpustack-ha/start-delay": "6"}}}}});
-    let recreate = json!({"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}});
+    // The slow start makes the outage long enough to be seen on a busy machine.
+    let mut recreate = json!({"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}});
+    json_patch::merge(&mut recreate, &slow);
     let mut rng = fastrand::Rng::with_seed(1);
     let noise = String::from_iter((0..700_000).map(|_| rng.alphanumeric().to_ascii_lowercase()));
     let mut without_secret =
