@@ -421,7 +421,7 @@ fn check_autoscaler(
                 Code::HpaMetricUnsupported,
                 format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
                 "it never scales on that metric",
-                "scale on an exporter's metric, such as DCGM's through prometheus-adapter:",
+                "scale on an exporter's metric, such as DCGM's through prometheus-adapter",
                 Some(patch_autoscaler_command(kubectl, autoscaler, &corrections.metrics, &[])),
             )
             .with_evidence(failed_conditions),
@@ -436,7 +436,7 @@ fn check_autoscaler(
             Code::HpaVersionRemoved,
             format!("HPA {name} was applied as {version}, which Kubernetes 1.26 no longer has"),
             "the next kubectl apply or helm upgrade with its manifest fails",
-            "replace its manifest with the autoscaling/v2 form, which the command prints:",
+            "replace its manifest with the autoscaling/v2 form, which the command prints",
             match operations.is_empty() {
                 true => Some(
                     kubectl.read_only_script(["get", "hpa", name, "-n", namespace, "-o", "yaml"]),
@@ -473,7 +473,7 @@ fn check_autoscaler(
                 target.name
             ),
             "it does nothing",
-            "correct its scaleTargetRef, or delete it:",
+            "correct its scaleTargetRef, or delete it",
             Some(kubectl.kubectl_script(["delete", "hpa", name, "-n", namespace])),
         ));
     }
@@ -488,7 +488,7 @@ fn check_autoscaler(
                 None,
             ),
             None => (
-                "let it run two, if there are accelerators for them:".to_owned(),
+                "let it run two, if there are accelerators for them".to_owned(),
                 Some(patch_autoscaler_command(kubectl, autoscaler, &corrections.replicas, &[])),
             ),
         };

@@ -137,7 +137,7 @@ fn keep_one_budget_remedy(
         0 => String::new(),
         pods => format!(", which leaves {} without a PDB", pluralize(pods, "pod")),
     };
-    Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}:"))
+    Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}"))
         .with_command(
             kubectl.kubectl_script([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
         )

@@ -262,7 +262,7 @@ fn grow_etcd_remedy(snapshot: &Snapshot) -> Remedy {
         ),
         Some(_) => Remedy::new(
             "join control-plane nodes until there are three, as two are worse than one. Print \
-                the join command on a control-plane node:",
+                the join command on a control-plane node",
         )
         .with_command(
             CommandBuilder::default().script(PlanAction::Shell(PRINT_JOIN_COMMAND.to_owned())),

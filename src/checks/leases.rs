@@ -144,7 +144,7 @@ fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 "{key} has no leader until another of its pods takes over, \
                     unless it elects otherwise by now"
             ))
-            .with_remedy(Remedy::new("read the logs of its pods:"));
+            .with_remedy(Remedy::new("read the logs of its pods"));
             let reference = key.kubectl_ref();
             finding.remedy.command = Some(facts.kubectl.read_only_script([
                 "logs",

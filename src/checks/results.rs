@@ -310,7 +310,7 @@ fn incomplete_capture_finding(
     .with_evidence(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
     .with_consequence("what is missing could change the verdict");
 
-    let capture = "capture the missing objects, then check again:";
+    let capture = "capture the missing objects, then check again";
     finding.remedy.text = match kinds_that_may_not_exist(groups) {
         Some(kinds) => {
             format!("if the cluster has no {kinds}, add --complete. Otherwise {capture}")
@@ -366,7 +366,7 @@ fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) ->
                 .unwrap_or_default()
         ),
         None if gap.missing.is_some() => "run the check again when the cluster answers".to_owned(),
-        None if gap.resolved_by_dry_run => "ask the API server with a dry run:".to_owned(),
+        None if gap.resolved_by_dry_run => "ask the API server with a dry run".to_owned(),
         None => format!("check by hand {}", gap.what),
     };
     if gap.resolved_by_dry_run {

@@ -214,7 +214,7 @@ impl DrainerRun {
     /// Returns one sentence that says how the run ends and why.
     pub fn summary(&self) -> String {
         let subject = self.by.subject.clone();
-        let why = self.drain.why.trim_end_matches('.');
+        let why = &self.drain.why;
         let may = self.drain.certainty == Certainty::Possible;
         let verb = |certain: &str, possible: &str| {
             if may { format!("may {possible}") } else { certain.to_owned() }

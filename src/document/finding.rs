@@ -129,7 +129,7 @@ pub enum RemedyTiming {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Remedy {
-    /// What to do, in words.
+    /// What to do, in words, without final punctuation.
     pub text: String,
     /// A command to paste, which reaches the same cluster.
     #[cfg_attr(test, schemars(with = "Option<String>"))]
@@ -201,7 +201,7 @@ impl Remedy {
     /// Returns the remedy as a sentence to print above its command.
     pub(crate) fn sentence_above_command(&self) -> String {
         let below = if self.mutating_command().is_some() { " (command below)" } else { "" };
-        format!("{}{below}.", self.text_without_final_punctuation())
+        format!("{}{below}.", self.text)
     }
 
     /// Creates a remedy for a problem that has no fix.
@@ -214,9 +214,10 @@ impl Remedy {
         Self { values_key: values_key.into(), ..self }
     }
 
-    /// Returns the text without its final colon or period.
-    pub(crate) fn text_without_final_punctuation(&self) -> &str {
-        self.text.trim_end_matches([':', '.'])
+    /// Returns the text, with a colon if a command follows it.
+    pub(crate) fn text_before_command(&self) -> String {
+        let colon = if self.command.is_some() && !self.text.is_empty() { ":" } else { "" };
+        format!("{}{colon}", self.text)
     }
 }
 
@@ -306,7 +307,7 @@ impl Finding {
     pub(crate) fn qualify(&self, text: &str) -> String {
         let condition = self.condition.iter().map(|it| format!(". That holds {it}"));
         let effect = self.effect.iter().map(|it| format!(". During that time, {it}"));
-        std::iter::once(text.trim_end_matches('.').to_owned())
+        std::iter::once(text.to_owned())
             .chain(condition)
             .chain(effect)
             .collect()

@@ -153,7 +153,7 @@ impl Fix {
         let more_values = self.values.iter().skip(1).map(|it| format!("In Helm, also set {it}"));
         let sentences = std::iter::once(self.describe()).chain(Cost::describe_all(&self.costs));
         let text = Vec::from_iter(sentences.chain(more_values)).join(". ");
-        let remedy = Remedy::new(if command.is_some() { format!("{text}:") } else { text })
+        let remedy = Remedy::new(text)
             .with_command(command)
             .with_values_key(self.values.first().or(self.server_value.as_ref()).cloned());
         Remedy { fix: Some(Box::new(self)), ..remedy }

@@ -134,6 +134,15 @@ pub(crate) fn join_sentences(clauses: &[String]) -> String {
     })
 }
 
+/// Like [`join_sentences`], without the final period, so that the caller can continue the text.
+pub(crate) fn join_clauses(clauses: &[String]) -> String {
+    match clauses {
+        [] => String::new(),
+        [only] => only.clone(),
+        [first @ .., last] => format!("{} {}", join_sentences(first), capitalize_clause(last)),
+    }
+}
+
 /// Returns `one` if the count is 1, and `several` otherwise.
 pub(crate) const fn singular_or_plural<'a>(
     count: usize,

@@ -64,6 +64,9 @@ pub struct NodeResult {
     pub certainty: Certainty,
     /// The reason for the outcome, in one sentence; `null` if the drain simply finishes.
     pub why: Option<String>,
+    /// The finding that `why` describes, if any.
+    #[serde(skip)]
+    pub cause: Option<FindingKey>,
 }
 
 /// The action that a drain takes on a pod.

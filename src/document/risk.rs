@@ -5,7 +5,7 @@ use serde::{Serialize, Serializer};
 use super::action::{PlanAction, PlanCommand};
 use super::audit::{EventKind, Problem};
 use super::codes::Code;
-use super::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
+use super::finding::{Certainty, Finding, FindingKey, ObjectRef, Remedy, Severity};
 use super::fix::{Applicability, Cost, Fix, script_of};
 use super::kubectl::CommandBuilder;
 use super::phrasing::{abbreviated_sentence_list, with_period};
@@ -225,6 +225,9 @@ pub struct Cure {
     /// The commands that people are shown.
     #[serde(skip)]
     pub shown: Option<Script>,
+    /// The finding whose remedy it repeats, if it was not simulated.
+    #[serde(skip)]
+    pub advised_by: Option<FindingKey>,
     /// Whether it is the whole plan of a drain.
     #[serde(skip)]
     pub is_whole_plan: bool,
@@ -235,12 +238,14 @@ impl Cure {
         Self { text: text.into(), ..Self::default() }
     }
 
-    /// Returns the cure for a remedy that was not simulated.
-    pub(crate) fn from_remedy(remedy: &Remedy) -> Self {
+    /// Returns the cure that a finding advises, without a simulation.
+    pub(crate) fn from_finding(finding: &Finding) -> Self {
+        let remedy = &finding.remedy;
         Self {
+            advised_by: Some(finding.key()),
             values: Vec::from_iter(remedy.values_key.clone()),
             shown: remedy.command.clone(),
-            ..Self::in_words(remedy.text_without_final_punctuation())
+            ..Self::in_words(&remedy.text)
         }
     }
 

@@ -583,7 +583,6 @@ fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapsh
             .any(|argument| argument_names_replacement_pod(snapshot, namespace, argument))
         {
             remedy.command = None;
-            remedy.text = remedy.text_without_final_punctuation().to_owned();
         }
     }
 }

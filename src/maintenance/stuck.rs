@@ -284,7 +284,7 @@ fn forgotten_node_finding(node: &Node, hold: &NodeHold, options: &ViewOptions) -
     .with_evidence(hold.evidence.clone())
     .with_consequence("no pod is scheduled there")
     .with_remedy(
-        Remedy::new("if the work on it is over, uncordon it:")
+        Remedy::new("if the work on it is over, uncordon it")
             .with_command(options.kubectl.uncordon([name])),
     )
 }

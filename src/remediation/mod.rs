@@ -222,7 +222,7 @@ fn plan_for_unchanged_drain(
         let manual = || {
             request
                 .kubectl
-                .script(PlanAction::Manual(remedy.text_without_final_punctuation().to_owned()))
+                .script(PlanAction::Manual(remedy.text.clone()))
         };
         for command in remedy.command.clone().unwrap_or_else(manual).commands() {
             // The plan already uncordons all drained nodes.

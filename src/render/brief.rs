@@ -98,7 +98,7 @@ fn format_finding(item: &FindingItem) -> Option<String> {
         if item.message.is_empty() { String::new() } else { format!(": {}", item.message) };
     let mut text = with_period(&format!("- {} {}{message}", item.severity.as_str(), item.subject));
     if !remedy.text.is_empty() {
-        text.push_str(&format!(" Fix: {}", remedy.text));
+        text.push_str(&format!(" Fix: {}", remedy.text_before_command()));
         text.extend(remedy.command.iter().map(|command| format!(" {command}")));
     }
     Some(text)

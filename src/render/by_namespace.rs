@@ -130,7 +130,7 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
             let command = finding.remedy.command.iter().map(|command| format!(": {command}"));
             let fix = format!(
                 "{}{}",
-                finding.remedy.text_without_final_punctuation(),
+                finding.remedy.text,
                 command.collect::<String>()
             );
             text.push(format!("{} To do: {}", with_period(&finding.message), with_period(&fix)));

@@ -125,9 +125,9 @@ fn describe_resolved(change: &FindingChange) -> String {
 }
 
 fn change_message(change: &FindingChange) -> String {
-    let message = change.message.trim_end_matches('.');
+    let message = &change.message;
     match &change.object.namespace {
         Some(namespace) => format!("{message} (namespace {namespace})"),
-        None => message.to_owned(),
+        None => message.clone(),
     }
 }

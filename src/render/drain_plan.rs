@@ -239,7 +239,7 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
             let remedy = worst.map(|it| &it.remedy).filter(|it| it.timing != RemedyTiming::Never);
             let fix = remedy
-                .map(|it| it.alternative.as_deref().unwrap_or(it.text_without_final_punctuation()));
+                .map(|it| it.alternative.as_deref().unwrap_or(&it.text));
             let fix = fix.filter(|it| !it.is_empty()).unwrap_or("fix the unsafe steps first");
             format!("{fix}. The script from -o sh stops before an unsafe step")
         }
@@ -349,7 +349,7 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String>
                 && it.node.as_ref().is_some_and(|it| step.nodes.contains(it))
         });
         own.map(move |it| {
-            let step = it.remedy.text_without_final_punctuation();
+            let step = &it.remedy.text;
             match it.object.kind.as_str() {
                 "Pod" => format!("{when} {step}"),
                 _ => format!("{when}, for {}: {step}", it.object.name),

@@ -59,7 +59,7 @@ fn write_annotation(item: &FindingItem, gate: Gate, out: &mut dyn Write) -> io::
     let lines = [
         Some(&message),
         Some(&item.why),
-        Some(&remedy.text),
+        Some(&remedy.text_before_command()),
         setting.as_ref(),
         command.as_ref(),
         undo.as_ref(),

@@ -58,15 +58,9 @@ fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
 /// Returns the finding whose remedy becomes the "To do" text. Returns `None` if there is a plan.
 pub(super) fn finding_to_fix(doc: &DrainPreflight) -> Option<&Finding> {
     let lead = lead_finding(doc).filter(|_| doc.ways.is_empty())?;
-    let has_remedy =
-        |finding: &&Finding| finding.affects_verdict() && !finding.remedy.text.is_empty();
-    let Some(risk) = doc.risks.first() else { return Some(lead) };
-    let own = risk
-        .problems
-        .iter()
-        .filter_map(|problem| doc.findings.iter().find(|it| it.key() == problem.finding.key()));
-    let mut advised = own.filter(has_remedy);
-    advised.find(|it| it.remedy.text_without_final_punctuation() == risk.cure.text).or(Some(lead))
+    let advised = doc.risks.first().and_then(|risk| risk.cure.advised_by.as_ref());
+    let advised = doc.findings.iter().find(|it| advised == Some(&it.key()) && it.affects_verdict());
+    advised.or(Some(lead))
 }
 
 /// Returns the clauses of the first lines, and the findings that they state.
@@ -126,7 +120,7 @@ fn describe_risk(doc: &DrainPreflight, risk: &Risk, problem: &Problem) -> Vec<St
     }
     let effect = match loss.filter(has_a_length) {
         Some(loss) => {
-            join_sentences(&downtime::describe_grouped_outages([&Downtime::from_loss(loss)]))
+            phrasing::join_clauses(&downtime::describe_grouped_outages([&Downtime::from_loss(loss)]))
         }
         None => finding.message.clone(),
     };
@@ -157,7 +151,7 @@ fn reboot_warning_prefix(doc: &DrainPreflight) -> String {
             && finding.affects_verdict()
     });
     lost.map(|lost| {
-        format!("{}. If you do not reboot, ", lost.remedy.text_without_final_punctuation())
+        format!("{}. If you do not reboot, ", lost.remedy.text)
     })
     .unwrap_or_default()
 }

@@ -271,7 +271,7 @@ impl HtmlWriter<'_> {
     }
 
     fn write_remedy(&mut self, item: &FindingItem) -> io::Result<()> {
-        self.write_labelled_paragraph("Fix", &item.remedy.text)?;
+        self.write_labelled_paragraph("Fix", &item.remedy.text_before_command())?;
         if let Some(key) = &item.remedy.values_key {
             let now = if item.remedy.command.is_some() { ", or right now:" } else { "" };
             let key = self.escape(key);

@@ -139,7 +139,7 @@ impl MarkdownWriter {
         }
         let remedy = &item.remedy;
         if !remedy.text.is_empty() {
-            blocks.push(self.format_labelled("Fix", &remedy.text));
+            blocks.push(self.format_labelled("Fix", &remedy.text_before_command()));
         }
         if let Some(key) = &remedy.values_key {
             let now = if remedy.command.is_some() { ", or right now:" } else { "" };

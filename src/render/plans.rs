@@ -58,7 +58,7 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     });
     let last = match later {
         Some(later) if plan.is_unchanged_drain => {
-            format!(" {}.", phrasing::capitalize(later.text_without_final_punctuation()))
+            format!(" {}.", phrasing::capitalize(&later.text))
         }
         _ if plan.dry_run && plan.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
         _ => String::new(),
@@ -114,7 +114,7 @@ pub(crate) fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>)
     let repair = remedies.find(|remedy| remedy.timing == RemedyTiming::First)?;
     Some(format!(
         "{}, then check again. If that cannot wait, ",
-        repair.text_without_final_punctuation()
+        repair.text
     ))
 }
 

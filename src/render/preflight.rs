@@ -117,12 +117,17 @@ fn node_table(doc: &DrainPreflight, wide: bool) -> Table {
             Certainty::Certain => node.outcome.as_str().to_owned(),
             Certainty::Possible => format!("{} (possible)", node.outcome.as_str()),
         };
+        // The headline has the reason of the first node that stops the drain.
+        let is_stated = match &node.cause {
+            Some(_) => node.cause == doc.drain.cause,
+            None => (node.outcome, doc.drain.outcome) == (DrainOutcome::Unknown, DrainOutcome::Unknown),
+        };
         let tint = (node.outcome != DrainOutcome::Finishes).then_some(Tint::Bad);
         table.push(
             vec![
                 Cell::new(&node.node),
                 Cell::new(outcome).tinted(tint),
-                Cell::new(node.why.as_deref().filter(|why| **why != doc.drain.why).unwrap_or("-")),
+                Cell::new(node.why.as_deref().filter(|_| !is_stated).unwrap_or("-")),
             ],
             vec![],
         );

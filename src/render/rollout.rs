@@ -5,7 +5,7 @@ use super::risks::{self, Affected};
 use super::terminal::severity_tint;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
-use crate::document::phrasing::join_sentences;
+use crate::document::phrasing::join_clauses;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
     with_period,
@@ -91,7 +91,7 @@ impl RolloutPreflight {
             Some(problem) => {
                 let reason = problem.reason();
                 let clauses = Vec::from_iter([problem.message.clone()].into_iter().chain(reason));
-                let effect = join_sentences(&clauses);
+                let effect = join_clauses(&clauses);
                 match self.automatic().len() {
                     _ if self.unfinished() > 0 || is_about_outcome(&problem.finding) => effect,
                     0 if problem.code == Code::ReplicasLowered => effect,

@@ -300,7 +300,7 @@ fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
     for finding in others {
         let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };
         blocks.push(
-            Prose::text(format!("{node}: {}:", finding.remedy.text_without_final_punctuation()))
+            Prose::text(format!("{node}: {}:", finding.remedy.text))
                 .into(),
         );
         blocks.push(command_block(line.to_string()));

@@ -301,7 +301,7 @@ impl TerminalWriter<'_> {
         let indent = " ".repeat(label.len());
         let remedy = &item.remedy;
         if !remedy.text.is_empty() {
-            self.write_wrapped(&label, None, &remedy.text)?;
+            self.write_wrapped(&label, None, &remedy.text_before_command())?;
             label.clone_from(&indent);
         }
         if let Some(key) = &remedy.values_key {

@@ -66,6 +66,8 @@ fn style_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String
     let is_name = |word: &&str| objects.iter().any(|object| object["metadata"]["name"] == *word);
     let mut problems =
         Vec::from_iter(words.filter(|word| !is_name(word)).map(|word| format!("word: {word}")));
+    let remedies = findings.iter().map(|finding| text(&finding["remedy"]["text"]));
+    problems.extend(remedies.filter(|it| it.ends_with([':', '.'])).map(|it| format!("not a clause: {it}")));
     let long = |sentence: &&str| sentence.split(' ').count() > MAX_SENTENCE_WORDS;
     let whys = findings.iter().map(|finding| text(&finding["consequence"]));
     problems.extend(whys.filter(long).map(|why| format!("long why: {why}")));

@@ -42,10 +42,10 @@ fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         .with_consequence(format!("the node is not free before the pod ends {consequence}"));
         let (text, words) = match trace.model.flags.drainer_rule {
             Some(DrainerRule::Movable) => (
-                "let cluster-autoscaler evict the pod:",
+                "let cluster-autoscaler evict the pod",
                 ["annotate", "pod", name, SAFE_TO_EVICT_ANNOTATION],
             ),
-            _ => ("once its work may be interrupted, delete the pod:", ["delete", "pod", name, ""]),
+            _ => ("once its work may be interrupted, delete the pod", ["delete", "pod", name, ""]),
         };
         // kubectl refuses to change an existing annotation without this flag.
         let overwrite = matches!(why, WaitReason::NotSafeToEvict | WaitReason::OnCompletion);

@@ -180,7 +180,7 @@ fn scheduling_gate_issue(
                 "deployments",
                 "-A",
             ])),
-            None => Remedy::no_fix("see whether its ClusterQueue has free quota:").with_command(
+            None => Remedy::no_fix("see whether its ClusterQueue has free quota").with_command(
                 context.kubectl.read_only_script(["describe", "clusterqueues.kueue.x-k8s.io"]),
             ),
         },
@@ -337,7 +337,7 @@ fn untried_template_issue(
         message: format!("the replacement of {} may not become Ready: {why}", key.name),
         evidence: vec!["a StatefulSet's pod that is deleted takes part in its rollout".to_owned()],
         remedy: Remedy::new(
-            "check that the new template works, or undo the rollout, before you drain:",
+            "check that the new template works, or undo the rollout, before you drain",
         )
         .with_command(context.kubectl.read_only_script([
             "rollout",
@@ -381,7 +381,7 @@ fn never_ready_issue(
         evidence: vec![format!("{} of {} pods Ready", entry.ready_before, entry.pods_before)],
         remedy: match why {
             Some(why) => context.repair_remedy(why),
-            None => Remedy::new("find out why it is not Ready:")
+            None => Remedy::new("find out why it is not Ready")
                 .with_command(get_pods_command(context, key)),
         },
     })

@@ -57,7 +57,7 @@ fn check_eviction_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
         .with_remedy(
             Remedy::new(
                 "see whether this dry run passes, which evicts nothing. If so, drain without \
-                    --dry-run and --timeout:",
+                    --dry-run and --timeout",
             )
             .with_command(context.kubectl.kubectl_script([
                 "drain",

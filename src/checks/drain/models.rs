@@ -224,7 +224,7 @@ pub(crate) fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Reme
         if forced { ". That deletes other pods without a controller permanently" } else { "" };
     Remedy::new(format!(
         "put {node} into maintenance mode in GPUStack, then drain all but its \
-            models{lost}:"
+            models{lost}"
     ))
     .with_command(context.kubectl.kubectl_script(words))
 }

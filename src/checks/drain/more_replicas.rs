@@ -131,7 +131,7 @@ fn restart_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy {
         PlanAction::Cordon(context.drained_nodes().into_iter().map(str::to_owned).collect());
     let restart = restart::restart_actions(context.snapshot, std::iter::once(key));
     let script = script_of(context.kubectl, std::iter::once(cordon).chain(restart));
-    let remedy = Remedy::new(format!("restart {} on another node:", key.name));
+    let remedy = Remedy::new(format!("restart {} on another node", key.name));
     Remedy { extra_pod: Some(ExtraPod::Restart(key.clone())), ..remedy.with_command(script) }
 }
 

@@ -75,6 +75,7 @@ pub(crate) fn assess(
         document.drain.per_node.push(NodeResult {
             node: node.clone(),
             outcome: DrainOutcome::NotReached,
+            cause: None,
             certainty: Certainty::Certain,
             why: Some("an earlier drain does not finish".to_owned()),
         });

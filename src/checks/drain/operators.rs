@@ -187,7 +187,7 @@ fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) ->
             context.drained_by.describe_blocked_node(node)
         );
         finding.remedy.text =
-            "drain, and if that fails, drain again once the pod runs on another node:".to_owned();
+            "drain, and if that fails, drain again once the pod runs on another node".to_owned();
         finding.remedy.command =
             Some(context.kubectl.script(PlanAction::Drain(context.drain_command())));
     }

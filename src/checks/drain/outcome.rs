@@ -46,15 +46,19 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
             } else {
                 certainty
             };
+            let is_blocked = !matches!(
+                outcome,
+                DrainOutcome::Finishes | DrainOutcome::NotReached | DrainOutcome::Unknown
+            );
+            let cause = blocking_finding(findings, Some(node)).filter(|_| is_blocked);
             let why = match outcome {
-                DrainOutcome::Finishes => None,
                 DrainOutcome::NotReached => {
                     Some("the drain of an earlier node does not end".to_owned())
                 }
                 DrainOutcome::Unknown => Some("it depends on what was not read".to_owned()),
-                _ => blocking_finding(findings, Some(node)).map(|it| it.message.clone()),
+                _ => cause.map(|it| it.message.clone()),
             };
-            NodeResult { node: node.to_owned(), outcome, certainty, why }
+            NodeResult { node: node.to_owned(), outcome, certainty, why, cause: cause.map(Finding::key) }
         })
         .collect();
     let all: Vec<(DrainOutcome, Frequency)> = traces.iter().map(overall_outcome).collect();

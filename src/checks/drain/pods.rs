@@ -86,7 +86,7 @@ fn unmanaged_pod_finding(
             adjust_for_gpustack(context, finding, candidate)
         }
         None => finding.with_consequence("nothing recreates it").with_remedy(
-            Remedy::new("save its manifest if you still need the pod, then drain:")
+            Remedy::new("save its manifest if you still need the pod, then drain")
                 .with_command(get_pod_command(context, candidate, "yaml")),
         ),
     })

@@ -273,7 +273,7 @@ pub(super) fn not_created_issue(
         remedy: match (webhook_remedy, quota_command) {
             (Some(repair), _) => repair,
             (None, Some((name, command))) => {
-                Remedy::repair(format!("raise quota {name}:")).with_command(command)
+                Remedy::repair(format!("raise quota {name}")).with_command(command)
             }
             (None, None) if reasons == [ORDINAL_WAIT_REASON] => Remedy::new(format!(
                 "get all pods of {} Ready before you drain, then check again",
@@ -328,7 +328,7 @@ fn undo_rollout_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy 
         command = command.then(delete);
         text.push_str(&format!(", and delete its stuck pod {}", pods.join(", ")));
     }
-    Remedy::new(format!("{text}. Then check again:")).with_command(command)
+    Remedy::new(format!("{text}. Then check again")).with_command(command)
 }
 
 /// Returns the unready pods that the StatefulSet created from its new template.
@@ -550,7 +550,7 @@ pub(super) fn pending_issue(
         } else if !uncordon_helps && is_rolling_out(context, index) {
             undo_rollout_remedy(context, &entry.key)
         } else if uncordon_helps {
-            Remedy::new(format!("uncordon {nodes} before you drain the next node:"))
+            Remedy::new(format!("uncordon {nodes} before you drain the next node"))
                 .with_command(context.kubectl.uncordon(context.drained_nodes()))
                 .after_drain()
                 .with_alternative((!retried_periodically).then_some(another_node))

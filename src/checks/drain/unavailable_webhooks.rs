@@ -86,7 +86,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
             ])
         });
         Remedy::new(format!(
-            "set failurePolicy of webhook {} to Ignore, drain, and set it back:",
+            "set failurePolicy of webhook {} to Ignore, drain, and set it back",
             join_names(&self.names())
         ))
         .with_command(edit)

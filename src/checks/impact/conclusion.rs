@@ -91,9 +91,8 @@ impl Alternatives {
 fn warn_of_helm_conflict(remedy: &mut Remedy, kubectl: &CommandBuilder) {
     let actions = remedy.command.iter().flat_map(|it| it.actions());
     if let Some(warning) = kubectl.helm_conflict_warning(actions) {
-        let text = remedy.text.trim_end_matches([':', '.']);
         let prefer = remedy.values_key.as_ref().map_or("", |_| ", so prefer the Helm value");
-        remedy.text = format!("{text}. {warning}{prefer}:");
+        remedy.text = format!("{}. {warning}{prefer}", remedy.text);
     }
 }
 

@@ -40,12 +40,12 @@ pub(crate) fn advised_step(hazards: &[&Hazard]) -> Cure {
 }
 
 fn advised_step_of(first: &Hazard) -> Cure {
-    let remedies =
-        first.problems.iter().map(|it| &it.finding.remedy).filter(|it| !it.text.is_empty());
+    let findings =
+        first.problems.iter().map(|it| &*it.finding).filter(|it| !it.remedy.text.is_empty());
     let is_early = |timing| matches!(timing, RemedyTiming::First | RemedyTiming::Before);
-    let remedy = remedies.clone().find(|it| is_early(it.timing)).or(remedies.clone().next());
-    let cure = match remedy {
-        Some(remedy) => Cure::from_remedy(remedy),
+    let early = findings.clone().find(|it| is_early(it.remedy.timing));
+    let cure = match early.or(findings.clone().next()) {
+        Some(finding) => Cure::from_finding(finding),
         None => Cure::in_words(format!("see `explain {}`", first.lead().code.as_str())),
     };
     let kind =
@@ -76,7 +76,7 @@ fn lasting_step_of(context: FixContext<'_>, first: &Hazard) -> Cure {
             format!("run a replica of {name} on a node that does not stop with these")
         }
         _ if let Some(problem) = of_failure => {
-            problem.finding.remedy.text_without_final_punctuation().to_owned()
+            problem.finding.remedy.text.clone()
         }
         // The remedy of a drain lasts only for that drain.
         _ if let Some(instead) = &first.lead().finding.remedy.alternative => instead.clone(),

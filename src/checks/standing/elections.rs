@@ -100,7 +100,7 @@ fn lease_finding(
 fn view_logs_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Remedy {
     let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
     let logs = ["logs", &reference, "-n", namespace, "--all-containers", "--tail=50"];
-    new_remedy("read the logs of its replicas:", Some(facts.kubectl.read_only_script(logs)), None)
+    new_remedy("read the logs of its replicas", Some(facts.kubectl.read_only_script(logs)), None)
 }
 
 /// Reports elections that have no Lease although a replica is Ready.

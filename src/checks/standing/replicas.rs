@@ -84,7 +84,7 @@ pub(super) fn uncordon_remedy(
             && !workload.pods.iter().any(|pod| pod.node() == Some(&node.metadata.name))
     })?;
     let name = &node.metadata.name;
-    let text = format!("uncordon {name} once its maintenance is over:");
+    let text = format!("uncordon {name} once its maintenance is over");
     Some(new_remedy(text, Some(facts.kubectl.uncordon([name])), None))
 }
 
@@ -116,7 +116,7 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
     if state == ReplicaState::CrashLoops && facts.conflicting_host_port(pod).is_some() {
         let key = workload.values_key(facts, values::spread_advice);
         return new_remedy(
-            "keep its replicas on different nodes, and delete the one that cannot start:",
+            "keep its replicas on different nodes, and delete the one that cannot start",
             Some(facts.kubectl.kubectl_script(["delete", "pod", name, "-n", namespace])),
             key,
         );

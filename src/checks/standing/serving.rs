@@ -64,7 +64,7 @@ pub(crate) fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             };
             if workload.desired.is_some_and(|wanted| wanted > 1) {
                 finding.remedy = new_remedy(
-                    "get its other replicas Ready:",
+                    "get its other replicas Ready",
                     Some(facts.kubectl.read_only_script([
                         "describe",
                         &workload.kubectl_ref(),

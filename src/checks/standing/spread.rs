@@ -114,7 +114,7 @@ fn append_pod_deletion(uncordon: Remedy, moved: &Remedy) -> Remedy {
     let both = uncordon.command.clone().zip(moved.command.clone());
     let command = both.map(|(uncordon, delete)| uncordon.then(delete));
     new_remedy(
-        format!("{}, then delete one:", uncordon.text_without_final_punctuation()),
+        format!("{}, then delete one", uncordon.text),
         command,
         None,
     )
@@ -339,7 +339,7 @@ pub(crate) fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             new_remedy("give the constraint the selector of its own pods", None, key)
         } else {
             new_remedy(
-                "give the constraint the selector of its own pods:",
+                "give the constraint the selector of its own pods",
                 Some(facts.kubectl.kubectl_script([
                     "edit",
                     &workload.kubectl_ref(),

@@ -36,13 +36,8 @@ pub(crate) fn print_summary(document: &DrainPreflight) -> Option<String> {
         }
     }
     let refused = matches!(document.verdict, Verdict::Unsafe | Verdict::Unknown);
-    refused.then(|| {
-        format!(
-            "the preflight says {}: {}",
-            document.verdict.as_str(),
-            headline.text.trim_end_matches('.')
-        )
-    })
+    let reason = document.deciding_finding().map_or(&document.drain.why, |it| &it.message);
+    refused.then(|| format!("the preflight says {}: {reason}", document.verdict.as_str()))
 }
 
 /// Returns a sentence that lists the pods and data the drain would delete permanently.

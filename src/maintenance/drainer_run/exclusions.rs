@@ -54,6 +54,7 @@ impl ExcludedNode<'_> {
             },
             certainty: Certainty::Certain,
             why: Some(self.reason()),
+            cause: Some(self.finding_key()),
         }
     }
 
@@ -71,7 +72,7 @@ impl ExcludedNode<'_> {
             .with_fact(format!("{} evicts nothing from such a node", options.drainer.title))
             .with_consequence(self.exclusion.misses.unwrap_or("the node and its pods keep running"))
             .with_remedy(
-                Remedy::new("if the node may be drained, remove the mark and check again:")
+                Remedy::new("if the node may be drained, remove the mark and check again")
                     .with_command(
                         options.request.kubectl.kubectl_script([verb, "node", self.name, &removal]),
                     ),

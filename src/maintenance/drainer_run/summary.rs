@@ -266,6 +266,7 @@ fn overall_drain_result(
                 outcome: batch.blocked.map_or(DrainOutcome::Finishes, |_| blocked_outcome),
                 certainty: batch.blocked.unwrap_or(Certainty::Certain),
                 why: batch.blocked.map(|_| batch.document.drain.why.clone()),
+                cause: batch.blocked.and(batch.document.drain.cause.clone()),
             });
         }
     }

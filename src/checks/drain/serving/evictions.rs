@@ -113,7 +113,7 @@ pub(super) fn check_eviction_policies(context: &CheckContext<'_>) -> Vec<Finding
             "{} does not evict these pods, and the drain fails",
             context.drained_by.name()
         ))
-        .with_remedy(Remedy::new("read the policy:").with_command(
+        .with_remedy(Remedy::new("read the policy").with_command(
             context.kubectl.read_only_script(["get", "validatingadmissionpolicies", "-o", "yaml"]),
         ));
         findings.push(finding);
