@@ -137,10 +137,9 @@ fn keep_one_budget_remedy(
         0 => String::new(),
         pods => format!(", which leaves {} without a PDB", pluralize(pods, "pod")),
     };
-    Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}"))
-        .with_command(
-            kubectl.kubectl_script([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
-        )
+    Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}")).with_command(
+        kubectl.kubectl_script([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
+    )
 }
 
 /// Builds a `pdb-stale` finding.

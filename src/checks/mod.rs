@@ -51,6 +51,7 @@ pub(crate) fn new_finding(
         remedy: Remedy::default(),
         fallback_remedies: Vec::new(),
         stays_up: false,
+        is_minor: false,
         is_covered: false,
         effect: None,
         condition: None,

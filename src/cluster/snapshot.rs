@@ -99,6 +99,9 @@ pub struct Snapshot {
     /// The groups in the Cluster Autoscaler's status. Empty if there is no such status, and `None`
     /// if it was not read.
     pub node_groups: Option<Vec<NodeGroup>>,
+    /// Whether the objects come from an older snapshot file, which may not have recorded `preStop`
+    /// hooks, probe delays and readiness gates.
+    pub lacks_lifecycle_fields: bool,
     pub objects: Listings,
     /// Assumptions made in place of data that was not read.
     pub assumptions: Vec<Assumption>,

@@ -25,6 +25,7 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::Verdict;
 use crate::document::kubectl;
 use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::singular_or_plural;
 use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install;
 use crate::inference;
@@ -445,11 +446,12 @@ async fn monitor_drain(
         } else {
             outage_polls += 1;
             let names = poll.unpredicted_outages.join(", ");
+            let has = singular_or_plural(poll.unpredicted_outages.len(), "has", "have");
             (outage_polls >= POLLS_UNTIL_SERVICE_DOWN).then(|| {
                 report.unforeseen.clone_from(&poll.unpredicted_outages);
                 (
                     RealDrainOutcome::Stopped,
-                    format!("{names} has no ready endpoint, which was not predicted"),
+                    format!("{names} {has} no ready endpoint, which was not predicted"),
                 )
             })
         };

@@ -46,6 +46,8 @@ codes! {
     ServiceUnserved "service-unserved": "A Service has no ready endpoint.";
     LocalTrafficDropped "local-traffic-dropped": "A load balancer keeps sending requests to a node \
         that no longer has a pod for them.";
+    PreStopMissing "pre-stop-missing": "A pod behind a Service has no preStop hook, so it may stop \
+        while it still gets requests.";
     HostPortCollision "host-port-collision": "A replacement starts on a node where its host port \
         is in use, and crash-loops.";
     PdbBlocksDrain "pdb-blocks-drain": "A PDB rejects an eviction until you fix it.";
@@ -103,7 +105,7 @@ codes! {
         replacement is Ready.";
     FailureFewerReplicas "failure-fewer-replicas": "After a node failure, a workload keeps a Ready \
         pod but does not get all of its replicas back by itself.";
-    FailureCallsTimeOut "failure-calls-time-out": "Some calls to a webhook or API go to a failed \
+    FailureCallsTimeOut "failure-calls-time-out": "Some requests to a Service go to a failed \
         node until it is marked unreachable.";
     ApiAddressMoves "api-address-moves": "The virtual IP of the API moves to another node.";
     NodeAlreadyCordoned "node-already-cordoned": "The node was cordoned before the drain.";
@@ -163,7 +165,7 @@ codes! {
         server needs.";
     LeaderElectionDisabled "leader-election-disabled": "Several replicas of a component run \
         without leader election.";
-    ProbeMissing "probe-missing": "A component has no readiness probe, so Ready says only that its \
+    ProbeMissing "probe-missing": "A workload has no readiness probe, so Ready says only that its \
         containers run.";
     LeaseMissing "lease-missing": "A component that elects a leader has no lease.";
     LeaseStale "lease-stale": "A lease has expired, and no replica renews it or takes it over.";

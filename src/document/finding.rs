@@ -271,6 +271,9 @@ pub struct Finding {
     /// Whether the workload only loses replicas and keeps a Ready pod.
     #[serde(skip)]
     pub stays_up: bool,
+    /// Whether it is so common and harmless that only `-o wide` shows it.
+    #[serde(skip)]
+    pub is_minor: bool,
     /// Whether nobody notices the loss, because other pods do the work.
     #[serde(skip)]
     pub is_covered: bool,
@@ -307,10 +310,7 @@ impl Finding {
     pub(crate) fn qualify(&self, text: &str) -> String {
         let condition = self.condition.iter().map(|it| format!(". That holds {it}"));
         let effect = self.effect.iter().map(|it| format!(". During that time, {it}"));
-        std::iter::once(text.to_owned())
-            .chain(condition)
-            .chain(effect)
-            .collect()
+        std::iter::once(text.to_owned()).chain(condition).chain(effect).collect()
     }
 
     pub(crate) fn key(&self) -> FindingKey {

@@ -37,6 +37,7 @@ pub(crate) mod phrasing;
 pub(crate) mod placement;
 pub(crate) mod plan;
 pub mod preflight;
+pub(crate) mod requests;
 pub mod risk;
 pub(crate) mod rollout;
 pub mod script;

@@ -145,6 +145,7 @@ impl Plan {
             fewer_replicas: Vec::new(),
             steps: Vec::new(),
             side_effects: Vec::new(),
+            failed_requests: None,
             is_unchanged_drain: false,
             restarted: Vec::new(),
             is_split_drain: false,
@@ -181,6 +182,9 @@ pub struct Plan {
     /// The plan's other costs, such as interrupted Jobs and deleted data, one clause each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub side_effects: Vec<String>,
+    /// The few requests that may fail although nothing goes down, as a clause.
+    #[serde(skip)]
+    pub failed_requests: Option<String>,
     /// Whether this is the requested drain, because no change helps.
     #[serde(skip)]
     pub is_unchanged_drain: bool,

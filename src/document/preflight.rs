@@ -20,7 +20,7 @@ use crate::document::models::{MigrationStep, ServedModel};
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
-use crate::document::risk::Risk;
+use crate::document::risk::Risks;
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -466,7 +466,8 @@ pub struct DrainPreflight {
     /// How the drain ends.
     pub drain: DrainResult,
     /// The findings that count, grouped by cause. The most harmful risk comes first.
-    pub risks: Vec<Risk>,
+    #[cfg_attr(test, schemars(with = "Vec<super::risk::Risk>"))]
+    pub risks: Risks,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Every pod on the drained nodes.

@@ -84,6 +84,8 @@ const fn title_of_code(code: Code) -> &'static str {
         Code::ApiServiceUnserved => "an API is down",
         Code::ServiceUnserved | Code::ServiceLosesEndpoints => "a Service is down",
         Code::LocalTrafficDropped => "requests are dropped",
+        Code::ProbeMissing => "no readiness probe",
+        Code::PreStopMissing => "no preStop hook",
         Code::HostPortCollision | Code::SurgePortCollision => "host port is in use",
         Code::PdbOverlap => "PDBs overlap",
         Code::PdbStale | Code::PdbStatusUncomputable => "a PDB blocks drains",
@@ -178,6 +180,46 @@ impl Risk {
 
     pub(crate) fn contains(&self, finding: &Finding) -> bool {
         self.problems.iter().any(|it| it.code == finding.code && it.object == finding.object)
+    }
+}
+
+/// The risks of a drain or a rollout. Dereferences to those that count against the verdict.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Risks {
+    /// Worst first.
+    pub counted: Vec<Risk>,
+    /// The risks of severity `info`.
+    pub notes: Vec<Risk>,
+}
+
+impl Risks {
+    /// Returns one list. The workloads of a note join the risk that has its code, if there is one.
+    pub(crate) fn into_merged(self) -> Vec<Risk> {
+        let mut all = self.counted;
+        for note in self.notes {
+            match all
+                .iter_mut()
+                .find(|it| it.cause == note.cause && matches!(it.cause, Cause::Other(_)))
+            {
+                Some(risk) => risk.workloads.extend(note.workloads),
+                None => all.push(note),
+            }
+        }
+        all
+    }
+}
+
+impl std::ops::Deref for Risks {
+    type Target = [Risk];
+
+    fn deref(&self) -> &[Risk] {
+        &self.counted
+    }
+}
+
+impl Serialize for Risks {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.clone().into_merged().serialize(serializer)
     }
 }
 

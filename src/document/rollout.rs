@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
-use crate::document::risk::Risk;
+use crate::document::risk::Risks;
 use crate::document::seconds::DurationRange;
 use std::collections::BTreeSet;
 
@@ -26,7 +26,8 @@ pub struct RolloutPreflight {
     /// The workloads in the change that do not restart.
     pub unchanged: Vec<ObjectRef>,
     /// The findings that count, grouped by cause. The most harmful risk comes first.
-    pub risks: Vec<Risk>,
+    #[cfg_attr(test, schemars(with = "Vec<super::risk::Risk>"))]
+    pub risks: Risks,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.

@@ -129,7 +129,8 @@ impl RoundedDuration {
         match seconds {
             0..5 => Self::Seconds(seconds),
             5..88 => Self::Seconds(nearest(5) * 5),
-            88..10_800 => Self::Minutes(nearest(60).max(2)),
+            88..105 => Self::Seconds(nearest(10) * 10),
+            105..10_800 => Self::Minutes(nearest(60)),
             _ => Self::Hours(nearest(3600)),
         }
     }

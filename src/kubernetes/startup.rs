@@ -8,6 +8,7 @@
 //! have started with a cold cache, as its replacement will.
 
 use crate::cluster::objects::{Container, Hook, Pod, PodSpec, Probe, UnixSeconds};
+use crate::cluster::snapshot::Snapshot;
 
 /// The longest believable time from scheduling to the start of the containers. It covers image
 /// pulls and init containers that download a model.
@@ -18,6 +19,9 @@ const MAX_WARM_UP: u32 = 30 * 60;
 
 /// The longest believable wait for Ready after a startup probe has passed, or for a readiness gate.
 const MAX_SETTLING: u32 = 5 * 60;
+
+/// The age below which a restart of the kubelet is not told apart from a normal start.
+const MIN_AGE_AT_RESTART: u32 = 20;
 
 /// Seconds that the controller, the scheduler and the kubelet may add. Times in a status are also
 /// truncated to whole seconds.
@@ -38,17 +42,22 @@ pub struct StartupRange {
 
 /// Estimates the start of a new pod from the pods of the same workload. Returns `None` if none of
 /// them shows how long its first start took.
-pub(crate) fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<StartupRange> {
-    estimate_with_delay(pods, 0)
+pub(crate) fn estimate<'a>(
+    snapshot: &Snapshot,
+    pods: impl IntoIterator<Item = &'a Pod>,
+) -> Option<StartupRange> {
+    estimate_with_delay(snapshot, pods, 0)
 }
 
 /// Like [`estimate`], for a new pod whose probes wait `delay` seconds, which may be longer than
 /// those of its peers did.
 pub(crate) fn estimate_with_delay<'a>(
+    snapshot: &Snapshot,
     pods: impl IntoIterator<Item = &'a Pod>,
     delay: u32,
 ) -> Option<StartupRange> {
-    let samples = Vec::from_iter(pods.into_iter().filter_map(|pod| first_start(pod, delay)));
+    let pods = pods.into_iter().filter(|pod| !shows_kubelet_restart(snapshot, pod));
+    let samples = Vec::from_iter(pods.filter_map(|pod| first_start(pod, delay)));
     let (fastest, slowest) = (*samples.iter().min()?, *samples.iter().max()?);
     Some(StartupRange {
         min: (fastest - fastest / 5).saturating_sub(CONTROL_LOOP_SECONDS / 2),
@@ -89,6 +98,10 @@ pub(crate) fn has_raised_grace_period(spec: &PodSpec) -> bool {
 
 fn grace_seconds(spec: &PodSpec) -> u32 {
     spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, clamp_seconds)
+}
+
+pub(crate) fn has_pre_stop_hook(spec: &PodSpec) -> bool {
+    pre_stop_hooks(spec).next().is_some()
 }
 
 fn pre_stop_hooks(spec: &PodSpec) -> impl Iterator<Item = &Hook> {
@@ -143,6 +156,25 @@ fn first_start(pod: &Pod, delay: u32) -> Option<u32> {
     Some(preparation.saturating_add(warm_up))
 }
 
+/// Returns whether a pod's time of Ready is that of a restart of its kubelet. A new kubelet starts
+/// each probe as failed (`pkg/kubelet/prober/worker.go`, newWorker), so pods that have run for
+/// different times all become Ready together.
+fn shows_kubelet_restart(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let late_times = |pod: &Pod| {
+        let times = pod.status.times;
+        let (started, ready) = (times.containers_started?.get(), times.containers_ready?.get());
+        (ready.saturating_sub(started) > MIN_AGE_AT_RESTART).then_some((started, ready))
+    };
+    let (Some(node), Some((started, ready))) = (pod.node(), late_times(pod)) else { return false };
+    !is_ready_once_started(&pod.spec)
+        && snapshot.pods.loaded_on_node(node).filter_map(late_times).any(
+            |(other_start, other_ready)| {
+                other_ready.abs_diff(ready) <= 1
+                    && other_start.abs_diff(started) > MIN_AGE_AT_RESTART
+            },
+        )
+}
+
 /// Returns when the kubelet first saw the pod.
 fn kubelet_start_time(pod: &Pod) -> UnixSeconds {
     u32::try_from(pod.status.start_time.get()?.as_second()).ok()?.try_into().ok()
@@ -150,7 +182,7 @@ fn kubelet_start_time(pod: &Pod) -> UnixSeconds {
 
 /// Returns whether nothing delays Ready once the containers run
 /// (`pkg/kubelet/prober/prober_manager.go`, UpdatePodStatus).
-fn is_ready_once_started(spec: &PodSpec) -> bool {
+pub(crate) fn is_ready_once_started(spec: &PodSpec) -> bool {
     let mut containers = spec.containers.iter().chain(&spec.init_containers);
     spec.readiness_gates.is_empty()
         && containers.all(|it| it.readiness_probe.is_none() && it.startup_probe.is_none())
@@ -211,7 +243,7 @@ mod tests {
 
     fn range(pods: &[Value]) -> Option<(u32, u32)> {
         let pods: Vec<Pod> = pods.iter().map(|pod| from_json(pod).unwrap()).collect();
-        estimate(&pods).map(|startup| (startup.min, startup.max))
+        estimate(&Snapshot::default(), &pods).map(|startup| (startup.min, startup.max))
     }
 
     #[test]
@@ -220,6 +252,22 @@ mod tests {
         assert_eq!(range(&[pod(3, 20, 20), pod(90, 100, 100)]), Some((13, 126)));
         assert_eq!(range(&[]), None);
         assert_eq!(range(&[json!({})]), None);
+    }
+
+    #[test]
+    fn a_restart_of_the_kubelet_is_no_evidence() {
+        let estimate_next_to = |other: Value| {
+            let mut snapshot = Snapshot::default();
+            for (name, mut pod) in [("own", pod(7, 138, 138)), ("other", other)] {
+                pod["metadata"] = json!({"name": name, "namespace": "d"});
+                pod["spec"]["nodeName"] = "n1".into();
+                snapshot.objects.pods.upsert(from_json(&pod).unwrap());
+            }
+            estimate(&snapshot, snapshot.pods.find("d", "own")).map(|it| it.max)
+        };
+        assert_eq!(estimate_next_to(pod(31, 138, 138)), None);
+        assert_eq!(estimate_next_to(pod(7, 138, 138)), Some(171), "a replica that started with it");
+        assert_eq!(estimate_next_to(pod(31, 60, 60)), Some(171));
     }
 
     #[test]

@@ -56,7 +56,7 @@ struct StartTimes<'a, 'c> {
 
 impl<'a> StartTimes<'a, '_> {
     fn estimate_pod_start_time(&mut self, pod: &'a Pod) -> Option<DurationRange> {
-        if let Some(own) = startup::estimate([pod]) {
+        if let Some(own) = startup::estimate(self.cluster.snapshot(), [pod]) {
             return Some(own.into());
         }
         let (namespace, controller) = (pod.metadata.namespace.as_str(), pod.metadata.controller()?);
@@ -65,7 +65,7 @@ impl<'a> StartTimes<'a, '_> {
                 self.cluster.workload_pods(&workloads::workload_key(self.cluster.snapshot(), pod)?);
             let pods = sets.iter().flat_map(|set| &set.pods).map(|it| self.cluster.pod(it.index));
             let peers = pods.filter(|peer| peer.metadata.controller() == Some(controller));
-            startup::estimate(peers).map(DurationRange::from)
+            startup::estimate(self.cluster.snapshot(), peers).map(DurationRange::from)
         })
     }
 }

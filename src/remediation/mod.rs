@@ -34,9 +34,14 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::checks::impact::conclusion::keep_worst_per_object;
+use crate::checks::impact::requests::RequestCheck;
+use crate::checks::risks::causes::EventInfo;
+use crate::checks::risks::notes;
 use crate::cluster::dry_run_results::DryRunResults;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::audit::EventKind;
 use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, OutageKind};
 use crate::document::drain_plan::{BlockedNode, DrainPlan};
@@ -48,6 +53,8 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::plan;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
+use crate::document::requests;
+use crate::document::risk::Risks;
 use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads;
@@ -78,7 +85,14 @@ pub(crate) fn attach_plans(
     request: &DrainRequest,
 ) -> Option<DrainRequest> {
     let drain = search_and_attach_plans(document, snapshot, installations, request, true);
-    document.risks = cures::risks(FixContext::new(snapshot, installations.single()), document);
+    document.risks = Risks {
+        counted: cures::risks(FixContext::new(snapshot, installations.single()), document),
+        notes: notes::risks(
+            snapshot,
+            EventInfo::new(EventKind::Drain, &document.nodes),
+            &document.findings,
+        ),
+    };
     drain
 }
 
@@ -219,11 +233,7 @@ fn plan_for_unchanged_drain(
     let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.timing == RemedyTiming::After) {
-        let manual = || {
-            request
-                .kubectl
-                .script(PlanAction::Manual(remedy.text.clone()))
-        };
+        let manual = || request.kubectl.script(PlanAction::Manual(remedy.text.clone()));
         for command in remedy.command.clone().unwrap_or_else(manual).commands() {
             // The plan already uncordons all drained nodes.
             let uncordons = matches!(&command.action,
@@ -369,6 +379,21 @@ fn advised_node_deletion_command(document: &DrainPreflight, nodes: &[String]) ->
     })
 }
 
+/// Returns the findings about failed requests of a plan: those of its drain, and of its restarts.
+fn request_findings(
+    search: &Search<'_>,
+    changes: &[Change],
+    drain: &DrainPreflight,
+) -> Vec<Finding> {
+    let check = RequestCheck::new(search.clusters.base);
+    let restarted = changes.iter().filter_map(Change::restarted_workload);
+    let evicted = drain.findings.iter().filter(|it| requests::CODES.contains(&it.code));
+    let mut findings =
+        Vec::from_iter(restarted.flat_map(|key| check.of_restart(key)).chain(evicted.cloned()));
+    keep_worst_per_object(&mut findings, &search.request.accept);
+    findings
+}
+
 fn build_plan(
     search: &Search<'_>,
     installations: &Installations<'_>,
@@ -401,6 +426,11 @@ fn build_plan(
         Vec::from_iter(downtime.iter().filter(|down| down.kind == OutageKind::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
     let mut side_effects = plan::describe_non_outage_costs(document);
+    let of_requests = request_findings(search, changes, document);
+    let describe =
+        |code| requests::summarize(of_requests.iter().filter(|it| it.code == code)).pop();
+    side_effects.extend(describe(Code::ProbeMissing));
+    let failed_requests = describe(Code::PreStopMissing).filter(|_| downtime.is_empty());
     side_effects.extend(kubectl.helm_conflict_warning(&actions.before));
     // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
@@ -417,11 +447,16 @@ fn build_plan(
         Certainty::Possible
     };
     let drain_command = document.drain_command.clone();
+    let verdict = match document.verdict {
+        Verdict::Safe => Verdict::from_findings(&of_requests),
+        verdict => verdict,
+    };
     Plan {
         downtime,
         fewer_replicas,
         steps: summary::describe_steps(changes, snapshot, nodes),
         side_effects,
+        failed_requests,
 
         is_split_drain: evaluation.first_drain.is_some(),
         drain_with_pauses: document.drain_with_pauses.clone(),
@@ -436,7 +471,7 @@ fn build_plan(
             .map(|key| key.name.clone())
             .collect(),
         lasting: helm_values::permanent_settings(snapshot, installations, changes),
-        ..Plan::unchanged(drain_command, document.drain.outcome, certainty, document.verdict)
+        ..Plan::unchanged(drain_command, document.drain.outcome, certainty, verdict)
     }
 }
 

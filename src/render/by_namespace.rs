@@ -128,11 +128,7 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
             text.push(with_period(&finding.message));
         } else if blocks {
             let command = finding.remedy.command.iter().map(|command| format!(": {command}"));
-            let fix = format!(
-                "{}{}",
-                finding.remedy.text,
-                command.collect::<String>()
-            );
+            let fix = format!("{}{}", finding.remedy.text, command.collect::<String>());
             text.push(format!("{} To do: {}", with_period(&finding.message), with_period(&fix)));
         }
     }

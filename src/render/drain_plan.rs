@@ -238,8 +238,7 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
         Some(node) => node.remedy.sentence_above_command(),
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
             let remedy = worst.map(|it| &it.remedy).filter(|it| it.timing != RemedyTiming::Never);
-            let fix = remedy
-                .map(|it| it.alternative.as_deref().unwrap_or(&it.text));
+            let fix = remedy.map(|it| it.alternative.as_deref().unwrap_or(&it.text));
             let fix = fix.filter(|it| !it.is_empty()).unwrap_or("fix the unsafe steps first");
             format!("{fix}. The script from -o sh stops before an unsafe step")
         }

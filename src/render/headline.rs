@@ -120,7 +120,9 @@ fn describe_risk(doc: &DrainPreflight, risk: &Risk, problem: &Problem) -> Vec<St
     }
     let effect = match loss.filter(has_a_length) {
         Some(loss) => {
-            phrasing::join_clauses(&downtime::describe_grouped_outages([&Downtime::from_loss(loss)]))
+            phrasing::join_clauses(&downtime::describe_grouped_outages([&Downtime::from_loss(
+                loss,
+            )]))
         }
         None => finding.message.clone(),
     };
@@ -150,10 +152,7 @@ fn reboot_warning_prefix(doc: &DrainPreflight) -> String {
             && finding.severity == Severity::Unsafe
             && finding.affects_verdict()
     });
-    lost.map(|lost| {
-        format!("{}. If you do not reboot, ", lost.remedy.text)
-    })
-    .unwrap_or_default()
+    lost.map(|lost| format!("{}. If you do not reboot, ", lost.remedy.text)).unwrap_or_default()
 }
 
 fn to_do_text(doc: &DrainPreflight) -> String {

@@ -47,6 +47,7 @@ pub(crate) mod plan_script;
 pub(crate) mod plans;
 pub(crate) mod preflight;
 pub(crate) mod prometheus;
+mod requests;
 mod risks;
 mod rollout;
 mod spans;

@@ -40,9 +40,15 @@ impl Report for NodeFailure {
             let mut rows = self.workloads.iter().filter(|row| is_listed(row));
             rows.any(|row| is_row_of(row, object))
         };
-        let notes = self.findings.iter();
+        let is_about_requests =
+            |it: &&Finding| it.code == Code::FailureCallsTimeOut && it.object.kind == "Node";
+        let notes = self.findings.iter().filter(|it| !is_about_requests(it));
         let notes = notes.filter(|it| it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code));
         let omits_findings = !wide && risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        let requests = self.findings.iter().find(is_about_requests).filter(|_| !wide);
+        let requests =
+            requests.map(|it| Prose::labelled("Requests", with_period(&it.message)).into());
+        page.add_section("", requests);
         let first = self.risks.first().filter(|_| !wide);
         page.add_section(
             "To do now",

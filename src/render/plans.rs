@@ -112,10 +112,7 @@ fn describe_uncertainty(plan: &Plan) -> Option<String> {
 pub(crate) fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
     let mut remedies = findings.into_iter().filter(|it| it.affects_verdict()).map(|it| &it.remedy);
     let repair = remedies.find(|remedy| remedy.timing == RemedyTiming::First)?;
-    Some(format!(
-        "{}, then check again. If that cannot wait, ",
-        repair.text
-    ))
+    Some(format!("{}, then check again. If that cannot wait, ", repair.text))
 }
 
 /// Describes a plan's outcome: the remaining downtime and any other side effects.
@@ -133,7 +130,7 @@ pub(crate) fn describe_result(plan: &Plan) -> String {
         clauses[0].insert_str(0, "it finishes, but ");
     }
     clauses.extend(describe_fewer_replicas(plan.fewer_replicas.iter()));
-    clauses.extend(plan.side_effects.iter().cloned());
+    clauses.extend(plan.side_effects.iter().chain(&plan.failed_requests).cloned());
     clauses.extend(describe_uncertainty(plan));
     phrasing::join_sentences(&clauses)
 }

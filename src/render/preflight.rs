@@ -51,6 +51,13 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
         let has_row = |it: &ObjectRef| has_table && it.namespace.is_some();
         let notes = doc.findings.iter().filter(|it| is_worth_a_note(doc, it, has_table));
         omits_findings = risks::add_evidence(&mut page, &doc.risks, has_row, notes);
+        let is_down = |object: &ObjectRef| {
+            let mut down = doc.losses.iter().filter(|it| it.is_down());
+            down.any(|it| {
+                it.name == object.name && Some(&it.namespace) == object.namespace.as_ref()
+            })
+        };
+        page.add_section("", super::requests::note(&doc.findings, is_down));
     }
     let go_ahead = doc.deciding_finding().is_none() && doc.header.provided.is_none();
     if go_ahead {
@@ -103,7 +110,7 @@ fn is_worth_a_note(doc: &DrainPreflight, finding: &Finding, has_table: bool) -> 
         // The headline has these.
         Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned => false,
         Code::JobInterrupted => false,
-        _ => true,
+        _ => !super::requests::covers(finding),
     }
 }
 
@@ -120,7 +127,9 @@ fn node_table(doc: &DrainPreflight, wide: bool) -> Table {
         // The headline has the reason of the first node that stops the drain.
         let is_stated = match &node.cause {
             Some(_) => node.cause == doc.drain.cause,
-            None => (node.outcome, doc.drain.outcome) == (DrainOutcome::Unknown, DrainOutcome::Unknown),
+            None => {
+                (node.outcome, doc.drain.outcome) == (DrainOutcome::Unknown, DrainOutcome::Unknown)
+            }
         };
         let tint = (node.outcome != DrainOutcome::Finishes).then_some(Tint::Bad);
         table.push(

@@ -1,8 +1,8 @@
 //! Renders the result of `rollout-preflight`.
 
-use super::cures;
 use super::risks::{self, Affected};
 use super::terminal::severity_tint;
+use super::{cures, requests};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
 use crate::document::phrasing::join_clauses;
@@ -313,9 +313,17 @@ impl Report for RolloutPreflight {
             })
         };
         // The headline's notes have the lowered replicas.
-        let notes =
-            self.findings.iter().filter(|it| it.code != Code::ReplicasLowered || it.accepted);
+        let notes = self.findings.iter().filter(|it| {
+            (it.code != Code::ReplicasLowered || it.accepted) && !requests::covers(it)
+        });
         let omits_findings = !wide && risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        let is_down = |object: &ObjectRef| {
+            let mut down = self.rollouts.iter().filter(|row| row.lowest == 0);
+            down.any(|row| {
+                row.name == object.name && Some(&row.namespace) == object.namespace.as_ref()
+            })
+        };
+        page.add_section("", requests::note(&self.findings, is_down).filter(|_| !wide));
         let first = self.risks.first().filter(|_| !wide);
         page.add_section("What to do", first.iter().flat_map(|it| cures::blocks(&it.cure, wide)));
         page.add_findings(self.findings.iter().filter(|_| wide), wide);

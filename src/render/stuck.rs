@@ -299,10 +299,7 @@ fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
     let mut blocks = Vec::new();
     for finding in others {
         let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };
-        blocks.push(
-            Prose::text(format!("{node}: {}:", finding.remedy.text))
-                .into(),
-        );
+        blocks.push(Prose::text(format!("{node}: {}:", finding.remedy.text)).into());
         blocks.push(command_block(line.to_string()));
     }
     if !forgotten.is_empty() {

@@ -13,7 +13,7 @@ cases:
     exit: 1
     findings: [pdb-status-uncomputable: unsafe]
     absent: [pdb-stale, pdb-blocks-drain]
-    document: {/findings/0/remedy/text: "give PDB workers an integer minAvailable:"}
+    document: {/findings/0/remedy/text: "give PDB workers an integer minAvailable"}
   a PDB that guards running games is not loosened:
     ask: [games]
     verdict: unsafe
@@ -30,7 +30,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
-    document: {/findings/0/remedy/text: "raise minReplicas of InferenceService/chat:"}
+    document: {/findings/0/remedy/text: "raise minReplicas of InferenceService/chat"}
   an unread Job whose pods are all terminating gets no replacement:
     ask: [training]
     without: [Job]

@@ -16,7 +16,7 @@ cases:
     verdict: unsafe
     outcome: fails
     exit: 1
-    document: {/findings/0/remedy/text: "narrow their selectors, or delete all but PDB web, which leaves 2 pods without a PDB:"}
+    document: {/findings/0/remedy/text: "narrow their selectors, or delete all but PDB web, which leaves 2 pods without a PDB"}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -12,7 +12,7 @@ cases:
     ask: [pdb, -A]
     verdict: unsafe
     exit: 0
-    document: {/findings/0/remedy/text: "let PDB web allow one eviction:"}
+    document: {/findings/0/remedy/text: "let PDB web allow one eviction"}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -47,7 +47,7 @@ cases:
     outcome: hangs
     exit: 1
     document:
-      /findings/0/remedy/text: "restart web on another node:"
+      /findings/0/remedy/text: "restart web on another node"
       /findings/0/consequence: "kubectl drain stops after 1h. git stays cordoned, and web-1-0 keeps running on it"
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hooks, namespace: hooks}, spec: {selector: {app: hooks}, ports: [{port: 443}]}}

@@ -23,7 +23,7 @@ cases:
     exit: 0
     findings: [surge-port-collision: at-risk, below-ha-replicas: info]
     document:
-      /findings/0/certainty: certain
+      /findings/0/certainty: possible
       /findings/0/object/name: csi-nfs-controller
       /findings/0/remedy/valuesKey: "csi-driver-nfs.controller.strategyType: Recreate"
   with one node per replica, a host port collides but maxUnavailable 1 avoids a stall:

@@ -149,6 +149,17 @@ struct KubeletLoop {
     assigned_addresses: u16,
 }
 
+/// How often a pod without a probe is Ready before it stays in its crash loop. A real one is at each
+/// start, but the cluster has to settle.
+const BRIEF_STARTS: u8 = 2;
+
+/// Returns whether a pod is Ready as soon as its containers run.
+fn is_ready_once_started(pod: &Value) -> bool {
+    let mut containers = pod["spec"]["containers"].as_array().into_iter().flatten();
+    pod["spec"]["readinessGates"].is_null()
+        && containers.all(|it| it["readinessProbe"].is_null() && it["startupProbe"].is_null())
+}
+
 /// The kubelet's state for one pod.
 struct PodRecord {
     address: IpAddr,
@@ -156,6 +167,8 @@ struct PodRecord {
     ending: Option<Instant>,
     stage: PodStage,
     next_try: Instant,
+    /// How often it was Ready for a moment before it crashed.
+    brief_starts: u8,
 }
 
 #[derive(PartialEq, Clone, Copy)]
@@ -163,6 +176,8 @@ enum PodStage {
     New,
     Starting,
     Crashing,
+    /// The pod has no probe, and its process has not failed yet.
+    BrieflyReady,
     Ready,
     /// The pod has completed, or its deletion was confirmed.
     Done,
@@ -277,6 +292,7 @@ impl KubeletLoop {
                 ending: None,
                 stage: PodStage::New,
                 next_try: Instant::now(),
+                brief_starts: 0,
             };
             self.pods.insert(uid.to_owned(), fresh);
         }
@@ -287,8 +303,10 @@ impl KubeletLoop {
             return;
         }
         let mut real_kueue = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
-        let status =
-            |stage, taken: &[u16]| pod_status(pod, stage, record.address, node_address, taken);
+        let status = |stage, taken: &[u16]| {
+            let stage = if stage == PodStage::BrieflyReady { PodStage::Ready } else { stage };
+            pod_status(pod, stage, record.address, node_address, taken)
+        };
         if pod["metadata"]["deletionTimestamp"].is_string() {
             let ending = *record.ending.get_or_insert_with(|| {
                 Instant::now()
@@ -352,7 +370,14 @@ impl KubeletLoop {
             taken = self.sockets.open(uid, record.address, listening_ports(pod).keys().copied());
             stage = if !taken.is_empty() || annotation_flag(pod, "crash") {
                 record.next_try = Instant::now() + Duration::from_secs(1);
-                PodStage::Crashing
+                let restarts =
+                    stage != PodStage::BrieflyReady && record.brief_starts < BRIEF_STARTS;
+                if restarts && !taken.is_empty() && is_ready_once_started(pod) {
+                    record.brief_starts += 1;
+                    PodStage::BrieflyReady
+                } else {
+                    PodStage::Crashing
+                }
             } else if age
                 < annotation_duration(pod, "start-delay").unwrap_or(Duration::from_millis(300))
                 || annotation_flag(pod, "never-ready")

@@ -182,7 +182,7 @@ fn each_team_gets_a_paragraph() {
         assert!(tenant.contains(part), "{part} is not in: {tenant}");
     }
     let text = paragraphs("cp-1", BLOCKING_PDB_EXAMPLE);
-    assert!(text.contains("prints, nothing goes down. Without it:"), "{text}");
+    assert!(text.contains("prints, nothing goes down."), "{text}");
     assert!(text.contains("**gpustack-system:** gpustack-operator-worker runs 2 of 3"), "{text}");
 }
 
@@ -226,7 +226,8 @@ fn the_example_passes_the_audit_with_its_one_cure() {
     let audit =
         |flags: &[&str]| run_on_file(&["audit", "--accept", "by-design"], HA_EXAMPLE, flags);
     let document: Value = serde_json::from_slice(&audit(&["-o", "json"]).stdout).unwrap();
-    let [risk] = document["risks"].as_array().unwrap().as_slice() else {
+    let risks = document["risks"].as_array().unwrap().iter();
+    let [risk] = Vec::from_iter(risks.filter(|it| it["severity"] != "info"))[..] else {
         panic!("{}", document["risks"])
     };
     assert_eq!(risk["cause"], "rollout-breaks-spread");

@@ -154,6 +154,25 @@ fn snapshot_gives_the_same_results_as_the_live_cluster() {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
+#[test]
+fn an_older_snapshot_gets_no_finding_about_fields_that_it_lacks() {
+    let folder = TempDir::new().unwrap();
+    let file = folder.path().join("snapshot.json");
+    let run_on = |snapshot: &str, command: &[&str]| {
+        std::fs::write(&file, snapshot).unwrap();
+        text(&run_binary(&[command, &["-f", file.to_str().unwrap()]].concat()).stdout).to_string()
+    };
+    let example = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/high-availability.yaml");
+    let current = text(&run_binary(&["snapshot", "-f", example, "--complete"]).stdout).to_string();
+    let older = current.replace("  \"fieldsVersion\": 1,\n", "");
+    let audit = ["audit", "-o", "json"];
+    assert!(run_on(&current, &audit).contains("pre-stop-missing"));
+    let answer = run_on(&older, &audit);
+    assert!(answer.contains("\"risks\"") && !answer.contains("pre-stop-missing"), "{answer}");
+    let saved_again = run_on(&older, &["snapshot"]);
+    assert!(saved_again.contains("\"items\"") && !saved_again.contains("fieldsVersion"));
+}
+
 /// Returns the numbers in the row for `path` of the request table that `-v` prints.
 fn request_row(command: &[&str], stderr: &str, path: &str) -> Vec<u64> {
     let words = stderr.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());

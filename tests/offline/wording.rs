@@ -67,7 +67,9 @@ fn style_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String
     let mut problems =
         Vec::from_iter(words.filter(|word| !is_name(word)).map(|word| format!("word: {word}")));
     let remedies = findings.iter().map(|finding| text(&finding["remedy"]["text"]));
-    problems.extend(remedies.filter(|it| it.ends_with([':', '.'])).map(|it| format!("not a clause: {it}")));
+    problems.extend(
+        remedies.filter(|it| it.ends_with([':', '.'])).map(|it| format!("not a clause: {it}")),
+    );
     let long = |sentence: &&str| sentence.split(' ').count() > MAX_SENTENCE_WORDS;
     let whys = findings.iter().map(|finding| text(&finding["consequence"]));
     problems.extend(whys.filter(long).map(|why| format!("long why: {why}")));

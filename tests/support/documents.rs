@@ -47,6 +47,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         remedy: Remedy::default(),
         fallback_remedies: Vec::new(),
         stays_up: false,
+        is_minor: false,
         is_covered: false,
         effect: None,
         condition: None,
@@ -148,7 +149,7 @@ fn kept_pods() -> Vec<EvictionRow> {
 
 fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPreflight {
     DrainPreflight {
-        risks: Vec::new(),
+        risks: Default::default(),
         header: Header {
             api_version: API_VERSION,
             kind: "DrainPreflight",
@@ -181,6 +182,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
                 outcome,
                 certainty: Certainty::Certain,
                 why: (outcome != DrainOutcome::Finishes).then(|| why.into()),
+                cause: None,
             }],
         },
         findings: Vec::new(),

@@ -41,6 +41,7 @@ pub mod preflight;
 pub(crate) mod quorum;
 mod remaining;
 mod replacements;
+mod requests;
 mod rows;
 pub(crate) mod sequence;
 pub(crate) mod serving;
@@ -109,6 +110,7 @@ const CHECKS: &[&[DrainCheck]] = &[
     awaited::CHECKS,
     pods::CHECKS,
     local_traffic::CHECKS,
+    requests::CHECKS,
     quorum::CHECKS,
     jobs::CHECKS,
     serving::CHECKS,

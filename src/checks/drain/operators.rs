@@ -31,7 +31,7 @@ pub(super) const CHECKS: &[DrainCheck] = &[
 /// Converts an operator's step into a remedy.
 pub(crate) fn remedy_from_step(kubectl: &CommandBuilder, step: RemedyStep) -> Remedy {
     let command = (!step.command.is_empty()).then(|| kubectl.script(PlanAction::Run(step.command)));
-    Remedy::new(step.text + if command.is_some() { ":" } else { "" }).with_command(command)
+    Remedy::new(step.text).with_command(command)
 }
 
 /// Returns the first step recommended for the operator's pods as a remedy.

@@ -78,8 +78,10 @@ pub(super) fn estimate_downtime(
     let model = &context.trace.model;
     let entry = &model.workloads[workload];
     let members = entry.members.iter().map(|id| model.candidates[*id].pod);
-    let start =
-        DurationRange::from(startup::estimate(members.chain(entry.staying.iter().copied()))?);
+    let start = DurationRange::from(startup::estimate(
+        context.snapshot,
+        members.chain(entry.staying.iter().copied()),
+    )?);
     let detaches = evicted_pods(context, workload).any(|pod| has_attached_volume(context, pod));
     // A ReplicaSet replaces a pod as soon as it is terminating, but that pod still holds its volume
     // and counts against quotas.

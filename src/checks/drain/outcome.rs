@@ -58,7 +58,13 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
                 DrainOutcome::Unknown => Some("it depends on what was not read".to_owned()),
                 _ => cause.map(|it| it.message.clone()),
             };
-            NodeResult { node: node.to_owned(), outcome, certainty, why, cause: cause.map(Finding::key) }
+            NodeResult {
+                node: node.to_owned(),
+                outcome,
+                certainty,
+                why,
+                cause: cause.map(Finding::key),
+            }
         })
         .collect();
     let all: Vec<(DrainOutcome, Frequency)> = traces.iter().map(overall_outcome).collect();

@@ -22,6 +22,7 @@ use crate::document::phrasing::MAX_LISTED_NAMES;
 use crate::document::preflight::{
     CountRange, DrainPreflight, DrainResult, EvictionRow, WorkloadLoss,
 };
+use crate::document::risk::Risks;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::DrainFlags;
 use crate::simulation::eviction::assumptions::Assumptions;
@@ -131,7 +132,7 @@ pub(crate) fn evaluate_drain(
         );
         let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
         let document = DrainPreflight {
-            risks: Vec::new(),
+            risks: Risks::default(),
             header: Header {
                 provided: summary.provided,
                 ..build_header("DrainPreflight", snapshot, context.install)

@@ -5,7 +5,7 @@ use crate::checks::impact::autoscaler::NewNode;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::conclusion::keep_worst_per_object;
 use crate::checks::impact::event::Circumstances;
-use crate::checks::{new_finding, object_ref, workload_ref};
+use crate::checks::{join_names, new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Lease, Pod};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
@@ -44,7 +44,34 @@ pub(super) fn findings(
     let leases =
         context.model.baseline.leases_possibly_held_by(pods).filter(|it| !leases::is_heartbeat(it));
     let leaders = leases.filter_map(|it| lease_finding(context, it));
-    called.into_iter().chain(services).chain(leaders).collect()
+    let lost_requests = lost_requests_finding(context);
+    called.into_iter().chain(services).chain(leaders).chain(lost_requests).collect()
+}
+
+/// Reports once that the Services with other endpoints keep using those on the failed nodes.
+fn lost_requests_finding(context: &FailureContext<'_>) -> Option<Finding> {
+    let model = context.model;
+    let shared = model.plain_services.iter().filter(|id| {
+        context.failure.lost_endpoints[**id].count > 0
+            && model.backends[**id].initial_endpoints() > 0
+    });
+    let names = Vec::from_iter(shared.map(|id| model.backends[*id].name.clone()));
+    let whose = match names.as_slice() {
+        [] => return None,
+        [only] => format!("Service {only}"),
+        several => format!("{} Services", several.len()),
+    };
+    let message = format!(
+        "a share of the requests to {whose} fails for up to {} s, until the failure is noticed",
+        context.failure.detection.most
+    );
+    let object = object_ref("Node", "", model.node_name(0));
+    let finding =
+        new_finding(Code::FailureCallsTimeOut, Severity::Info, Certainty::Certain, object, message)
+            .with_fact(format!("endpoints fail behind {}", join_names(&names)))
+            .with_consequence("a failed pod stays an endpoint until its node is marked unreachable")
+            .with_remedy(Remedy::no_fix("nothing, if the clients retry"));
+    Some(finding)
 }
 
 fn callers(context: &FailureContext<'_>) -> Vec<Caller> {

@@ -16,6 +16,7 @@ use crate::document::phrasing;
 use crate::document::preflight::CountRange;
 use crate::gpustack::components::LossImpact;
 use crate::kubernetes::endpoints::PodRoute;
+use crate::kubernetes::startup;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
 
@@ -172,10 +173,7 @@ fn describe_outage_end(context: &FailureContext<'_>, row: &WorkloadRecovery) -> 
 fn is_ready_once_running(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
     let controllers = row.id.into_iter().flat_map(|id| context.model.controllers_of(id));
     controllers.filter_map(|controller| controller.template).all(|template| {
-        let mut containers = template.spec.containers.iter();
-        template.spec.init_containers.is_empty()
-            && template.spec.readiness_gates.is_empty()
-            && containers.all(|it| it.readiness_probe.is_none() && it.startup_probe.is_none())
+        template.spec.init_containers.is_empty() && startup::is_ready_once_started(&template.spec)
     })
 }
 

@@ -8,8 +8,8 @@
 //! change an impact, and never a finished finding.
 //!
 //! [`workload`] grades a workload's loss of pods, and [`backend`] the outage of a webhook or an API.
-//! [`data`] reports the data that lost pods take with them. [`conclusion`] turns findings and gaps
-//! into a verdict.
+//! [`data`] reports the data that lost pods take with them, and [`requests`] the requests that fail
+//! while pods are replaced. [`conclusion`] turns findings and gaps into a verdict.
 
 pub(crate) mod autoscaler;
 pub(crate) mod backend;
@@ -17,6 +17,7 @@ pub(crate) mod conclusion;
 pub(crate) mod data;
 pub(crate) mod dependencies;
 pub(crate) mod event;
+pub(crate) mod requests;
 pub(crate) mod workload;
 
 use crate::checks::new_finding;

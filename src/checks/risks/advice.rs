@@ -6,7 +6,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::finding::{Finding, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
-use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
+use crate::document::risk::{Cause, Cure, CureKind, Risk, Risks, describe_fixes};
 use crate::fixes::{Applicability, Fix, FixContext, lasting};
 
 use super::causes::{self, EventInfo};
@@ -75,9 +75,7 @@ fn lasting_step_of(context: FixContext<'_>, first: &Hazard) -> Cure {
         Cause::SharedDomain => {
             format!("run a replica of {name} on a node that does not stop with these")
         }
-        _ if let Some(problem) = of_failure => {
-            problem.finding.remedy.text.clone()
-        }
+        _ if let Some(problem) = of_failure => problem.finding.remedy.text.clone(),
         // The remedy of a drain lasts only for that drain.
         _ if let Some(instead) = &first.lead().finding.remedy.alternative => instead.clone(),
         _ => return advised_step_of(first),
@@ -98,10 +96,10 @@ pub(crate) fn risks_of_rollouts(
     snapshot: &Snapshot,
     findings: &[Finding],
     kubectl: &CommandBuilder,
-) -> Vec<Risk> {
-    let problems =
-        causes::problems(snapshot, EventInfo::new(EventKind::Rollout, &[]), findings.to_vec());
-    assemble(&problems, ONE_EVENT, |group| {
+) -> Risks {
+    let event = EventInfo::new(EventKind::Rollout, &[]);
+    let problems = causes::problems(snapshot, event, findings.to_vec());
+    let counted = assemble(&problems, ONE_EVENT, |group| {
         let parts = split_by(group, |it| advised_fix(it).map(|fix| fix.applicability));
         let cured = parts.into_values().map(|hazards| {
             let fixes = Vec::from_iter(hazards.iter().filter_map(|it| advised_fix(it)));
@@ -112,7 +110,8 @@ pub(crate) fn risks_of_rollouts(
             (hazards, cure)
         });
         cured.collect()
-    })
+    });
+    Risks { counted, notes: super::notes::risks(snapshot, event, findings) }
 }
 
 /// Returns the risks of a table of events. Their cures are in words, because a search would take

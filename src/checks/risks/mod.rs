@@ -7,10 +7,11 @@
 //! `causes` gives each finding its workload and its cause. A hazard is one cause for one workload,
 //! and a group has the hazards that may share a risk. The caller chooses the cures, because only it
 //! can simulate them, and splits a group whose kinds of cure differ. `advice` has the candidates and
-//! the steps in words, and `text` words a risk.
+//! the steps in words, and `text` words a risk. `notes` has the risks of severity `info`.
 
 pub(crate) mod advice;
 pub(crate) mod causes;
+pub(crate) mod notes;
 pub(crate) mod text;
 
 use std::cmp::Reverse;
@@ -101,7 +102,8 @@ pub(crate) fn group<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Vec<
     let mut groups: BTreeMap<(Cause, Option<ObjectRef>), Vec<Hazard>> = BTreeMap::new();
     for ((cause, subject), mut problems) in hazards {
         sort_problems(&mut problems);
-        let own = depended_on.contains(&subject) && cause != Cause::Other(Code::DependencyOutage);
+        let own = depended_on.contains(&subject)
+            && !matches!(cause, Cause::Other(Code::DependencyOutage | Code::ProbeMissing));
         let group = groups.entry((cause, own.then(|| subject.clone()))).or_default();
         group.push(Hazard { cause, subject, problems });
     }

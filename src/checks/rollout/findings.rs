@@ -7,6 +7,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
+use crate::document::risk::Cause;
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext};
 use crate::gpustack::values;
@@ -130,6 +131,20 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         }
         Stall::Paused => "resume it".to_owned(),
     }
+}
+
+/// Reports a certain crash loop in a rollout that may finish nevertheless. `stall` has the remedy.
+pub(super) fn crash_loop_finding(predicted: &Predicted, stall: &Finding) -> Option<Finding> {
+    let conflict = predicted.crash_loop.as_ref()?;
+    let message = format!("the rollout of {} may stall: {conflict}", stall.object.name);
+    let (code, object) = (Code::HostPortCollision, stall.object.clone());
+    let finding = new_finding(code, Severity::Unsafe, Certainty::Certain, object, message)
+        .with_evidence(conflict.evidence())
+        .with_consequence(format!(
+            "without a readiness probe it is Ready at each start, so an old pod may stop and leave {} of {}",
+            predicted.lowest, predicted.replicas
+        ));
+    Some(finding.with_remedy(stall.remedy.clone()))
 }
 
 impl Assessment<'_> {
@@ -263,7 +278,9 @@ impl Assessment<'_> {
                 predicted.after.start(),
                 predicted.replicas
             ));
-        if matches!(predicted.strategy, Strategy::Rolling { unavailable: 0, .. })
+        if predicted.crash_loop.is_some() {
+            finding.cause = Some(Cause::Other(Code::HostPortCollision));
+        } else if matches!(predicted.strategy, Strategy::Rolling { unavailable: 0, .. })
             && predicted.before > 0
         {
             finding =

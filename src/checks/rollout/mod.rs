@@ -53,6 +53,7 @@ use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
 use std::mem::take;
 
 use super::impact::conclusion::{Conclusion, keep_worst_per_object};
+use super::impact::requests::RequestCheck;
 use super::results::{self, ViewOptions};
 use super::{object_ref, workload_ref};
 
@@ -81,6 +82,7 @@ struct Assessment<'a> {
     simulator: &'a Simulator<'a>,
     installs: Vec<Install<'a>>,
     providers: ProviderIndex,
+    requests: RequestCheck<'a>,
     options: &'a Options<'a>,
     releases: &'a [HelmRun],
     /// The namespace and name of each Service behind a webhook or an API that loses its endpoints.
@@ -229,6 +231,7 @@ impl<'a> Assessment<'a> {
             simulator,
             installs,
             providers,
+            requests: RequestCheck::new(original),
             options,
             releases,
             unserved,
@@ -241,7 +244,7 @@ impl<'a> Assessment<'a> {
     fn startup_duration(&self, rollout: &Rollout) -> Option<DurationRange> {
         let delay = startup::initial_delay(&rollout.workload.template().spec);
         let pods = self.simulator.pods_of(&rollout.key());
-        startup::estimate_with_delay(pods, delay).map(DurationRange::from)
+        startup::estimate_with_delay(self.original, pods, delay).map(DurationRange::from)
     }
 
     fn add_group(&mut self, mut rollouts: Vec<Rollout>) {
@@ -273,14 +276,16 @@ impl<'a> Assessment<'a> {
                 .get(&index)
                 .filter(|fix| fix.result.lowest > 0 || facts.new_node(&key).is_none());
             self.rows.push(self.row(rollout, predicted, fix));
+            let stall = self.stall_finding(rollout, predicted, fix);
             let new_findings = [
-                self.stall_finding(rollout, predicted, fix)
-                    .map(|it| facts.describe_supply(&key, it)),
+                stall.as_ref().and_then(|it| findings::crash_loop_finding(predicted, it)),
+                stall.map(|it| facts.describe_supply(&key, it)),
                 self.shared_claim_finding(&rollouts, index, predicted),
                 self.broken_spread_finding(&rollouts, index, predicted),
                 findings::preemption_finding(rollout, predicted),
             ];
             self.findings.extend(new_findings.into_iter().flatten());
+            self.findings.extend(self.request_findings(rollout, predicted));
             let called = prediction.outages.iter().filter(|it| it.rollouts.contains(&index));
             let criticality = called.flat_map(|it| self.criticality(it, None)).max();
             self.findings.extend(self.loss_findings(rollout, predicted, criticality, &facts));
@@ -296,6 +301,15 @@ impl<'a> Assessment<'a> {
         self.findings.append(&mut facts.dependent_outages);
         self.gaps.append(&mut facts.gaps);
         self.gaps.extend(prediction.gaps);
+    }
+
+    fn request_findings(&self, rollout: &Rollout, predicted: &Predicted) -> Vec<Finding> {
+        let key = rollout.key();
+        let mut deleted =
+            predicted.deleted.iter().filter_map(|it| self.original.pods.find(&key.namespace, it));
+        let old = deleted.find(|it| it.is_ready()).filter(|_| rollout.replaces_pods());
+        let new = &rollout.workload.template().spec;
+        old.map(|old| self.requests.findings(&key, old, new)).unwrap_or_default()
     }
 
     /// Records the unread objects that decide a rollout, or what its outage takes down.

@@ -21,6 +21,7 @@ use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, Exte
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Placement};
+use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::budgets::BudgetAnalyses;
@@ -193,7 +194,13 @@ impl<'a> ClusterFacts<'a> {
                 pod.metadata.deletion_timestamp.get().map(|time| format!("may take until {time}"));
             return (ReplicaState::Terminating, until);
         }
-        let collision = (!pod.is_ready()).then(|| self.conflicting_host_port(pod)).flatten();
+        // Without a probe, a pod that crash-loops is Ready for a moment at each start.
+        let may_crash = !pod.is_ready()
+            || pod.status.has_restarted() && startup::is_ready_once_started(&pod.spec);
+        let collision = may_crash.then(|| self.conflicting_host_port(pod)).flatten();
+        let collision = collision.filter(|(_, holder)| {
+            !pod.is_ready() || holder.status.restart_count() < pod.status.restart_count()
+        });
         if let Some((port, other)) = &collision {
             let why = format!("port {} is taken by {}", port.port, other.metadata.name);
             return (ReplicaState::CrashLoops, Some(why));

@@ -189,9 +189,12 @@ pub(crate) fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Findin
         });
         findings.push(
             stall_finding(Code::SurgePortCollision, key, next, stall)
-                .with_consequence(
-                    "the rollout, and with it the upgrade, does not finish on its own",
-                )
+                .with_consequence(match next.predicted.stalls {
+                    Frequency::Always => {
+                        "the rollout, and with it the upgrade, does not finish on its own"
+                    }
+                    _ => "the rollout, and with it the upgrade, may not finish on its own",
+                })
                 .with_remedy(stall_remedy(facts, next).with_values_key(values_key)),
         );
     }

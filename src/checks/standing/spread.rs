@@ -113,11 +113,7 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 fn append_pod_deletion(uncordon: Remedy, moved: &Remedy) -> Remedy {
     let both = uncordon.command.clone().zip(moved.command.clone());
     let command = both.map(|(uncordon, delete)| uncordon.then(delete));
-    new_remedy(
-        format!("{}, then delete one", uncordon.text),
-        command,
-        None,
-    )
+    new_remedy(format!("{}, then delete one", uncordon.text), command, None)
 }
 
 /// Builds the fallback advice for when no command moves a replica off `node`.

@@ -13,6 +13,8 @@ use rustls::server::ParsedCertificate;
 use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
 };
+use x509_parser::oid_registry::{OID_PKCS1_SHA1WITHRSA, OID_SHA1_WITH_RSA};
+use x509_parser::prelude::{ASN1Time, ParsedExtension, parse_x509_certificate};
 
 use super::error::{ConnectError, sanitize};
 
@@ -67,7 +69,7 @@ pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectErro
 
 /// A verifier that also accepts a server certificate that is itself in the root pool, as Go's
 /// `Verify` does. Plain rustls rejects a self-signed CA certificate used by a server, and a pinned
-/// leaf certificate.
+/// leaf certificate. It also rejects a server certificate with `CA:TRUE`, which Go accepts.
 #[derive(Debug)]
 struct RootPoolVerifier {
     certificates: Vec<CertificateDer<'static>>,
@@ -93,6 +95,36 @@ impl RootPoolVerifier {
     }
 }
 
+/// Returns whether a certificate with `CA:TRUE` may identify a server, and the root has signed it.
+/// webpki does not check such a certificate, so anything unusual is refused: name constraints,
+/// other critical extensions and SHA-1.
+fn is_server_authority_of(certificate: &[u8], root: &[u8], now: UnixTime) -> bool {
+    let (Ok((_, certificate)), Ok((_, root))) =
+        (parse_x509_certificate(certificate), parse_x509_certificate(root))
+    else {
+        return false;
+    };
+    let now = i64::try_from(now.as_secs()).ok().and_then(|it| ASN1Time::from_timestamp(it).ok());
+    let has_known_extensions =
+        certificate.extensions().iter().all(|it| match it.parsed_extension() {
+            ParsedExtension::ExtendedKeyUsage(usage) => usage.server_auth || usage.any,
+            ParsedExtension::BasicConstraints(_)
+            | ParsedExtension::KeyUsage(_)
+            | ParsedExtension::SubjectAlternativeName(_) => true,
+            ParsedExtension::ParseError { .. } => false,
+            _ => !it.critical,
+        });
+    certificate.is_ca()
+        && root.is_ca()
+        && has_known_extensions
+        && now.is_some_and(|now| certificate.validity().is_valid_at(now))
+        && matches!(root.name_constraints(), Ok(None))
+        && certificate.issuer() == root.subject()
+        && ![OID_PKCS1_SHA1WITHRSA, OID_SHA1_WITH_RSA]
+            .contains(&certificate.signature_algorithm.algorithm)
+        && certificate.verify_signature(Some(root.public_key())).is_ok()
+}
+
 impl ServerCertVerifier for RootPoolVerifier {
     fn verify_server_cert(
         &self,
@@ -108,7 +140,11 @@ impl ServerCertVerifier for RootPoolVerifier {
             // webpki checks the validity period before it returns these errors (its
             // `verify_cert.rs`), so only the name is left to check.
             Err(Error::InvalidCertificate(UnknownIssuer | BadSignature | Other(_)))
-                if self.certificates.contains(certificate) =>
+                if self.certificates.contains(certificate)
+                    || self
+                        .certificates
+                        .iter()
+                        .any(|root| is_server_authority_of(certificate, root, now)) =>
             {
                 verify_server_name(&ParsedCertificate::try_from(certificate)?, name)?;
                 Ok(ServerCertVerified::assertion())
@@ -137,5 +173,43 @@ impl ServerCertVerifier for RootPoolVerifier {
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
         self.authorities.supported_verify_schemes()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use rcgen::{
+        BasicConstraints, CertificateParams, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
+    };
+
+    use super::*;
+
+    fn authority(name: &str) -> CertificateParams {
+        let mut parameters = CertificateParams::new(vec![name.to_owned()]).unwrap();
+        parameters.distinguished_name.push(rcgen::DnType::CommonName, name);
+        parameters.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+        parameters
+    }
+
+    #[test]
+    fn a_server_certificate_may_be_an_authority() {
+        let key = KeyPair::generate().unwrap();
+        let root = authority("root").self_signed(&key).unwrap();
+        let verifier = RootPoolVerifier::new(&[root.der().to_vec()]).unwrap();
+        let accepts = |server: CertificateParams, signer: &KeyPair| {
+            let issuer = Issuer::new(authority("root"), signer);
+            let server = server.signed_by(&KeyPair::generate().unwrap(), &issuer).unwrap();
+            let name = ServerName::try_from("api").unwrap();
+            verifier.verify_server_cert(server.der(), &[], &name, &[], UnixTime::now()).is_ok()
+        };
+        assert!(accepts(authority("api"), &key));
+        assert!(!accepts(authority("other"), &key), "another name");
+        assert!(!accepts(authority("api"), &KeyPair::generate().unwrap()), "another key");
+        let mut client = authority("api");
+        client.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
+        assert!(!accepts(client, &key), "only for clients");
+        let mut expired = authority("api");
+        expired.not_after = rcgen::date_time_ymd(2001, 1, 1);
+        assert!(!accepts(expired, &key), "expired");
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! {"apiVersion": "gpustack-ha/v1", "kind": "Snapshot",
-//!  "cluster": {…}, "observedAt": "…",
+//!  "cluster": {…}, "observedAt": "…", "fieldsVersion": 1,
 //!  "read": [{"group": "", "resource": "nodes", "namespace": null}, …],
 //!  "notRead": [{"group": "policy", "resource": "poddisruptionbudgets", "namespace": null,
 //!               "reason": "forbidden", …}, …],
@@ -28,6 +28,9 @@ const API_VERSION: &str = "gpustack-ha/v1";
 /// `kind` of the document.
 const KIND: &str = "Snapshot";
 
+/// The version of the objects' fields that has `preStop` hooks, probe delays and readiness gates.
+const LIFECYCLE_FIELDS: u32 = 1;
+
 /// Returns whether a document is a snapshot.
 pub(super) fn is_snapshot(api_version: &str, kind: &str) -> bool {
     kind == KIND && api_version.split_once('/').is_some_and(|(group, _)| group == "gpustack-ha")
@@ -47,6 +50,10 @@ pub(crate) struct Frame {
     /// When the objects were read (RFC 3339), by the API server's clock; `null` if unknown.
     #[cfg_attr(test, schemars(with = "Option<String>", extend("format" = "date-time")))]
     observed_at: Option<Timestamp>,
+    /// Which fields the objects have. From 1 on, pods have their `preStop` hooks, probe delays and
+    /// readiness gates. If it is absent, no finding rests on those.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    fields_version: Option<u32>,
     /// The lists that were read completely. An object that belongs to one of them and is not in
     /// `items` does not exist.
     read: Vec<Part>,
@@ -210,6 +217,7 @@ impl Frame {
         snapshot.control_plane_endpoint = self.cluster.control_plane_endpoint;
         snapshot.node_groups = self.cluster.node_groups;
         snapshot.observed_at = self.observed_at;
+        snapshot.lacks_lifecycle_fields = self.fields_version < Some(LIFECYCLE_FIELDS);
         snapshot.objects.forget_computed_digests();
         for part in &self.read {
             if let Some(kind) = part.known_kind() {
@@ -247,6 +255,9 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{{\n  \"apiVersion\": \"{API_VERSION}\",\n  \"kind\": \"{KIND}\",")?;
     writeln!(out, "  \"cluster\": {},", escape_json(&serde_json::to_string(&cluster)?))?;
     writeln!(out, "  \"observedAt\": {},", serde_json::to_string(&snapshot.observed_at)?)?;
+    if !snapshot.lacks_lifecycle_fields {
+        writeln!(out, "  \"fieldsVersion\": {LIFECYCLE_FIELDS},")?;
+    }
     let mut list = ListWriter::begin("read", out)?;
     for part in read {
         list.write_item(&serde_json::to_string(&part)?)?;

@@ -187,8 +187,13 @@ impl PodStatus {
 
     /// Returns whether any container has been restarted.
     pub(crate) fn has_restarted(&self) -> bool {
-        let mut statuses = self.container_statuses.iter().chain(&self.init_container_statuses);
-        statuses.any(|status| status.restart_count > 0)
+        self.restart_count() > 0
+    }
+
+    /// Returns the highest restart count of its containers.
+    pub(crate) fn restart_count(&self) -> i64 {
+        let statuses = self.container_statuses.iter().chain(&self.init_container_statuses);
+        statuses.map(|status| status.restart_count).max().unwrap_or(0)
     }
 }
 

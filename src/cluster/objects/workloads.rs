@@ -38,6 +38,8 @@ slim! {
         selector: LabelSelector,
         template via DigestedTemplate: PodTemplate,
         strategy: Shared<DeploymentStrategy>,
+        /// How long a new pod must stay Ready before it counts as available.
+        min_ready_seconds: i64,
         /// Whether rollouts are paused.
         paused: bool,
     }

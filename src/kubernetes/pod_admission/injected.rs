@@ -7,9 +7,13 @@
 //! Tolerations are not copied, because they can be added to a running pod manually, and the
 //! replacement would not get those.
 
-use crate::cluster::objects::{Container, PodSpec, QuantityText, ResourceList};
+use crate::cluster::objects::{Container, Pod, PodSpec, QuantityText, ResourceList};
 use crate::cluster::shared::Shared;
+use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::quantity::Quantity;
+
+/// The name of the Vertical Pod Autoscaler's webhook.
+const VPA_WEBHOOK: &str = "vpa.k8s.io";
 
 /// Adds to the template the containers and scheduling constraints that only the pod has.
 pub(crate) fn add_injected_fields(template: &mut PodSpec, pod: &PodSpec) {
@@ -47,6 +51,36 @@ pub(crate) enum ResourceOrigin {
     Admission,
     /// The pod may have been resized or created from another template, so the larger value is used.
     Unsure,
+    /// The pod was resized in place, which its replacement does not inherit.
+    Resize,
+}
+
+impl ResourceOrigin {
+    /// Returns the origin for a pod that was created from the template. After generation 1, its
+    /// spec has changed (`pkg/registry/core/pod/strategy.go`).
+    pub(crate) fn of(snapshot: &Snapshot, pod: &Pod) -> Self {
+        match pod.metadata.generation {
+            1 => Self::Admission,
+            _ if was_resized(snapshot, pod) => Self::Resize,
+            _ => Self::Unsure,
+        }
+    }
+}
+
+/// Returns whether only a resize explains why a pod's resources differ from its template's. A
+/// finished resize leaves no condition, so it shows only if nothing else could have changed them.
+fn was_resized(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let is_resizing = pod
+        .status
+        .conditions
+        .iter()
+        .any(|it| matches!(it.kind.as_str(), "PodResizePending" | "PodResizeInProgress"));
+    // A vertical autoscaler resizes pods, and gives new ones the same size at admission.
+    let mut webhooks = snapshot.mutating_webhooks.loaded().iter().flat_map(|it| &it.webhooks);
+    let has_no_mutations = snapshot.mutating_webhooks.all().is_ok_and(<[_]>::is_empty)
+        && snapshot.mutating_policies.loaded().is_empty();
+    pod.metadata.generation > 1
+        && (has_no_mutations || is_resizing && !webhooks.any(|it| it.name == VPA_WEBHOOK))
 }
 
 /// Copies to a new pod the requests and limits that admission gave the pod it replaces. `spec` must
@@ -100,7 +134,11 @@ fn copy_amounts(
             Some(present) if amount(present) == amount(given) => false,
             Some(present) => {
                 template_sets(name)
-                    && (origin == ResourceOrigin::Admission || amount(given) > amount(present))
+                    && match origin {
+                        ResourceOrigin::Admission => true,
+                        ResourceOrigin::Unsure => amount(given) > amount(present),
+                        ResourceOrigin::Resize => false,
+                    }
             }
         };
         if changed {

@@ -13,17 +13,20 @@ mod self_admission;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::checks::risks::causes;
+use crate::checks::impact::conclusion::keep_worst_per_object;
+use crate::checks::impact::requests::RequestCheck;
+use crate::checks::risks::causes::{self, EventInfo};
+use crate::checks::risks::notes;
 use crate::checks::risks::text::{MANY_EVENTS, ONE_EVENT};
 use crate::checks::{object_ref, results, rollout, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{Audit, EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef, Verdict};
+use crate::document::finding::{Finding, ObjectRef, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::node_failure::NodeFailure;
-use crate::document::risk::{Cause, Risk};
+use crate::document::risk::{Cause, Risk, Risks};
 use crate::fixes::FixContext;
 
 use cells::{CellTable, Residents};
@@ -109,10 +112,17 @@ pub(crate) fn assess(
         let found = cures::find(&mut prover, &all, MANY_EVENTS);
         (risks, fixes) = (found.risks, fix_list::build(&prover, found.fixes));
         let in_scope = keys.iter().filter(|key| scope.contains(&workload_ref(key)));
-        let context = FixContext::new(snapshot, evaluator.install);
-        let notes = self_admission::risks(context, in_scope, &risks, &evaluator.options.kubectl);
+        let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
+        let mut notes = self_admission::risks(context, in_scope.clone(), &risks, &options.kubectl);
         findings.extend(notes.iter().filter_map(Risk::lead).cloned());
-        risks.extend(notes);
+        // The events have reported the findings above `info`.
+        let check = RequestCheck::new(snapshot);
+        let minor = in_scope.flat_map(|key| check.of_restart(key));
+        let mut minor = Vec::from_iter(minor.filter(|it| it.severity == Severity::Info));
+        keep_worst_per_object(&mut minor, &options.accept);
+        notes.extend(notes::risks(snapshot, EventInfo::new(EventKind::Rollout, &[]), &minor));
+        findings.extend(minor);
+        risks = Risks { counted: risks, notes }.into_merged();
     }
     findings.extend(unchecked.into_iter().flat_map(|(_, it)| it.findings));
     results::sort_findings(&mut findings);

@@ -66,6 +66,8 @@ pub(crate) struct Predicted {
     pub replicas: usize,
     pub before: usize,
     pub stalls: Frequency,
+    /// The port conflict of a new pod that certainly crash-loops, although the rollout may go on.
+    pub crash_loop: Option<Stall>,
     pub lowest: usize,
     /// The lowest count of the best run.
     pub lowest_at_best: usize,
@@ -93,6 +95,8 @@ pub(crate) struct Predicted {
 #[derive(Clone, Debug)]
 pub(crate) struct RunResult {
     pub stall: Option<Stall>,
+    /// The port conflict of a new pod that crash-loops, although the rollout may go on.
+    crash_loop: Option<Stall>,
     pub lowest: usize,
     /// The node of each Ready pod at the end, sorted.
     pub nodes: Vec<String>,
@@ -224,11 +228,15 @@ fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
     let worst = runs.iter().min_by_key(|run| {
         (run.stall.is_none(), run.nodes.len(), run.lowest, run.broken_spread.is_none())
     });
+    let stalls = Frequency::of(&runs, |run| run.stall.is_some());
     Some(Predicted {
         strategy: plan.strategy,
         replicas: plan.replicas,
         before,
-        stalls: Frequency::of(&runs, |run| run.stall.is_some()),
+        stalls,
+        crash_loop: runs[0].crash_loop.clone().filter(|_| {
+            stalls != Frequency::Always && runs.iter().all(|run| run.crash_loop.is_some())
+        }),
         lowest: *range(runs.iter().map(|run| run.lowest)).start(),
         lowest_at_best: *range(runs.iter().map(|run| run.lowest)).end(),
         goes_down: Frequency::of(&runs, |run| serves && run.lowest == 0),

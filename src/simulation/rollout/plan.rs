@@ -9,8 +9,10 @@ use crate::cluster::objects::{
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::tenants;
+use crate::kubernetes::pod_admission::injected::ResourceOrigin;
 use crate::kubernetes::pod_admission::{self, injected};
 use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::startup;
 use crate::kubernetes::surge;
 use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
@@ -139,6 +141,13 @@ impl Workload {
             Self::StatefulSet(it) => Some(stateful_set::desired_replicas(it)),
             Self::DaemonSet(_) => None,
         }
+    }
+
+    /// Returns whether a pod that crashes counts as available for a moment at each start
+    /// (`pkg/api/v1/pod/util.go`, IsPodAvailable). Only a Deployment's rollout goes on after that.
+    pub(crate) fn counts_crashing_pods(&self) -> bool {
+        matches!(self, Self::Deployment(it) if it.spec.min_ready_seconds == 0)
+            && startup::is_ready_once_started(&self.template().spec)
     }
 
     pub(crate) fn is_paused(&self) -> bool {
@@ -442,7 +451,12 @@ fn admitted_spec(
     unchanged.containers.retain(|new| {
         old.containers.iter().any(|old| old.name == new.name && old.resources == new.resources)
     });
-    injected::add_resources(&mut spec, &unchanged, &pod.spec, injected::ResourceOrigin::Unsure);
+    let origin = match ResourceOrigin::of(snapshot, pod) {
+        ResourceOrigin::Resize => ResourceOrigin::Resize,
+        // The pod may come from an older template.
+        ResourceOrigin::Admission | ResourceOrigin::Unsure => ResourceOrigin::Unsure,
+    };
+    injected::add_resources(&mut spec, &unchanged, &pod.spec, origin);
     spec
 }
 

@@ -12,7 +12,7 @@ use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 use super::controllers::Controller;
 use super::model::{self, GroupModel, PodModel, PodRequest, RolloutModel};
 use super::plan::REVISION_HASH;
-use super::{RunResult, Step, daemon_set};
+use super::{RunResult, Stall, Step, daemon_set};
 
 /// The time that the timeline gives a pod to stop. Few use their whole grace period.
 const STOP_SECONDS: u64 = 2;
@@ -103,6 +103,10 @@ pub(super) struct GroupRun<'a> {
     pub preempted: Vec<BTreeSet<(String, String)>>,
     /// For each rollout, a claim that one of its new pods and an old one both wrote to.
     shared_claims: Vec<Option<&'a str>>,
+    /// For each rollout, the port conflict of a new pod that had to wait in a crash loop.
+    crash_loops: Vec<Option<Stall>>,
+    /// Whether the controllers notice a crashing pod in the moment in which it is Ready.
+    notices_brief_readiness: bool,
     /// For each rollout, the nodes on which an old pod has left room that no new one has taken.
     pub vacated: Vec<Vec<NodeId>>,
     timelines: Vec<Vec<Step>>,
@@ -121,7 +125,7 @@ impl<'a> GroupRun<'a> {
             // The scheduler and the controllers retry with a backoff, so others may get ahead.
             let backs_off = seed > 0 && run.rng.u8(..4) == 0;
             run.settle(backs_off);
-            if !run.advance() && !backs_off {
+            if !run.advance() && !backs_off && !run.restart_crashing_pods() {
                 return run;
             }
         }
@@ -161,6 +165,8 @@ impl<'a> GroupRun<'a> {
             usage: model.quotas.iter().map(|(_, change)| change.clone()).collect(),
             preempted: vec![BTreeSet::new(); model.rollouts.len()],
             shared_claims: vec![None; model.rollouts.len()],
+            crash_loops: vec![None; model.rollouts.len()],
+            notices_brief_readiness: matches!(seed % SEEDS_PER_CYCLE, 2 | 3 | 5 | 6),
             vacated: vec![Vec::new(); model.rollouts.len()],
             timelines: model.rollouts.iter().map(first_step).collect(),
             generation: 0,
@@ -258,6 +264,32 @@ impl<'a> GroupRun<'a> {
             }
         }
         !events.is_empty()
+    }
+
+    /// Restarts the pods that crash-loop on a port. Without a probe, each is Ready for a moment, in
+    /// which its controller may delete an old pod. Returns whether a controller did something.
+    fn restart_crashing_pods(&mut self) -> bool {
+        for index in self.in_phase(Phase::Starting) {
+            let Some(rollout) = self.model.pods[index].rollout else { continue };
+            if !self.model.rollouts[rollout].plan.rollout.workload.counts_crashing_pods() {
+                continue;
+            }
+            let blocker = self.start_blocker(index, self.pods[index].node);
+            let Some(conflict @ Stall::HostPort { .. }) = blocker else { continue };
+            self.crash_loops[rollout].get_or_insert(conflict);
+            if self.notices_brief_readiness {
+                // The pod serves nothing, so it enters neither the timeline nor the endpoints.
+                self.pods[index].phase = Phase::Ready;
+                let acted = self.reconcile(rollout);
+                if self.pods[index].phase == Phase::Ready {
+                    self.pods[index].phase = Phase::Starting;
+                }
+                if acted {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
     /// Records a claim that a starting pod shares with an old pod which still runs on its node.
@@ -368,6 +400,7 @@ impl<'a> GroupRun<'a> {
         let timeline = &self.timelines[index];
         RunResult {
             stall,
+            crash_loop: self.crash_loops[index].clone(),
             lowest: timeline.iter().map(|step| step.ready).min().unwrap_or(0),
             nodes,
             outdated: self.outdated(index).count(),

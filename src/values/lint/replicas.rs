@@ -210,7 +210,7 @@ fn surge_port_collision(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let fault = fault
         .with_rendered("strategy RollingUpdate, which starts a new pod first")
         .with_consequence(
-            "it needs a port of the node that the old one has: the next upgrade never ends",
+            "it needs a port of the node that the old one has: it crash-loops, and the upgrade may stall",
         );
     Some(
         fault

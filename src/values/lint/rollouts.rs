@@ -113,7 +113,8 @@ fn broken_spread(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> 
 pub(super) fn stalls_on_host_port(replicas: i64, nodes: i64) -> bool {
     let spec =
         json!({"hostNetwork": true, "containers": [{"name": "main", "args": ["--port=29652"]}]});
-    simulate(&spec, replicas, nodes).is_some_and(|it| it.stalls == Frequency::Always)
+    simulate(&spec, replicas, nodes)
+        .is_some_and(|it| it.stalls == Frequency::Always || it.crash_loop.is_some())
 }
 
 /// Simulates the restart of a Deployment with the default strategy and one pod on each of the first

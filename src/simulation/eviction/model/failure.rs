@@ -242,7 +242,8 @@ impl<'a> Model<'a> {
 
     fn startup_of(&self, workload: &Workload<'a>) -> Option<DurationRange> {
         let lost = workload.members.iter().map(|member| self.candidates[*member].pod);
-        startup::estimate(lost.chain(workload.staying.iter().copied())).map(DurationRange::from)
+        startup::estimate(self.baseline.snapshot(), lost.chain(workload.staying.iter().copied()))
+            .map(DurationRange::from)
     }
 }
 

@@ -171,25 +171,21 @@ fn admission_evidence<'a>(
         Owner::StatefulSet(set) => {
             let revision = stateful_set::replacement_revision(snapshot, set, pod);
             if stateful_set::has_revision(set, revision, pod) {
-                return (pod, spec_origin(pod));
+                return (pod, ResourceOrigin::of(snapshot, pod));
             }
             let mut siblings = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
             let sibling = siblings.find(|other| {
                 other.metadata.controller() == pod.metadata.controller()
                     && stateful_set::has_revision(set, revision, other)
             });
-            sibling.map_or((pod, ResourceOrigin::Unsure), |sibling| (sibling, spec_origin(sibling)))
+            sibling.map_or((pod, ResourceOrigin::Unsure), |sibling| {
+                (sibling, ResourceOrigin::of(snapshot, sibling))
+            })
         }
         // The template of a ReplicaSet without a Deployment may have been edited in place.
         Owner::ReplicaSet { deployment: None, .. } => (pod, ResourceOrigin::Unsure),
-        _ => (pod, spec_origin(pod)),
+        _ => (pod, ResourceOrigin::of(snapshot, pod)),
     }
-}
-
-/// Returns whether the pod's spec is still as admitted. After generation 1 it has changed, or may
-/// have (`pkg/registry/core/pod/strategy.go`).
-fn spec_origin(pod: &Pod) -> ResourceOrigin {
-    if pod.metadata.generation == 1 { ResourceOrigin::Admission } else { ResourceOrigin::Unsure }
 }
 
 /// Returns the spec that the API server would store for the next pod of this pod's controller.

@@ -1,0 +1,24 @@
+//! Reports `probe-missing` and `pre-stop-missing` for the evicted pods behind Services.
+
+use std::collections::BTreeMap;
+
+use crate::checks::impact::requests::RequestCheck;
+use crate::document::finding::Finding;
+
+use super::{CheckContext, DrainCheck};
+
+pub(super) const CHECKS: &[DrainCheck] = &[check_failed_requests];
+
+fn check_failed_requests(context: &CheckContext<'_>) -> Vec<Finding> {
+    let model = &context.trace.model;
+    let serving = model.plain_services.iter().flat_map(|id| &model.backends[*id].candidates);
+    let evicted =
+        serving.filter(|id| context.may_be_removed(**id)).map(|id| &model.candidates[*id]);
+    let by_workload = BTreeMap::from_iter(evicted.filter_map(|it| Some((it.workload?, it))));
+    let check = RequestCheck::new(context.snapshot);
+    let findings = by_workload.into_iter().flat_map(|(workload, candidate)| {
+        let own = check.of_replacement(&model.workloads[workload].key, candidate.pod);
+        own.into_iter().map(|it| it.on_node(model.node_of(candidate)))
+    });
+    findings.collect()
+}

@@ -1,0 +1,30 @@
+//! Words the findings about requests that fail while pods are replaced.
+
+use super::codes::Code;
+use super::finding::Finding;
+use super::phrasing::{abbreviated_sentence_list, singular_or_plural};
+
+pub(crate) const CODES: [Code; 2] = [Code::ProbeMissing, Code::PreStopMissing];
+
+/// Describes findings of one of these codes in one clause. Returns `None` if there are none.
+pub(crate) fn describe(findings: &[&Finding]) -> Option<String> {
+    let lack = match findings.first()?.code {
+        Code::ProbeMissing => "no readiness probe, so requests may fail until a new pod listens",
+        _ => "no preStop hook, so a few requests may fail when a pod stops",
+    };
+    describe_lack(findings, lack)
+}
+
+/// Says that the workloads of some findings have `lack`. Returns `None` if there are none.
+pub(crate) fn describe_lack(findings: &[&Finding], lack: &str) -> Option<String> {
+    let names = Vec::from_iter(findings.iter().map(|it| it.object.name.clone()));
+    let has = singular_or_plural(names.len(), "has", "have");
+    (!names.is_empty()).then(|| format!("{} {has} {lack}", abbreviated_sentence_list(&names, 2)))
+}
+
+/// Returns one clause for each code, about the findings that a short answer shows.
+pub(crate) fn summarize<'a>(findings: impl Iterator<Item = &'a Finding> + Clone) -> Vec<String> {
+    let shown = findings.filter(|it| !it.is_minor && !it.accepted);
+    let of_code = |code: &Code| Vec::from_iter(shown.clone().filter(|it| it.code == *code));
+    CODES.iter().filter_map(|code| describe(&of_code(code))).collect()
+}
