@@ -173,7 +173,7 @@ fn describe_outage_end(context: &FailureContext<'_>, row: &WorkloadRecovery) -> 
 fn is_ready_once_running(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
     let controllers = row.id.into_iter().flat_map(|id| context.model.controllers_of(id));
     controllers.filter_map(|controller| controller.template).all(|template| {
-        template.spec.init_containers.is_empty() && startup::is_ready_once_started(&template.spec)
+        template.spec.init_containers.is_empty() && startup::is_ready_once_started(template.spec)
     })
 }
 
