@@ -105,6 +105,13 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - httproutes
+  - grpcroutes
+  verbs:
+  - list
+- apiGroups:
   - karpenter.sh
   resources:
   - nodeclaims
@@ -115,6 +122,12 @@ rules:
   - longhorn.io
   resources:
   - replicas
+  verbs:
+  - list
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - ingresses
   verbs:
   - list
 - apiGroups:

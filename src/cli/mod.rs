@@ -20,7 +20,6 @@ use crate::commands::common::failure::Failure;
 use crate::commands::{
     ReadOnlySubcommand, drain, explain, failover_drill, mcp, snapshot, values, version,
 };
-use crate::document::kubectl::CommandBuilder;
 
 /// `kubectl gpustack-ha`.
 #[derive(Debug, Parser)]
@@ -83,9 +82,7 @@ impl Cli {
             Command::Completion(args) => completion::run(args.what),
             Command::Version(args) => version::run(args, connection).await,
         };
-        result.map_err(|failure| {
-            failure.with_connection_flags(&CommandBuilder::new(connection.to_shell_args()))
-        })
+        result.map_err(|failure| failure.with_connection_flags(&connection.to_shell_args()))
     }
 }
 

@@ -188,16 +188,27 @@ impl fmt::Display for NotValidated {
 /// Why the API server or Helm rejects an object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rejection {
-    /// The reason. It starts with the object's name.
-    pub why: String,
+    /// The rejected object, such as "Deployment web".
+    pub subject: String,
+    /// The rest of the sentence, such as "is invalid: …". It may quote values of the user.
+    pub problem: String,
     pub cause: RejectionCause,
     /// The condition under which the object is accepted after all, as a clause.
     pub unless: Option<String>,
 }
 
 impl Rejection {
-    pub(crate) fn new(cause: RejectionCause, why: impl Into<String>) -> Self {
-        Self { why: why.into(), cause, unless: None }
+    pub(crate) fn new(
+        cause: RejectionCause,
+        subject: impl fmt::Display,
+        problem: impl Into<String>,
+    ) -> Self {
+        Self { subject: subject.to_string(), problem: problem.into(), cause, unless: None }
+    }
+
+    /// Returns the reason as a sentence without a period.
+    pub(crate) fn why(&self) -> String {
+        format!("{} {}", self.subject, self.problem)
     }
 
     pub(crate) fn unless(self, condition: impl Into<String>) -> Self {
@@ -253,6 +264,6 @@ impl RejectionCause {
 
 impl From<Rejection> for String {
     fn from(rejection: Rejection) -> Self {
-        rejection.why
+        rejection.why()
     }
 }

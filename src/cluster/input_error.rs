@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::text::width;
 
+use super::hint::Hint;
 use super::position::Position;
 
 /// Maximum number of characters shown from untrusted text.
@@ -24,7 +25,7 @@ pub struct InputError {
     pub message: String,
     /// The sanitized source line at `position`, and the 0-based display column of the error in it.
     pub excerpt: Option<Box<(String, u32)>>,
-    hint: Option<String>,
+    hint: Option<Hint>,
 }
 
 impl InputError {
@@ -40,11 +41,11 @@ impl InputError {
     }
 
     /// Returns advice on how to fix the error.
-    pub fn hint(&self) -> Option<String> {
+    pub fn hint(&self) -> Option<Hint> {
         self.hint.clone()
     }
 
-    pub(super) fn with_hint(mut self, hint: impl Into<String>) -> Self {
+    pub(super) fn with_hint(mut self, hint: impl Into<Hint>) -> Self {
         self.hint.get_or_insert(hint.into());
         self
     }

@@ -69,6 +69,9 @@ macro_rules! kind_table {
             NodePool => node_pools: NodePool, ("karpenter.sh", "v1", "nodepools", "NodePool", false);
             /// A copy of a Longhorn volume.
             LonghornReplica => longhorn_replicas: LonghornReplica, ("longhorn.io", "v1beta2", "replicas", "Replica", true);
+            Ingress => ingresses: Ingress, ("networking.k8s.io", "v1", "ingresses", "Ingress", true);
+            HttpRoute => http_routes: GatewayRoute, ("gateway.networking.k8s.io", "v1", "httproutes", "HTTPRoute", true);
+            GrpcRoute => grpc_routes: GatewayRoute, ("gateway.networking.k8s.io", "v1", "grpcroutes", "GRPCRoute", true);
         }
     };
 }
@@ -115,7 +118,12 @@ impl Kind {
             .find(|candidate| candidate.info().kind == kind && candidate.info().group == group)
     }
 
-    /// Returns whether a supported API server may not serve this kind.
+    /// Returns the kinds whose changes are simulated.
+    pub(crate) fn simulated() -> impl Iterator<Item = Self> {
+        Self::ALL.iter().copied().filter(|kind| !kind.is_route())
+    }
+
+    /// Returns whether a supported API server may not serve this kind, or an answer can do without it.
     ///
     /// Suggested capture commands omit such kinds, because `kubectl get` fails entirely on one
     /// unknown resource. Their absence from files therefore proves nothing, even with `--complete`.
@@ -123,6 +131,13 @@ impl Kind {
         self.info().group == "resource.k8s.io"
             || matches!(self, Self::MutatingAdmissionPolicy | Self::MutatingAdmissionPolicyBinding)
             || self.is_custom_resource()
+            || self.is_route()
+    }
+
+    /// Returns whether the kind leads outside clients to a Service. No verdict depends on these
+    /// kinds, and changes to them are not simulated.
+    pub fn is_route(self) -> bool {
+        matches!(self, Self::Ingress | Self::HttpRoute | Self::GrpcRoute)
     }
 
     /// Returns whether an add-on defines the kind. Such kinds are listed only if the cluster shows
@@ -135,6 +150,8 @@ impl Kind {
                 | Self::Machine
                 | Self::NodePool
                 | Self::LonghornReplica
+                | Self::HttpRoute
+                | Self::GrpcRoute
         )
     }
 

@@ -12,10 +12,10 @@ use super::filter_cache::FilterCache;
 use super::kinds::Kind;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
-    DeviceClass, EndpointSlice, EtcdMember, HorizontalPodAutoscaler, Job, Lease, LimitRange,
-    LonghornReplica, Machine, Meta, Namespace, Node, NodeClaim, NodePool, PersistentVolume,
-    PersistentVolumeClaim, Pod, PodDisruptionBudget, PriorityClass, ReplicaSet, ResourceClaim,
-    ResourceQuota, RuntimeClass, Service, ServiceAccount, StatefulSet, StorageClass,
+    DeviceClass, EndpointSlice, EtcdMember, GatewayRoute, HorizontalPodAutoscaler, Ingress, Job,
+    Lease, LimitRange, LonghornReplica, Machine, Meta, Namespace, Node, NodeClaim, NodePool,
+    PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, PriorityClass, ReplicaSet,
+    ResourceClaim, ResourceQuota, RuntimeClass, Service, ServiceAccount, StatefulSet, StorageClass,
     ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, VolumeAttachment,
     WebhookConfiguration,
 };
@@ -53,7 +53,9 @@ objects!(
     DeviceClass,
     EndpointSlice,
     EtcdMember,
+    GatewayRoute,
     HorizontalPodAutoscaler,
+    Ingress,
     Job,
     Lease,
     LimitRange,

@@ -17,6 +17,7 @@ mod coverage;
 pub(crate) mod dry_run_results;
 pub mod files;
 mod filter_cache;
+pub mod hint;
 pub(crate) mod ids;
 pub(crate) mod input_error;
 pub mod kinds;

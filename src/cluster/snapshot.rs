@@ -151,8 +151,9 @@ impl Snapshot {
     /// Returns whether any list request was forbidden.
     pub(crate) fn has_forbidden_lists(&self) -> bool {
         // Older roles lack these kinds, and an assumption replaces them.
-        let kinds =
-            Kind::ALL.iter().filter(|kind| !matches!(kind, Kind::NodePool | Kind::LonghornReplica));
+        let kinds = Kind::ALL.iter().filter(|kind| {
+            !matches!(kind, Kind::NodePool | Kind::LonghornReplica) && !kind.is_route()
+        });
         let outcomes = kinds.flat_map(|kind| self.objects.coverage(*kind));
         let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());
         missing.any(|missing| missing.reason == NotReadReason::Forbidden)

@@ -8,6 +8,7 @@ use clap::Args;
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
+use crate::cluster::hint::Hint;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotReadReason, Scope, Snapshot, SnapshotSource};
 use crate::document::kubectl::CommandBuilder;
@@ -68,10 +69,8 @@ pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Re
         .iter()
         .all(|kind| !snapshot.objects.coverage(*kind).any(|(_, outcome)| outcome.is_ok()))
     {
-        return Err(Failure::unreadable(
-            "nothing could be read",
-            Some("see what you may read: kubectl auth can-i --list".to_owned()),
-        ));
+        let hint = Hint::from("see what you may read: ").kubectl("auth can-i --list");
+        return Err(Failure::unreadable("nothing could be read", None).with_hint(hint));
     }
     match &args.output_file {
         None => match files::write(&snapshot, &mut BufWriter::new(io::stdout().lock())) {

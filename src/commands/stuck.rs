@@ -6,7 +6,7 @@ use clap::Args;
 
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::files;
+use crate::cluster::hint::Hint;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
@@ -67,8 +67,8 @@ impl ReadOnlyCommand for StuckArgs {
         request: &ViewOptions,
     ) -> Result<(StuckNodes, Verdict), Failure> {
         snapshot.nodes.all().map_err(|missing| {
-            let hint = files::CAPTURE_HINT.to_owned();
-            Failure::unreadable(format!("cannot tell who is drained: {missing}"), Some(hint))
+            Failure::unreadable(format!("cannot tell who is drained: {missing}"), None)
+                .with_hint(Hint::capture_cluster())
         })?;
         let _progress = ProgressLine::new("simulating the drains", Instant::now());
         let document = stuck::assess(snapshot, installations, request, |drain, request| {

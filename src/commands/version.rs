@@ -107,7 +107,7 @@ pub async fn run(args: &VersionArgs, connection: &ConnectionFlags) -> Result<u8,
         Some(mut failure) => {
             let hint = "--client asks no cluster";
             failure.hint =
-                Some(failure.hint.map_or(hint.to_owned(), |first| format!("{first}; {hint}")));
+                Some(failure.hint.map_or(hint.into(), |first| first.text(format!("; {hint}"))));
             Err(failure)
         }
     }

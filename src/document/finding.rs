@@ -129,7 +129,7 @@ pub enum RemedyTiming {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Remedy {
-    /// What to do, in words, without final punctuation.
+    /// The advice, as a clause without final punctuation.
     pub text: String,
     /// A command to paste, which reaches the same cluster.
     #[cfg_attr(test, schemars(with = "Option<String>"))]

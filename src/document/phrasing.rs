@@ -159,3 +159,16 @@ pub(crate) fn format_minutes(minutes: u64) -> String {
         minutes => format!("{minutes} min"),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn joined_clauses_have_no_final_period() {
+        let clauses = ["drain n1", "web is down", "the rest stays"].map(str::to_owned);
+        assert_eq!(join_clauses(&clauses), "drain n1. web is down. The rest stays");
+        assert_eq!(join_clauses(&clauses[..1]), "drain n1");
+        assert_eq!(join_clauses(&[]), "");
+    }
+}

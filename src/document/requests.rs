@@ -28,3 +28,33 @@ pub(crate) fn summarize<'a>(findings: impl Iterator<Item = &'a Finding> + Clone)
     let of_code = |code: &Code| Vec::from_iter(shown.clone().filter(|it| it.code == *code));
     CODES.iter().filter_map(|code| describe(&of_code(code))).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::{new_finding, object_ref};
+    use crate::document::finding::{Certainty, Severity};
+
+    fn finding(code: Code, name: &str) -> Finding {
+        let object = object_ref("Deployment", "app", name);
+        new_finding(code, Severity::Info, Certainty::Possible, object, "")
+    }
+
+    #[test]
+    fn a_summary_has_one_clause_per_code_and_omits_minor_findings() {
+        let findings = [
+            finding(Code::PreStopMissing, "front"),
+            Finding { is_minor: true, ..finding(Code::PreStopMissing, "inner") },
+            finding(Code::ProbeMissing, "shop"),
+            finding(Code::ProbeMissing, "web"),
+        ];
+        assert_eq!(
+            summarize(findings.iter()),
+            [
+                "shop and web have no readiness probe, so requests may fail until a new pod listens",
+                "front has no preStop hook, so a few requests may fail when a pod stops"
+            ]
+        );
+        assert!(summarize(findings[1..2].iter()).is_empty());
+    }
+}

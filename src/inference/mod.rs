@@ -17,10 +17,11 @@ use std::collections::BTreeSet;
 use crate::catalog::providers;
 use crate::cluster::config_maps::AUTOSCALER_STATUS;
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::Service;
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
 use crate::gpustack::extensions;
-use crate::kubernetes::autoscaling;
+use crate::kubernetes::{autoscaling, routes};
 
 /// Kinds that decide whether a new pod is admitted and how its spec is changed.
 const ADMISSION_KINDS: &[Kind] = &[
@@ -107,7 +108,9 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
     let hidden_autoscaler = snapshot.node_groups.is_none()
         && autoscaling::may_hide_autoscaler(snapshot)
         && autoscaling::detect_cluster_autoscaler(snapshot).is_none();
+    let routes = unread_routes(snapshot);
     let assumptions = [
+        (!routes.is_empty(), "no Service is behind an Ingress or a gateway", routes.join(", ")),
         (
             snapshot.node_pools.all().is_err() && autoscaling::detect_karpenter(snapshot).is_some(),
             "Karpenter may add any node",
@@ -128,6 +131,17 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
         let (what, why) = (what.to_owned(), format!("not read: {unread}"));
         snapshot.assumptions.push(Assumption { what, why, basis: AssumptionBasis::Unread });
     }
+}
+
+/// Returns the route kinds that were forbidden, or that are missing although a Service could be an
+/// ingress controller's.
+fn unread_routes(snapshot: &Snapshot) -> Vec<String> {
+    let has_entry = snapshot.services.loaded().iter().any(Service::is_external);
+    let unread = routes::served_kinds(snapshot).filter(|kind| {
+        permanent_read_failure(snapshot, *kind)
+            .is_some_and(|missing| has_entry || missing.reason == NotReadReason::Forbidden)
+    });
+    unread.filter(|_| !snapshot.lacks_lifecycle_fields).map(Kind::resource).collect()
 }
 
 /// Returns those of `kinds` that were not read, and that a retry would not read either.

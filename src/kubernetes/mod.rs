@@ -36,6 +36,7 @@ pub(crate) mod pod_admission;
 pub(crate) mod preemption;
 pub mod quantity;
 pub(crate) mod readiness;
+pub(crate) mod routes;
 pub(crate) mod runnability;
 pub mod scheduling;
 pub mod selectors;

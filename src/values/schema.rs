@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 
 use KeyType::{
     Any, Bool, Choice, Ignored, IntOrPercent, Integer, Labels, MapList, Misspelled, Object,
-    Section, StringList,
+    Replaced, Section, StringList,
 };
 
 /// The type of value that a key accepts, or the reason why the key is ignored.
@@ -40,6 +40,8 @@ pub enum KeyType {
     Misspelled(&'static str),
     /// An ignored key that has no equivalent, with advice on what to do instead.
     Ignored(&'static str),
+    /// An ignored key, with the keys that have its effect and the rest of that sentence.
+    Replaced(&'static [&'static str], &'static str),
 }
 
 /// The type of every key that the linter checks, by dotted path. The first entry is the root map.
@@ -84,7 +86,10 @@ pub const KEYS: &[(&str, KeyType)] = &[
     ("gc", Misspelled("node-feature-discovery.gc")),
     (
         "controller",
-        Ignored("each CSI driver has its own: csi-driver-nfs.controller, csi-driver-s3.controller"),
+        Replaced(
+            &["csi-driver-nfs.controller", "csi-driver-s3.controller"],
+            "configure the CSI controllers",
+        ),
     ),
     (
         "gpustack-operator",
@@ -169,7 +174,7 @@ pub const KEYS: &[(&str, KeyType)] = &[
     ("kueue.controllerManager.topologySpreadConstraints", MapList),
     (
         "kueue.controllerManager.affinity",
-        Ignored("kueue.controllerManager.topologySpreadConstraints places its pods"),
+        Replaced(&["kueue.controllerManager.topologySpreadConstraints"], "places its pods"),
     ),
     ("kueue.controllerManager.tolerations", MapList),
     ("kueue.controllerManager.nodeSelector", Labels),
@@ -239,7 +244,10 @@ pub const KEYS: &[(&str, KeyType)] = &[
     ("node-feature-discovery.master.affinity", Object),
     (
         "node-feature-discovery.master.topologySpreadConstraints",
-        Ignored("node-feature-discovery.master.affinity spreads its pods, with a podAntiAffinity"),
+        Replaced(
+            &["node-feature-discovery.master.affinity"],
+            "spreads its pods, with a podAntiAffinity",
+        ),
     ),
     ("node-feature-discovery.master.tolerations", MapList),
     ("node-feature-discovery.master.nodeSelector", Labels),
@@ -390,9 +398,9 @@ pub const KEYS: &[(&str, KeyType)] = &[
     ("csi-driver-s3.controller.strategyType", Choice(STRATEGIES)),
     (
         "csi-driver-s3.controller.topologySpreadConstraints",
-        Ignored(
-            "csi-driver-s3.controller.affinity spreads its pods, with a podAntiAffinity next to a \
-                nodeAffinity",
+        Replaced(
+            &["csi-driver-s3.controller.affinity"],
+            "spreads its pods, with a podAntiAffinity next to a nodeAffinity",
         ),
     ),
     ("csi-driver-s3.controller.affinity", Object),
@@ -483,14 +491,14 @@ pub fn key_type(path: &str) -> Option<KeyType> {
 
 /// Returns whether the chart reads the key at `path`.
 pub(crate) fn is_read(path: &str) -> bool {
-    !matches!(key_type(path), None | Some(Misspelled(_) | Ignored(_)))
+    !matches!(key_type(path), None | Some(Misspelled(_) | Ignored(_) | Replaced(..)))
 }
 
 /// Returns the names of the keys that the chart reads in the map at `path`.
 pub(crate) fn child_keys(path: &str) -> Vec<&'static str> {
     let mut keys: Vec<&str> = KEYS
         .iter()
-        .filter(|(_, kind)| !matches!(kind, Misspelled(_) | Ignored(_)))
+        .filter(|(_, kind)| !matches!(kind, Misspelled(_) | Ignored(_) | Replaced(..)))
         .filter_map(|(known, _)| match known.rsplit_once('.') {
             Some((parent, key)) => (parent == path).then_some(key),
             None => (path.is_empty() && !known.is_empty()).then_some(*known),
@@ -521,7 +529,7 @@ mod tests {
                 let known = super::key_type(intended)
                     .or_else(|| super::key_type(intended.rsplit_once('.')?.0));
                 assert!(
-                    !matches!(known, None | Some(Misspelled(_) | Ignored(_))),
+                    !matches!(known, None | Some(Misspelled(_) | Ignored(_) | Replaced(..))),
                     "{path} means {intended}"
                 );
             }
@@ -543,7 +551,13 @@ mod tests {
                 info.health_port_key,
             ];
             for key in keys.into_iter().flatten() {
-                assert!(!matches!(key_type(key), None | Some(Misspelled(_) | Ignored(_))), "{key}");
+                assert!(
+                    !matches!(
+                        key_type(key),
+                        None | Some(Misspelled(_) | Ignored(_) | Replaced(..))
+                    ),
+                    "{key}"
+                );
             }
         }
     }

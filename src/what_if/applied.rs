@@ -104,10 +104,9 @@ impl Manifests {
 
     /// Names a rejected object, and removes the values of its release from the reason.
     fn masked(&self, object: &Value, mut rejection: Rejection) -> (WorkloadKey, Rejection) {
-        let key = key_of(object);
         for release in &self.releases {
-            rejection.why = release.mask(&key, &rejection.why);
+            rejection.problem = release.mask(&rejection.problem);
         }
-        (key, rejection)
+        (key_of(object), rejection)
     }
 }

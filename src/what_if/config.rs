@@ -17,7 +17,7 @@ const MAX_BYTES: usize = 1 << 20;
 /// Rejects an invalid Secret or ConfigMap. `previous` is the manifest of the existing object.
 pub(super) fn check(object: &Value, previous: Option<&Value>) -> Result<(), Rejection> {
     let id = ObjectId::of(object);
-    let reject = |cause, why: &str| Err(Rejection::new(cause, format!("{id} is invalid: {why}")));
+    let reject = |cause, why: &str| Err(Rejection::new(cause, &id, format!("is invalid: {why}")));
     let content = entries(object);
     if let Some(previous) = previous {
         if secret_type(previous) != secret_type(object) {

@@ -89,8 +89,8 @@ impl Manifests {
             }
             (_, "Secret" | "ConfigMap") if id.group.is_empty() => config::check(object, previous)?,
             _ if previous.is_some_and(|it| it["roleRef"]["name"] != object["roleRef"]["name"]) => {
-                let why = format!("{id} is invalid: roleRef is immutable");
-                return Err(Rejection::new(RejectionCause::Immutable, why));
+                let why = "is invalid: roleRef is immutable";
+                return Err(Rejection::new(RejectionCause::Immutable, &id, why));
             }
             _ => {}
         }
@@ -102,8 +102,8 @@ impl Manifests {
         self.lifecycle(object).filter(|it| !it.is_recreated && object["kind"] == "Job")?;
         let id = ObjectId::of(object);
         let mut conditions = snapshot.jobs.find(&id.namespace, &id.name)?.status.conditions.iter();
-        let why = format!("{id} is a hook that failed before, and does not run again");
+        let why = "is a hook that failed before, and does not run again";
         let has_failed = conditions.any(|it| it.kind == "Failed" && it.status == "True");
-        has_failed.then(|| Rejection::new(RejectionCause::LeftoverHook, why))
+        has_failed.then(|| Rejection::new(RejectionCause::LeftoverHook, &id, why))
     }
 }

@@ -175,7 +175,9 @@ impl Manifests {
                 all.hooks.push(placed(document, namespace));
             } else if version.is_empty() {
                 return Err(format!("a {kind_name} has no apiVersion"));
-            } else if let Some(kind) = Kind::from_type_meta(version, kind_name) {
+            } else if let Some(kind) =
+                Kind::from_type_meta(version, kind_name).filter(|it| !it.is_route())
+            {
                 let edit = resolve_name_and_namespace(kind, document, namespace)?;
                 if !has_namespace && merge::describes_whole_workload(&edit) {
                     all.without_namespace.push(edit.workload_key());

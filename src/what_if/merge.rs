@@ -75,8 +75,8 @@ pub(super) fn check_helm_apply(
         if let Some(field) = field.filter(|_| !release.is_some_and(|it| it.options.force_conflicts))
         {
             let field = field.trim_start_matches('.');
-            let why = format!("{name} has a conflict with \"{manager}\" in {field}");
-            return Err(Rejection::new(RejectionCause::Conflict, why));
+            let why = format!("has a conflict with \"{manager}\" in {field}");
+            return Err(Rejection::new(RejectionCause::Conflict, name, why));
         }
     }
     let strategy = &manifest["spec"]["strategy"];
@@ -86,8 +86,8 @@ pub(super) fn check_helm_apply(
         && live["spec"]["strategy"]["rollingUpdate"].is_object()
         && !managers.creator_owns_rolling_update()
     {
-        let why = format!("{name} is invalid: rollingUpdate stays set, which Recreate forbids");
-        return Err(Rejection::new(RejectionCause::LeftoverRollingUpdate, why));
+        let why = "is invalid: rollingUpdate stays set, which Recreate forbids";
+        return Err(Rejection::new(RejectionCause::LeftoverRollingUpdate, name, why));
     }
     Ok(())
 }

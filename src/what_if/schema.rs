@@ -50,7 +50,7 @@ pub(super) fn check(manifest: &Value, strictness: Strictness) -> Result<(), Reje
         }),
     };
     problem.map_or(Ok(()), |why| {
-        Err(Rejection::new(RejectionCause::Schema, format!("{id} does not fit its schema: {why}")))
+        Err(Rejection::new(RejectionCause::Schema, &id, format!("does not fit its schema: {why}")))
     })
 }
 
@@ -140,8 +140,8 @@ mod tests {
     fn problem(container: &Value, strictness: Strictness) -> Option<String> {
         let manifest = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
             "spec": {"replicas": 2.0, "template": {"spec": {"containers": [container]}}}});
-        let why = check(&manifest, strictness).err()?.why;
-        Some(why.trim_start_matches("Deployment web does not fit its schema: ").to_owned())
+        let why = check(&manifest, strictness).err()?.problem;
+        Some(why.trim_start_matches("does not fit its schema: ").to_owned())
     }
 
     #[test]

@@ -92,20 +92,20 @@ pub(super) fn admit_all(
 }
 
 fn invalid(edit: &ObjectEdit, why: &str) -> Rejection {
-    let why = format!("{} {} is invalid: {why}", edit.kind.info().kind, edit.name);
-    Rejection::new(RejectionCause::Invalid, why)
+    let subject = format!("{} {}", edit.kind.info().kind, edit.name);
+    Rejection::new(RejectionCause::Invalid, subject, format!("is invalid: {why}"))
 }
 
 pub(super) fn leftover_hook(id: &ObjectId) -> Rejection {
-    let why = format!("{id} already exists, and this hook's delete policy leaves it in place");
-    Rejection::new(RejectionCause::LeftoverHook, why)
+    let why = "already exists, and this hook's delete policy leaves it in place";
+    Rejection::new(RejectionCause::LeftoverHook, id, why)
 }
 
 pub(super) fn unknown_kind(object: &Value) -> Rejection {
     let [kind, version] = ["kind", "apiVersion"].map(|it| str_or_empty(&object[it]));
     let name = str_or_empty(&object["metadata"]["name"]);
-    let why = format!("{name} is a {kind} of {version}, which the cluster does not serve");
-    Rejection::new(RejectionCause::UnknownKind, why)
+    let why = format!("is a {kind} of {version}, which the cluster does not serve");
+    Rejection::new(RejectionCause::UnknownKind, name, why)
 }
 
 /// Checks the fields of a workload's manifest that snapshots drop.

@@ -11,6 +11,13 @@ run:
     on: [n1, n2]
     spec: {hostNetwork: true, nodeSelector: {pool: storage}, containers: [{name: main, args: ["--http-endpoint=localhost:29653"]}]}
     object: {spec: {minReadySeconds: 10}}
+  loop/holder:
+    on: [n4]
+    spec: {hostNetwork: true, containers: [{name: main, args: ["--http-endpoint=localhost:29654"]}]}
+  loop/crasher:
+    on: [n4]
+    spec: {hostNetwork: true, containers: [{name: main, args: ["--http-endpoint=localhost:29654"]}]}
+    pod: {status: {containerStatuses: [{name: main, ready: true, restartCount: 3, state: {running: {}}}]}}
   app/grown:
     on: [n3]
     requests: {cpu: 100m}
@@ -32,6 +39,11 @@ cases:
     findings: [rollout-stalls: unsafe]
     absent: [host-port-collision]
     document: {/rollouts/0/lowest: 2}
+  a crash loop is shown while its pod is Ready:
+    ask: [placement, -n, loop]
+    verdict: at-risk
+    exit: 0
+    shows: [port 29654 is taken by holder]
   the replacement of a resized pod has the size of its template:
     ask: [n3]
     outcome: finishes

@@ -1,5 +1,5 @@
 # Requests that fail although a Service keeps a Ready pod.
-nodes: [n1, n2, n3, n4, n5, spare]
+nodes: [n1, n2, n3, n4, n5, n6, spare]
 nodeFields:
   n3: {allocatable: {nvidia.com/gpu: "2"}}
   spare: {allocatable: {nvidia.com/gpu: "4"}}
@@ -19,6 +19,14 @@ run:
     on: [n4, spare]
     spec: {containers: [{name: main, readinessProbe: {tcpSocket: {port: 80}}}]}
     service: {type: LoadBalancer, ports: [{port: 80}]}
+  routed/site:
+    on: [n6, spare]
+    spec: {containers: [{name: main, readinessProbe: {tcpSocket: {port: 80}}}]}
+    service: {ports: [{port: 80}]}
+  routed/rpc:
+    on: [n6, spare]
+    spec: {containers: [{name: main, readinessProbe: {tcpSocket: {port: 80}}}]}
+    service: {ports: [{port: 80}]}
   slow/java:
     on: [n3, spare]
     spec: {containers: [{name: main, livenessProbe: {initialDelaySeconds: 60, tcpSocket: {port: 80}}}]}
@@ -62,6 +70,23 @@ cases:
     exit: 0
     findings: [pre-stop-missing: info]
     shows: ["front has no preStop hook"]
+  no hook behind an Ingress:
+    {ask: [rollout-preflight, deployment/site, -n, routed], verdict: safe, exit: 0, findings: [pre-stop-missing: info], shows: ["site has no preStop hook"]}
+  no hook behind a gateway route of another namespace:
+    {ask: [rollout-preflight, deployment/rpc, -n, routed], verdict: safe, exit: 0, shows: ["rpc has no preStop hook"]}
+  unread Ingresses are assumed:
+    ask: [rollout-preflight, deployment/site, -n, routed]
+    without: [Ingress]
+    verdict: safe
+    exit: 0
+    assumed: [ingresses]
+    hides: [preStop]
+  a slow starter is at risk if Services were not read:
+    ask: [rollout-preflight, deployment/java, -n, slow]
+    without: [Service]
+    verdict: at-risk
+    exit: 1
+    findings: [probe-missing: at-risk]
   slow starters are at risk:
     ask: [rollout-preflight, -A]
     verdict: at-risk
@@ -94,3 +119,15 @@ cases:
     exit: 0
     findings: [failure-calls-time-out: info]
     shows: ["share of the requests to 2 Services fails"]
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: entry, namespace: routed}
+spec: {rules: [{http: {paths: [{path: /, backend: {service: {name: site, port: {number: 80}}}}]}}]}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: GRPCRoute
+metadata: {name: entry, namespace: edge}
+spec:
+  rules:
+    - backendRefs: [{name: rpc, namespace: routed, port: 80}, {kind: Bucket, name: inner, namespace: app}]

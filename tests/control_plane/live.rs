@@ -81,7 +81,12 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
 /// Returns a problem unless the kinds that the role lacks are only assumed.
 fn check_released_role(line: &str, answer: &Value) -> Option<String> {
     let assumed = answer["assumed"].to_string();
-    let unread = ["nodepools.karpenter.sh", "replicas.longhorn.io", "cluster-autoscaler-status"];
+    let unread = [
+        "nodepools.karpenter.sh",
+        "replicas.longhorn.io",
+        "ingresses",
+        "cluster-autoscaler-status",
+    ];
     let is_answered = !answer.to_string().contains(r#""affectsVerdict":true"#);
     (!is_answered || !unread.iter().all(|kind| assumed.contains(kind)))
         .then(|| format!("{line} with the released role: {answer:#}"))

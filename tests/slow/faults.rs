@@ -393,6 +393,8 @@ fn explain_rbac_matches_the_listed_resources() {
         ("karpenter.sh", "nodepools"),
         ("longhorn.io", "replicas"),
         ("cluster.x-k8s.io", "machines"),
+        ("gateway.networking.k8s.io", "httproutes"),
+        ("gateway.networking.k8s.io", "grpcroutes"),
     ] {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }

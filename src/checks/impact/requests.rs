@@ -16,8 +16,8 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::{accelerators, models};
 use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
-use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::kubernetes::{routes, startup};
 
 /// The initial delay of a liveness probe from which a pod counts as a slow starter.
 const SLOW_START_SECONDS: i64 = 60;
@@ -25,7 +25,7 @@ const SLOW_START_SECONDS: i64 = 60;
 /// Checks the workloads of one cluster.
 pub(crate) struct RequestCheck<'a> {
     snapshot: &'a Snapshot,
-    /// The namespace and name of each Service that the API server calls.
+    /// The namespace and name of each Service that the API server or a route calls.
     called: OnceCell<BTreeSet<(&'a str, &'a str)>>,
 }
 
@@ -63,8 +63,14 @@ impl<'a> RequestCheck<'a> {
         let services =
             services.filter(|it| PodRoute::for_service(it).any(|route| route.is_serving(old)));
         let services = Vec::from_iter(services);
-        let Some(first) = services.first() else { return Vec::new() };
-        let probe = lacks_probe.then(|| missing_probe(key, new, first));
+        let Some(first) = services.first() else {
+            let is_unread = self.snapshot.assumed_services.is_some()
+                || self.snapshot.services.in_namespace(&key.namespace).is_err();
+            // Only a slow starter changes the verdict, so only it must not depend on what was read.
+            let may_serve = is_unread && lacks_probe && sign_of_slow_start(new).is_some();
+            return Vec::from_iter(may_serve.then(|| missing_probe(key, new, None)));
+        };
+        let probe = lacks_probe.then(|| missing_probe(key, new, Some(first)));
         let hook = lacks_hook.then(|| {
             let exposed = services.iter().find(|it| self.is_exposed(it));
             Finding { is_minor: exposed.is_none(), ..missing_hook(key, exposed.unwrap_or(first)) }
@@ -75,10 +81,10 @@ impl<'a> RequestCheck<'a> {
     /// Returns whether a Service has clients outside the cluster, or the API server calls it.
     fn is_exposed(&self, service: &Service) -> bool {
         let called = self.called.get_or_init(|| {
-            api_extensions::all_extensions(self.snapshot).iter().map(|it| it.service).collect()
+            let extensions = api_extensions::all_extensions(self.snapshot);
+            extensions.iter().map(|it| it.service).chain(routes::backends(self.snapshot)).collect()
         });
-        matches!(service.spec.kind.as_str(), "LoadBalancer" | "NodePort")
-            || !service.spec.external_ips.is_empty()
+        service.is_external()
             || called.contains(&(service.metadata.namespace.as_str(), &service.metadata.name))
     }
 }
@@ -98,7 +104,7 @@ fn sign_of_slow_start(spec: &PodSpec) -> Option<String> {
     })
 }
 
-fn missing_probe(key: &WorkloadKey, spec: &PodSpec, service: &Service) -> Finding {
+fn missing_probe(key: &WorkloadKey, spec: &PodSpec, service: Option<&Service>) -> Finding {
     let slow = sign_of_slow_start(spec);
     let (severity, verb) = match slow {
         Some(_) => (Severity::AtRisk, "starts slowly and has"),
@@ -111,7 +117,10 @@ fn missing_probe(key: &WorkloadKey, spec: &PodSpec, service: &Service) -> Findin
     let finding =
         new_finding(Code::ProbeMissing, severity, Certainty::Possible, workload_ref(key), message)
             .with_evidence(Vec::from_iter(slow))
-            .with_fact(format!("Service {} sends requests to it", service.metadata.name))
+            .with_fact(match service {
+                Some(service) => format!("Service {} sends requests to it", service.metadata.name),
+                None => "Services were not read, so one may send requests to it".to_owned(),
+            })
             .with_consequence("a new pod is Ready as soon as its containers run")
             .with_remedy(Remedy::new("add a readinessProbe for the port that the Service targets"));
     Finding { stays_up: true, ..finding }

@@ -124,11 +124,10 @@ impl Assessment<'_> {
             else {
                 continue;
             };
-            let why = format!(
-                "{} {} needs webhook {}, {problem}",
-                key.kind, key.name, webhook.webhook.name
-            );
-            let rejection = Rejection::new(RejectionCause::WebhookDown, why).unless(unless);
+            let subject = format!("{} {}", key.kind, key.name);
+            let why = format!("needs webhook {}, {problem}", webhook.webhook.name);
+            let rejection =
+                Rejection::new(RejectionCause::WebhookDown, subject, why).unless(unless);
             if !self
                 .findings
                 .iter()

@@ -176,9 +176,9 @@ impl Assessment<'_> {
         let reaction =
             reaction.map(|it| format!(". {}", it.describe_failure())).unwrap_or_default();
         let unless = rejection.unless.iter().map(|it| format!("it is accepted if {it}"));
-        let message = format!("{subject}: {}", rejection.why);
+        let message = format!("{subject}: {}", rejection.why());
         new_finding(Code::RolloutRejected, severity, certainty, workload_ref(key), message)
-            .with_evidence([rejection.why.clone()].into_iter().chain(unless).collect())
+            .with_evidence([rejection.why()].into_iter().chain(unless).collect())
             .with_consequence(format!("{consequence}{reaction}"))
             .with_remedy(self.rejection_remedy(key, rejection.cause))
     }

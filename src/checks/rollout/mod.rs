@@ -427,7 +427,7 @@ impl<'a> Assessment<'a> {
             strategy: String::new(),
             outcome: RolloutOutcome::Rejected,
             certainty: findings::certainty_of(rejection),
-            why: Some(rejection.why.clone()),
+            why: Some(rejection.why()),
             replicas: self.simulator.pods_of(key).len(),
             before: ready,
             lowest: ready,

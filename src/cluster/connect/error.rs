@@ -7,6 +7,7 @@ use std::sync::Arc;
 use thiserror::Error;
 
 use super::AuthMethod;
+use crate::cluster::hint::Hint;
 
 use crate::text::suggest::closest_name;
 
@@ -156,8 +157,15 @@ fn format_position(line: Option<(u64, u64)>) -> String {
 
 impl ConnectError {
     /// Returns advice on how to fix the error, if there is any.
-    pub fn hint(&self) -> Option<String> {
-        Some(match self {
+    pub fn hint(&self) -> Option<Hint> {
+        let compare = |advice: &str, outcome| {
+            Some(
+                Hint::from(format!("{advice}; `"))
+                    .kubectl("get nodes")
+                    .text(format!("` {outcome} in the same way")),
+            )
+        };
+        let text = match self {
             Self::NoKubeconfig { .. } => "set KUBECONFIG or give --kubeconfig FILE; or judge \
                 files instead of a cluster with -f"
                 .to_owned(),
@@ -169,9 +177,10 @@ impl ConnectError {
             Self::ReadKubeconfig { .. } => "name a file that exists with --kubeconfig or \
                 KUBECONFIG"
                 .to_owned(),
-            Self::BrokenKubeconfig { .. } => "`kubectl config view` fails on it too; correct that \
-                line"
-                .to_owned(),
+            Self::BrokenKubeconfig { .. } => {
+                let hint = Hint::from("`").kubectl("config view");
+                return Some(hint.text("` fails on it too; correct that line"));
+            }
             Self::NoCurrentContext { known, .. } if known.is_empty() => {
                 "the kubeconfig has no context at all; name another file with --kubeconfig"
                     .to_owned()
@@ -196,18 +205,14 @@ impl ConnectError {
             Self::ExecMissing { command, install: None } => {
                 format!("install {command:?}, or put its directory on PATH")
             }
-            Self::ExecFailed { .. } => "log in again with the cloud's own command; `kubectl get \
-                nodes` fails in the same way"
-                .to_owned(),
+            Self::ExecFailed { .. } => {
+                return compare("log in again with the cloud's own command", "fails");
+            }
             Self::ExecForbidden { command, .. } => {
-                format!(
-                    "put {command:?} into credentialPluginAllowlist there; `kubectl get \
-                    nodes` is refused in the same way"
-                )
+                let advice = format!("put {command:?} into credentialPluginAllowlist there");
+                return compare(&advice, "is refused");
             }
-            Self::Oidc { .. } => {
-                "log in again; `kubectl get nodes` fails in the same way".to_owned()
-            }
+            Self::Oidc { .. } => return compare("log in again", "fails"),
             Self::Proxy { message, .. } if message.contains("authorization required") => {
                 "put the user and password into the proxy's URL (proxy-url, HTTPS_PROXY)".to_owned()
             }
@@ -292,7 +297,8 @@ impl ConnectError {
                     its place"
                     .to_owned()
             }
-        })
+        };
+        Some(text.into())
     }
 }
 

@@ -197,7 +197,7 @@ fn missing_kubeconfig_is_an_error() {
     let environment = Environment { home: Some("/nonexistent".into()), ..Environment::default() };
     let error = resolve_err(&flags(), &environment);
     assert!(error.to_string().contains("/nonexistent/.kube/config"), "{error}");
-    assert!(error.hint().unwrap().contains("KUBECONFIG"));
+    assert!(error.hint().unwrap().to_string().contains("KUBECONFIG"));
     let error = resolve_err(
         &ConnectionFlags { kubeconfig: Some("/nonexistent/k".into()), ..flags() },
         &environment,
@@ -248,14 +248,14 @@ fn parse_error_shows_file_and_line_but_no_secret() {
 fn undefined_kubeconfig_names_are_errors() {
     let (_dir, environment) = home_with_kubeconfig(CONFIG);
     let error = resolve_err(&ConnectionFlags { context: some("prdo"), ..flags() }, &environment);
-    assert_eq!(error.hint().unwrap(), "did you mean \"prod\"?");
+    assert_eq!(error.hint().unwrap().to_string(), "did you mean \"prod\"?");
     let error = resolve_err(&ConnectionFlags { context: some("staging"), ..flags() }, &environment);
-    assert_eq!(error.hint().unwrap(), "it has: prod, development, dangling");
+    assert_eq!(error.hint().unwrap().to_string(), "it has: prod, development, dangling");
     let error =
         resolve_err(&ConnectionFlags { context: some("dangling"), ..flags() }, &environment);
     assert!(error.to_string().contains("cluster named \"gone\""), "{error}");
     let error = resolve_err(&ConnectionFlags { user: some("admim"), ..flags() }, &environment);
-    assert_eq!(error.hint().unwrap(), "did you mean \"admin\"?");
+    assert_eq!(error.hint().unwrap().to_string(), "did you mean \"admin\"?");
     let no_environment =
         Environment { home: Some("/nonexistent".into()), ..Environment::default() };
     assert!(matches!(
@@ -264,7 +264,10 @@ fn undefined_kubeconfig_names_are_errors() {
     ));
     let (_dir, environment) = home_with_kubeconfig(&CONFIG.replace("current-context: prod", ""));
     let error = resolve_err(&flags(), &environment);
-    assert_eq!(error.hint().unwrap(), "choose one with --context: prod, development, dangling");
+    assert_eq!(
+        error.hint().unwrap().to_string(),
+        "choose one with --context: prod, development, dangling"
+    );
 }
 
 #[test]
@@ -834,10 +837,10 @@ async fn rejected_token_is_reported() {
         error.to_string(),
         format!("the API server {url} does not accept the credential (401): Unauthorized")
     );
-    assert!(error.hint().unwrap().contains("get a new one"));
+    assert!(error.hint().unwrap().to_string().contains("get a new one"));
     let error =
         connect_error(&ConnectionFlags { token: None, ..flags }, &Environment::default()).await;
-    assert!(error.hint().unwrap().contains("no credential"));
+    assert!(error.hint().unwrap().to_string().contains("no credential"));
 }
 
 #[tokio::test]
@@ -850,7 +853,7 @@ async fn missing_or_failing_plugin_is_reported() {
         matches!(&error, ConnectError::ExecMissing { command, .. } if command == "no-such-plugin-of-ours"),
         "{error:?}"
     );
-    assert_eq!(error.hint().unwrap(), "see https://example.com");
+    assert_eq!(error.hint().unwrap().to_string(), "see https://example.com");
 
     for (script, expected_text) in [
         ("exit 3", "exit status: 3"),
@@ -975,6 +978,9 @@ async fn non_kubernetes_endpoint_is_reported() {
         )
         .await;
         assert!(matches!(error, ConnectError::NotKubernetes { .. }), "{answer}: {error:?}");
-        assert!(error.hint().unwrap().contains("https://") == answer.contains("HTTPS server"));
+        assert!(
+            error.hint().unwrap().to_string().contains("https://")
+                == answer.contains("HTTPS server")
+        );
     }
 }

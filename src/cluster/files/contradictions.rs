@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::captures::has_kubelets;
+use crate::cluster::hint::Hint;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
@@ -131,7 +132,7 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
         meta.namespace,
         sanitize(&meta.name)
     );
-    Err(InputError::new(message).with_hint(super::CAPTURE_HINT))
+    Err(InputError::new(message).with_hint(Hint::capture_cluster()))
 }
 
 /// Returns the kinds that are absent from the files although objects refer to them, through an

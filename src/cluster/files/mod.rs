@@ -49,6 +49,7 @@ use super::input_error::{InputError, sanitize};
 use super::kinds::Kind;
 use super::position::Position;
 use super::snapshot::{Assumption, Snapshot, SnapshotSource};
+use crate::cluster::hint::Hint;
 use crate::cluster::snapshot::AssumptionBasis;
 
 /// Markers around the container logs that `kubectl cluster-info dump` prints between its lists.
@@ -58,11 +59,6 @@ const LOGS_END: &str = "==== END logs for container ";
 /// `kubectl cluster-info dump` writes one list of this kind per namespace. `kubectl get` never
 /// does.
 const EVENTS: &str = "EventList";
-
-/// Hint for files that lack objects. Unlike `kubectl get`, `snapshot` records what it could not
-/// read.
-pub(crate) const CAPTURE_HINT: &str =
-    "capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`";
 
 /// Hint for syntax errors.
 const SYNTAX_HINT: &str = "correct this place, or capture the objects again";
@@ -165,7 +161,7 @@ fn read_with_limits(
         };
         return Err(InputError::new(format!("no objects: {why}"))
             .with_input(&names.join(", "))
-            .with_hint(CAPTURE_HINT));
+            .with_hint(Hint::capture_cluster()));
     }
     snapshot.objects.default_namespace();
     let evidence = CoverageEvidence { present_kinds, layout, omissions };
@@ -386,9 +382,8 @@ fn check_has_objects(summary: &InputSummary, folder: bool) -> Result<(), InputEr
         return Ok(());
     }
     if summary.documents == 0 && folder {
-        return Err(
-            InputError::new("no file in it holds Kubernetes objects").with_hint(CAPTURE_HINT)
-        );
+        return Err(InputError::new("no file in it holds Kubernetes objects")
+            .with_hint(Hint::capture_cluster()));
     }
     if summary.documents == 0 {
         return Err(
@@ -412,7 +407,7 @@ fn check_has_objects(summary: &InputSummary, folder: bool) -> Result<(), InputEr
             "unknown kind: it holds only {}{more}",
             kinds.join(", ")
         ))
-        .with_hint(CAPTURE_HINT));
+        .with_hint(Hint::capture_cluster()));
     }
     Ok(())
 }

@@ -12,6 +12,7 @@ use super::omissions::{self, Omission, OmissionEffect};
 use super::saved;
 use super::terminal::TerminalLine;
 use crate::cluster::config_maps::{ConfigMap, NodeGroup};
+use crate::cluster::hint::Hint;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
@@ -242,11 +243,11 @@ struct OldDump {
 }
 
 fn old_dump_error() -> InputError {
+    let hint = Hint::from("its objects do not say what they are: capture with `")
+        .kubectl("get nodes,pods,pdb -A -o yaml")
+        .text("`, or dump with a newer kubectl");
     InputError::new("a list as `kubectl cluster-info dump` of kubectl 1.13 and older wrote it")
-        .with_hint(
-            "its objects do not say what they are: capture with `kubectl get nodes,pods,pdb -A -o \
-                yaml`, or dump with a newer kubectl",
-        )
+        .with_hint(hint)
 }
 
 /// A summary of the contents of one input.

@@ -714,7 +714,7 @@ fn directories_are_read_recursively_in_order() {
         error.to_string().ends_with("c.yaml: unknown kind: it holds only ConfigMap (1)"),
         "{error}"
     );
-    assert!(error.hint().unwrap().contains("kubectl gpustack-ha snapshot"));
+    assert!(error.hint().unwrap().to_string().contains("kubectl gpustack-ha snapshot"));
     let error = read(&[path("none")], false).unwrap_err();
     assert!(error.to_string().ends_with("/none: no such file or directory"), "{error}");
 }

@@ -58,7 +58,7 @@ pub(super) fn classify(
         }
         _ => return Refusal::NoVerdict,
     };
-    Refusal::Rejected(Rejection::new(cause, sanitize(&format!("{id} {why}"))))
+    Refusal::Rejected(Rejection::new(cause, sanitize(&id.to_string()), sanitize(&why)))
 }
 
 fn denied(message: &str) -> (RejectionCause, String) {
@@ -112,7 +112,7 @@ mod tests {
     }
 
     fn rejected(cause: RejectionCause, why: &str) -> Refusal {
-        Refusal::Rejected(Rejection::new(cause, format!("Deployment web {why}")))
+        Refusal::Rejected(Rejection::new(cause, "Deployment web", why))
     }
 
     #[test]

@@ -244,7 +244,7 @@ async fn rejected_credentials_are_fatal() {
     let (reader, _) = mock_server(|_, _| status_response(401, "Unauthorized"));
     match list_pods(&reader).await {
         Err(ListError::Connect(error @ ConnectError::Unauthorized { .. })) => {
-            assert!(error.hint().unwrap().contains("expired"))
+            assert!(error.hint().unwrap().to_string().contains("expired"))
         }
         other => panic!("{other:?}"),
     }

@@ -93,3 +93,11 @@ slim! {
         name: String,
     }
 }
+
+impl Service {
+    /// Returns whether the Service has an address outside the cluster.
+    pub(crate) fn is_external(&self) -> bool {
+        matches!(self.spec.kind.as_str(), "LoadBalancer" | "NodePort")
+            || !self.spec.external_ips.is_empty()
+    }
+}

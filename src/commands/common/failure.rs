@@ -1,8 +1,8 @@
 //! The error type of all commands.
 
 use crate::cluster::connect::ConnectError;
+use crate::cluster::hint::Hint;
 use crate::cluster::input_error::InputError;
-use crate::document::kubectl::CommandBuilder;
 use crate::text::escape;
 
 /// A user-facing error with an optional hint and an exit code.
@@ -13,7 +13,7 @@ pub struct Failure {
     /// Causes, outermost first.
     pub causes: Vec<String>,
     /// Suggested fix.
-    pub hint: Option<String>,
+    pub hint: Option<Hint>,
     /// Exit code: 2 for a usage error, 3 for unreadable input.
     pub exit_code: u8,
 }
@@ -21,27 +21,32 @@ pub struct Failure {
 impl Failure {
     /// Creates a usage error (exit code 2).
     pub fn usage(message: impl Into<String>, hint: Option<String>) -> Self {
-        Self { message: message.into(), causes: Vec::new(), hint, exit_code: 2 }
+        Self {
+            message: message.into(),
+            causes: Vec::new(),
+            hint: hint.map(Hint::from),
+            exit_code: 2,
+        }
     }
 
     /// Creates an error for a cluster or file that cannot be read (exit code 3).
     pub(crate) fn unreadable(message: impl Into<String>, hint: Option<String>) -> Self {
-        Self { message: message.into(), causes: Vec::new(), hint, exit_code: 3 }
+        Self {
+            message: message.into(),
+            causes: Vec::new(),
+            hint: hint.map(Hint::from),
+            exit_code: 3,
+        }
     }
 
-    /// Adds the connection flags to the kubectl commands in the hint, so that they target the same
-    /// cluster.
-    pub(crate) fn with_connection_flags(mut self, kubectl: &CommandBuilder) -> Self {
-        for verb in ["auth", "config", "get"] {
-            let plain = CommandBuilder::default().command_line([verb]);
-            self.hint = self.hint.map(|hint| {
-                hint.replace(&format!("{plain} "), &format!("{} ", kubectl.command_line([verb])))
-            });
-        }
-        let plain = format!("`{}`", CommandBuilder::default().snapshot());
-        self.hint =
-            self.hint.map(|hint| hint.replace(&plain, &format!("`{}`", kubectl.snapshot())));
-        self
+    /// Sets a hint that may have commands.
+    pub(crate) fn with_hint(self, hint: impl Into<Option<Hint>>) -> Self {
+        Self { hint: hint.into(), ..self }
+    }
+
+    /// Adds the shell-quoted connection flags to the commands in the hint.
+    pub(crate) fn with_connection_flags(self, flags: &[String]) -> Self {
+        Self { hint: self.hint.map(|hint| hint.format(flags).into()), ..self }
     }
 
     /// Formats the failure as an error for stderr.
@@ -57,7 +62,7 @@ impl Failure {
     fn format_with_label(&self, label: &str) -> String {
         let mut lines = vec![format!("{label}: {}", sanitize(&self.message))];
         lines.extend(self.causes.iter().map(|cause| format!("  caused by: {}", sanitize(cause))));
-        lines.extend(self.hint.iter().map(|hint| format!("hint: {}", sanitize(hint))));
+        lines.extend(self.hint.iter().map(|hint| format!("hint: {}", sanitize(&hint.to_string()))));
         lines.join("\n")
     }
 }

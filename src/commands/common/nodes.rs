@@ -1,6 +1,6 @@
 //! Resolves node names and selectors given on the command line.
 
-use crate::cluster::files;
+use crate::cluster::hint::Hint;
 use crate::cluster::objects::LabelSelector;
 use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::kubernetes::selectors;
@@ -24,17 +24,15 @@ pub(crate) fn resolve(
             snapshot.nodes.loaded()
         }
         Err(missing) => {
-            return Err(Failure::unreadable(
-                format!("the nodes are not known: {missing}"),
-                match missing.reason {
-                    NotReadReason::Forbidden => Some(
-                        "permission to list nodes is needed: where a replacement fits is \
-                            unknown without it"
-                            .to_owned(),
-                    ),
-                    reason => reason.is_about_files().then(|| files::CAPTURE_HINT.to_owned()),
-                },
-            ));
+            let hint = match &missing.reason {
+                NotReadReason::Forbidden => Some(Hint::from(
+                    "permission to list nodes is needed: where a replacement fits is unknown \
+                        without it",
+                )),
+                reason => reason.is_about_files().then(Hint::capture_cluster),
+            };
+            let message = format!("the nodes are not known: {missing}");
+            return Err(Failure::unreadable(message, None).with_hint(hint));
         }
     };
     if let Some(selector) = selector {
@@ -44,10 +42,8 @@ pub(crate) fn resolve(
             .map(|node| node.metadata.name.clone())
             .collect();
         if chosen.is_empty() {
-            return Err(Failure::usage(
-                "the selector matches no node",
-                Some("see the labels: kubectl get nodes --show-labels".to_owned()),
-            ));
+            let hint = Hint::from("see the labels: ").kubectl("get nodes --show-labels");
+            return Err(Failure::usage("the selector matches no node", None).with_hint(hint));
         }
         return Ok(chosen);
     }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use crate::checks::acceptance;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::files;
+use crate::cluster::hint::Hint;
 use crate::cluster::input_error::InputError;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Snapshot};
@@ -440,12 +440,13 @@ pub(crate) fn no_install_error<C: ReadOnlyCommand>(
 
 fn install_lookup_error(missing: &NotRead) -> Failure {
     let hint = match missing.reason {
-        _ if missing.reason.is_about_files() => files::CAPTURE_HINT.to_owned(),
+        _ if missing.reason.is_about_files() => Hint::capture_cluster(),
         NotReadReason::Forbidden => {
             "say where it is with -n NAMESPACE; permission to list deployments there is needed"
-                .to_owned()
+                .into()
         }
-        _ => "say where it is with -n NAMESPACE".to_owned(),
+        _ => "say where it is with -n NAMESPACE".into(),
     };
-    Failure::unreadable(format!("cannot look for the GPUStack installation: {missing}"), Some(hint))
+    Failure::unreadable(format!("cannot look for the GPUStack installation: {missing}"), None)
+        .with_hint(hint)
 }

@@ -28,7 +28,7 @@ pub(crate) fn permissions() -> Permissions {
 
 /// Returns all kinds but the rare ones, which are listed only if the cluster shows signs of them.
 pub(crate) fn common_kinds() -> impl Iterator<Item = Kind> {
-    Kind::ALL.iter().copied().filter(|kind| !kind.is_custom_resource())
+    Kind::ALL.iter().copied().filter(|kind| !kind.is_custom_resource() && !kind.is_route())
 }
 
 /// Lists every kind cluster-wide, falling back to the relevant namespaces where that is forbidden.
@@ -57,7 +57,8 @@ pub(crate) async fn read_and_keep_reader(
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
     reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
     super::add_ons::read(&reader, &mut snapshot).await?;
-    for kind in [Kind::NodeClaim, Kind::Machine, Kind::NodePool, Kind::LonghornReplica] {
+    let add_ons = [Kind::NodeClaim, Kind::Machine, Kind::NodePool, Kind::LonghornReplica];
+    for kind in add_ons.into_iter().chain(Kind::ALL.iter().copied().filter(|it| it.is_route())) {
         if snapshot.objects.covered(Kind::Node, &Scope::Cluster)
             && !snapshot.objects.was_attempted(kind)
         {

@@ -67,6 +67,9 @@ pub(crate) fn permissions() -> Permissions {
         Kind::Machine,
         Kind::NodePool,
         Kind::LonghornReplica,
+        Kind::Ingress,
+        Kind::HttpRoute,
+        Kind::GrpcRoute,
     ];
     Permissions {
         kinds: kinds.into_iter().collect(),

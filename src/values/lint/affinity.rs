@@ -86,11 +86,8 @@ fn replaced_worker_default(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let fault = fault
         .with_rendered("this affinity alone")
         .with_consequence("replicas may share a node, and be lost with it");
-    Some(
-        fault.with_advice(
-            "add a podAntiAffinity, or spread them with worker.topologySpreadConstraints",
-        ),
-    )
+    let spread = chart.full_key("worker.topologySpreadConstraints");
+    Some(fault.with_advice(format!("add a podAntiAffinity, or spread them with {spread}")))
 }
 
 /// Reports a CSI controller affinity that is dropped, overrides `runOnControlPlane`, or is missing.
@@ -138,7 +135,7 @@ fn csi_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fa
         let fault = fault
             .with_rendered("the affinity alone")
             .with_consequence("the pods may run on any node that it allows");
-        let key = join_path(path, "nodeAffinity");
+        let key = chart.full_key(&join_path(path, "nodeAffinity"));
         return Some(fault.with_advice(format!(
             "ask for the label node-role.kubernetes.io/control-plane in {key}"
         )));

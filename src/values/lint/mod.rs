@@ -27,7 +27,6 @@ use crate::gpustack::values::{CONTROL_PLANE_TAINTS, HOSTNAME_LABEL};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 
 use super::reader::{MapEntry, Values, YamlData, YamlNode};
-use super::schema;
 use super::source::Span;
 
 /// A problem that the linter found in the values.
@@ -129,29 +128,11 @@ pub fn lint(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
     faults
 }
 
-/// Adds the subchart prefix to each values key that `text` mentions.
-fn prefix_keys(text: &str, location: ValuesLocation) -> String {
-    text.split(' ').map(|word| prefix_key(word, location)).collect::<Vec<_>>().join(" ")
-}
-
-/// Adds the subchart prefix to a word if it is a values key, keeping any punctuation around it.
-fn prefix_key(word: &str, location: ValuesLocation) -> String {
-    let path = word.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
-    let known = path.contains('.') && !path.starts_with("global.");
-    match known && schema::key_type(path).is_some() {
-        true => word.replacen(path, &location.full_key(path), 1),
-        false => word.to_owned(),
-    }
-}
-
 impl Fault {
-    /// Adds the subchart prefix to the keys in the fault, if the operator is a subchart.
+    /// Adds the subchart prefix to the path and the setting, if the operator is a subchart.
     fn add_subchart_prefix(&mut self, location: ValuesLocation) {
         if location.prefix.is_empty() {
             return;
-        }
-        for text in [&mut self.message, &mut self.advice] {
-            *text = prefix_keys(text, location);
         }
         self.path = location.full_key(&self.path);
         self.setting = self.setting.take().map(|setting| location.full_key(&setting));
@@ -213,6 +194,11 @@ impl Fault {
 }
 
 impl<'a> ConfiguredChart<'a> {
+    /// Returns a key as the user writes it: with the subchart prefix, if there is one.
+    fn full_key(&self, path: &str) -> String {
+        self.values.release.location.full_key(path)
+    }
+
     /// Returns the entry at `path`, if it is set and this chart version reads it.
     fn get(&self, path: &str) -> Option<&'a MapEntry> {
         self.values

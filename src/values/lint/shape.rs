@@ -134,7 +134,8 @@ impl ShapeChecker<'_> {
     fn check_entry(&mut self, path: &str, key_type: KeyType, entry: &MapEntry, map: &YamlMap) {
         let value = &entry.value;
         if let Some((minor, patch)) = self.chart.values.release.location.required_version(path) {
-            let message = format!("charts before 0.{minor}.{patch} do not read `{path}`");
+            let key = self.chart.full_key(path);
+            let message = format!("charts before 0.{minor}.{patch} do not read `{key}`");
             let fault = Fault::at(Code::ValuesIgnoredKey, entry.span, path, message);
             let fault = fault
                 .with_rendered(describe_default(path, path))
@@ -144,6 +145,10 @@ impl ShapeChecker<'_> {
         match (key_type, &value.data) {
             (KeyType::Misspelled(intended), _) => self.report_misplaced(path, intended, entry, map),
             (KeyType::Ignored(instead), _) => self.report_ignored(path, instead, entry, map),
+            (KeyType::Replaced(keys, effect), _) => {
+                let keys = Vec::from_iter(keys.iter().map(|it| self.chart.full_key(it)));
+                self.report_ignored(path, &format!("{} {effect}", keys.join(" and ")), entry, map);
+            }
             (KeyType::Section(_), YamlData::Map(map)) => self.check_map(path, map),
             // A disabled component is not rendered, so its null maps do no harm.
             (KeyType::Section(_), YamlData::Null) if is_in_disabled_component(self.chart, path) => {
@@ -175,6 +180,7 @@ impl ShapeChecker<'_> {
         let fault = fault
             .with_rendered(describe_default(path, intended))
             .with_consequence(consequence_if_unset(intended));
+        let [path, target] = [path, intended].map(|it| self.chart.full_key(it));
         self.faults.push(if map_path == here && map.get(correct).is_some() {
             Fault {
                 message: format!(
@@ -214,8 +220,8 @@ impl ShapeChecker<'_> {
             Fault { message: format!("nothing reads `{path}`"), ..fault.with_advice(advice) }
         } else {
             Fault {
-                message: format!("nothing reads `{path}`; the key is `{intended}`"),
-                ..fault.with_advice(format!("move it to `{intended}`"))
+                message: format!("nothing reads `{path}`; the key is `{target}`"),
+                ..fault.with_advice(format!("move it to `{target}`"))
             }
         });
     }
@@ -228,7 +234,7 @@ impl ShapeChecker<'_> {
     }
 
     fn report_ignored(&mut self, path: &str, instead: &str, entry: &MapEntry, map: &YamlMap) {
-        let message = format!("nothing reads `{path}`: {instead}");
+        let message = format!("nothing reads `{}`: {instead}", self.chart.full_key(path));
         let fault =
             Fault::at(code_for_path(path, Code::ValuesIgnoredKey), entry.span, path, message);
         let fault = fault
@@ -293,7 +299,11 @@ impl ShapeChecker<'_> {
             );
             return;
         }
-        let parent = if map_path.is_empty() { "the chart" } else { map_path };
+        let parent = if map_path.is_empty() {
+            "the chart".to_owned()
+        } else {
+            self.chart.full_key(map_path)
+        };
         let unknown =
             fault(format!("{parent} has no key `{key}`")).with_consequence("it has no effect");
         // A near miss in the same map is more likely than a lost indentation, unless the key above
@@ -308,18 +318,19 @@ impl ShapeChecker<'_> {
         let Some(intended) = suggest_key(map_path, key) else {
             // The Topograph subchart, whose keys are not checked, may read further global keys.
             if map_path != "global" || !self.chart.bool_or("topograph.enabled", false) {
-                self.faults.push(unknown.with_advice(move_or_remove(map_path, key)));
+                self.faults.push(unknown.with_advice(move_or_remove(self.chart, map_path, key)));
             }
             return;
         };
         let (intended_parent, correct) = intended.rsplit_once('.').unwrap_or(("", &intended));
         let rename = (intended_parent == map_path && map.get(correct).is_none())
             .then(|| self.rename_edit(map_path, entry, correct));
-        let fault = fault(format!("nothing reads `{path}`; did you mean `{intended}`?"));
+        let [written, target] = [&path, &intended].map(|it| self.chart.full_key(it));
+        let fault = fault(format!("nothing reads `{written}`; did you mean `{target}`?"));
         let fix = if intended_parent == map_path {
             format!("write `{correct}`")
         } else {
-            format!("move it to `{intended}`")
+            format!("move it to `{target}`")
         };
         self.faults.push(
             fault
@@ -574,19 +585,19 @@ fn suggest_key(map_path: &str, key: &str) -> Option<String> {
 
 /// Returns the paths at which the chart reads a key of this name.
 fn valid_paths_for_key(key: &str) -> Vec<&'static str> {
-    let live = KEYS
-        .iter()
-        .filter(|(_, key_type)| !matches!(key_type, KeyType::Misspelled(_) | KeyType::Ignored(_)));
+    let live = KEYS.iter().filter(|(_, key_type)| {
+        !matches!(key_type, KeyType::Misspelled(_) | KeyType::Ignored(_) | KeyType::Replaced(..))
+    });
     let named =
         |path: &&str| path.rsplit('.').next().is_some_and(|name| same_normalized(name, key));
     live.map(|(path, _)| *path).filter(named).collect()
 }
 
 /// Advises on a key that has no single correct place.
-fn move_or_remove(map_path: &str, key: &str) -> String {
+fn move_or_remove(chart: &ConfiguredChart<'_>, map_path: &str, key: &str) -> String {
     let valid_paths = valid_paths_for_key(key);
     let below = valid_paths.iter().find(|path| path.starts_with(&format!("{map_path}.")));
-    match below.or(valid_paths.first()) {
+    match below.or(valid_paths.first()).map(|it| chart.full_key(it)) {
         Some(example) => format!("move it below the component that it is for, such as `{example}`"),
         None => "remove it".to_owned(),
     }

@@ -104,7 +104,7 @@ fn disabled_component_fault(chart: &ConfiguredChart<'_>, switch: &Switch) -> Opt
             .with_consequence(format!("the next upgrade deletes {}", switch.loss))
             .with_advice(format!(
                 "remove the line, or accept it with --accept values-removes-component={}",
-                chart.values.release.location.full_key(switch.key)
+                chart.full_key(switch.key)
             )),
     })
 }

@@ -84,13 +84,9 @@ impl Release {
         WorkloadKey::new("Release", &self.namespace, &self.name)
     }
 
-    /// Removes the user's values from a message. The name of the object stays.
-    pub(super) fn mask(&self, key: &WorkloadKey, message: &str) -> String {
-        let name = format!("{} {} ", key.kind, key.name);
-        match message.strip_prefix(&name) {
-            Some(rest) => name + &mask::mask(rest, &self.values),
-            None => mask::mask(message, &self.values),
-        }
+    /// Removes the user's values from a message.
+    pub(super) fn mask(&self, message: &str) -> String {
+        mask::mask(message, &self.values)
     }
 
     /// Returns why Helm fails by itself, although its dry run passes (`pkg/kube/client.go`, Update).
@@ -109,7 +105,7 @@ impl Release {
             ),
             _ => return None,
         };
-        Some(Rejection::new(cause, format!("release {} {why}", self.name)))
+        Some(Rejection::new(cause, format!("release {}", self.name), why))
     }
 
     /// Returns a gap for each part of the command that was not checked.

@@ -128,7 +128,7 @@ impl TargetResolver<'_> {
 fn parse_kind(word: &str) -> Result<Kind, String> {
     let lowercase = word.to_lowercase();
     let (name, group) = lowercase.split_once('.').unwrap_or((&lowercase, ""));
-    let kind = Kind::ALL.iter().copied().find(|kind| {
+    let kind = Kind::simulated().find(|kind| {
         let info = kind.info();
         let group = group.strip_prefix(info.version).map_or(group, |it| it.trim_start_matches('.'));
         // Custom resources reuse names: `statefulsets.apps.kruise.io` is another kind.

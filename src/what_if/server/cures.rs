@@ -142,7 +142,7 @@ impl Context<'_> {
         match (definitions::check(definition, object, previous, is_strict), rejection) {
             (Fit::Invalid(why), _) => {
                 let new =
-                    Rejection::new(Schema, format!("{id} does not fit its new schema: {why}"));
+                    Rejection::new(Schema, &id, format!("does not fit its new schema: {why}"));
                 match rejection {
                     Some(_) => Some(ServerAnswer::Rejected(new)),
                     // The stored definition prunes a new field, so the answer may show no change.
@@ -155,8 +155,8 @@ impl Context<'_> {
                 }
             }
             (Fit::Unserved, _) => {
-                let why = format!("{id} has a version that its new definition does not serve");
-                Some(ServerAnswer::Rejected(Rejection::new(UnknownKind, why)))
+                let why = "has a version that its new definition does not serve";
+                Some(ServerAnswer::Rejected(Rejection::new(UnknownKind, &id, why)))
             }
             (_, None) => None,
             (Fit::Valid, Some(_)) => Some(cured("definition")),

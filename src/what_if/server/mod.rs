@@ -179,7 +179,9 @@ impl<'a> Server<'a> {
         let endpoint = self.endpoint(&write.body)?.ok_or(NotValidated::NotFound)?;
         Ok(match self.reader.dry_run_write(&endpoint, None, write).await {
             ServerAnswer::Rejected(mut rejection) => {
-                rejection.why = rejection.why.replace(&other, name);
+                rejection.subject = ObjectId::of(object).to_string();
+                // The server may quote the temporary name.
+                rejection.problem = rejection.problem.replace(&other, name);
                 ServerAnswer::Rejected(rejection)
             }
             ServerAnswer::Stored { live, mut object } => {

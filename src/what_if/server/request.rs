@@ -94,10 +94,10 @@ pub(super) fn plan(manifests: &Manifests, object: &Value, live: Option<&Value>) 
         && release.is_some()
         && hook.is_none_or(|it| it.is_recreated || applier != Applier::HelmClient)
     {
-        let why = format!("a {} has no name, which Helm needs to find it", id.kind);
         return Request::Answered(ServerAnswer::Rejected(Rejection::new(
             RejectionCause::Invalid,
-            why,
+            format!("a {}", id.kind),
+            "has no name, which Helm needs to find it",
         )));
     }
     let Some(live) = live else { return Request::Write(applier.create(object)) };
@@ -190,8 +190,8 @@ fn client_patch(
         return Err(ServerAnswer::NotValidated(NotValidated::NoVerdict(why)).into());
     }
     three_way_patch(&previous, object, live).map_err(|why| {
-        let why = format!("{id} cannot be patched: {why}");
-        ServerAnswer::Rejected(Rejection::new(RejectionCause::Invalid, why)).into()
+        let why = format!("cannot be patched: {why}");
+        ServerAnswer::Rejected(Rejection::new(RejectionCause::Invalid, &id, why)).into()
     })
 }
 

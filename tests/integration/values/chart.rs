@@ -189,9 +189,11 @@ fn sample_value(path: &str, value_type: KeyType) -> Vec<Value> {
                 json!({"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}),
             ]
         }
-        KeyType::Section(_) | KeyType::Any | KeyType::Misspelled(_) | KeyType::Ignored(_) => {
-            Vec::new()
-        }
+        KeyType::Section(_)
+        | KeyType::Any
+        | KeyType::Misspelled(_)
+        | KeyType::Ignored(_)
+        | KeyType::Replaced(..) => Vec::new(),
     }
 }
 
@@ -223,7 +225,7 @@ fn key_table_matches_the_chart() {
     let mut wrong = Vec::new();
     for (path, kind) in KEYS {
         match kind {
-            KeyType::Misspelled(_) | KeyType::Ignored(_) => {
+            KeyType::Misspelled(_) | KeyType::Ignored(_) | KeyType::Replaced(..) => {
                 let meant = match kind {
                     KeyType::Misspelled(meant) => key_type(meant)
                         .map(|value_type| sample_value(meant, value_type))

@@ -194,7 +194,8 @@ fn recreate_pods_takes_an_unchanged_workload_down() {
 
 #[test]
 fn a_rejection_loses_the_values_of_the_release() {
-    let rejection = Rejection::new(RejectionCause::Denied, "Deployment web is denied: no hunter2");
+    let rejection =
+        Rejection::new(RejectionCause::Denied, "Deployment web", "is denied: no hunter2");
     let document = Upgrade::new(PLAIN, &[]).answered(ServerAnswer::Rejected(rejection)).predict();
     assert!(first_message(&document).ends_with("Deployment web is denied: no …"));
     assert!(!serde_json::to_string(&document).unwrap().contains("hunter2"));
