@@ -43,6 +43,7 @@ cases:
     ask: [placement, -n, loop]
     verdict: at-risk
     exit: 0
+    document: {/components/0/replicas/0/state: crash-loops}
     shows: [port 29654 is taken by holder]
   the replacement of a resized pod has the size of its template:
     ask: [n3]
