@@ -309,7 +309,9 @@ impl KubeletLoop {
         };
         if pod["metadata"]["deletionTimestamp"].is_string() {
             let ending = *record.ending.get_or_insert_with(|| {
+                let hook = pod.pointer("/spec/containers/0/lifecycle/preStop/sleep/seconds");
                 Instant::now()
+                    + Duration::from_secs(hook.and_then(Value::as_u64).unwrap_or(0))
                     + annotation_duration(pod, "stop-delay").unwrap_or(Duration::from_millis(500))
             });
             // The process keeps serving until it exits.

@@ -141,8 +141,11 @@ fn handle_requests(stream: impl Read + Write) -> Option<()> {
         let mut body = vec![0; length];
         stream.read_exact(&mut body).ok()?;
         let reply = reply(&path, &serde_json::from_slice(&body).unwrap_or_default()).to_string();
+        // The API server chooses an endpoint only when it connects. With keep-alive, it calls a
+        // terminating pod until the pod exits, and that call fails.
+        let close = if path == "/close" { "Connection: close\r\n" } else { "" };
         let head = format!(
-            "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n",
+            "HTTP/1.1 200 OK\r\n{close}Content-Type: application/json\r\nContent-Length: {}\r\n\r\n",
             reply.len()
         );
         let out = stream.get_mut();

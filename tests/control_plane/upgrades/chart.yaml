@@ -48,6 +48,7 @@ spec:
           env: [{name: MODE, value: fast}, {name: PASSWORD, valueFrom: {secretKeyRef: {name: login, key: password}}}]
           resources: {requests: {cpu: 10m}, limits: {memory: 64Mi}}
           readinessProbe: {exec: {command: ["true"]}, periodSeconds: 1}
+          lifecycle: {preStop: {sleep: {seconds: 2}}}
           volumeMounts: [{name: config, mountPath: /etc/app}]
 ---
 apiVersion: apps/v1
@@ -134,4 +135,4 @@ webhooks:
     sideEffects: None
     namespaceSelector: {matchLabels: {guarded: "true"}}
     rules: [{apiGroups: [NS.example.com], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [widgets]}]
-    clientConfig: {caBundle: CA, service: {namespace: NS, name: front}}
+    clientConfig: {caBundle: CA, service: {namespace: NS, name: front, path: /close}}
