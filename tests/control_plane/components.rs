@@ -74,13 +74,24 @@ fn build() -> Result<PathBuf, String> {
     );
     let partial = tempfile::tempdir_in(&cache)
         .map_err(|error| format!("cannot build in {}: {error}", cache.display()))?;
+    go_install(&["tool"], partial.path())?;
+    let _ = fs::remove_dir_all(&finished);
+    fs::rename(partial.keep(), &finished)
+        .map_err(|error| format!("cannot move the build to {}: {error}", finished.display()))?;
+    Ok(finished)
+}
+
+/// Builds programs with the versions of the Go module, and puts them into `destination`.
+pub fn go_install(packages: &[&str], destination: &Path) -> Result<(), String> {
+    let module = go_module();
     let output = Command::new("go")
         // `.ci/run` fills Go's build cache with the same settings.
         .args(["install", "-trimpath", "-gcflags=all=-dwarf=false"])
-        .args(["-ldflags", &version_ldflags()?, "tool"])
+        .args(["-ldflags", &version_ldflags()?])
+        .args(packages)
         .envs([("CGO_ENABLED", "0"), ("GOGC", "400")])
         .current_dir(&module)
-        .env("GOBIN", partial.path())
+        .env("GOBIN", destination)
         .env("GOFLAGS", "-mod=readonly")
         // The module may need a newer Go than is installed. Go then gets it from the module proxy.
         .env("GOTOOLCHAIN", "auto")
@@ -99,10 +110,7 @@ fn build() -> Result<PathBuf, String> {
             String::from_utf8_lossy(&output.stderr)
         ));
     }
-    let _ = fs::remove_dir_all(&finished);
-    fs::rename(partial.keep(), &finished)
-        .map_err(|error| format!("cannot move the build to {}: {error}", finished.display()))?;
-    Ok(finished)
+    Ok(())
 }
 
 /// Returns the user's cache directory.

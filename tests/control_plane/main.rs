@@ -32,6 +32,7 @@ mod preflight;
 mod random;
 mod rbac;
 mod real_drainers;
+mod real_nodes;
 mod reality;
 mod record;
 mod rollouts;
@@ -73,6 +74,12 @@ fn main() {
     {
         network::route_to_loopback();
         run_state(Path::new(&file), Path::new(&components)).exit();
+    }
+    if let (Some(image), Some(components)) =
+        (std::env::var_os(real_nodes::IMAGE_ENV_VAR), std::env::var_os(COMPONENTS_ENV_VAR))
+    {
+        let problems = real_nodes::run_trial(Path::new(&image), Path::new(&components));
+        Problems::from_plugin(problems).exit();
     }
     for (variable, run_trial) in [
         (rbac::RBAC_ENV_VAR, rbac::run_trial as fn(&Path, &Path) -> Vec<String>),
@@ -131,7 +138,8 @@ fn main() {
         .chain(audit::trials())
         .chain([live::trial()])
         .chain(drainers::trials())
-        .chain(real_drainers::trials());
+        .chain(real_drainers::trials())
+        .chain(real_nodes::trial());
     let trials = checks.chain(states).chain(random).collect();
     let conclusion = libtest_mimic::run(&arguments, trials);
     if !observe_only() {

@@ -48,8 +48,10 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
         .spawn()
         .map_err(|error| format!("cannot run setpriv and unshare ({error}): install util-linux"))?;
     // With the default timers, a controller's backoff alone can take a quarter of an hour.
-    let deadline = if std::env::var_os("TIMERS").is_some() { DEADLINE * 4 } else { DEADLINE };
-    let is_upgrade = environment.iter().any(|(name, _)| *name == crate::upgrades::HELM_ENV_VAR);
+    let has = |variable| environment.iter().any(|(name, _)| *name == variable);
+    let is_long = std::env::var_os("TIMERS").is_some() || has(crate::real_nodes::IMAGE_ENV_VAR);
+    let deadline = if is_long { DEADLINE * 4 } else { DEADLINE };
+    let is_upgrade = has(crate::upgrades::HELM_ENV_VAR);
     let deadline = if is_upgrade { deadline + crate::upgrades::extra_time() } else { deadline };
     let start = Instant::now();
     let status = loop {
@@ -86,7 +88,7 @@ pub fn route_to_loopback() {
     }
 }
 
-fn run_ip(arguments: &[&str]) {
+pub fn run_ip(arguments: &[&str]) {
     let status = Command::new("ip").args(arguments).status();
     assert!(
         status.is_ok_and(|status| status.success()),
