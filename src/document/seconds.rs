@@ -161,6 +161,7 @@ mod tests {
         for (least, most, about, short) in [
             (0, 6, "about 3 s", "~3s"),
             (29, 54, "about 40 s", "~40s"),
+            (76, 104, "about 90 s", "~90s"),
             (525, 798, "about 11 min", "~11m"),
             (20, 180, "20 s to 3 min", "20s-3m"),
             (0, 60, "up to 60 s", "up to 60s"),

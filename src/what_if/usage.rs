@@ -228,13 +228,24 @@ impl<'a> Remaining<'a> {
         Some(in_use("its address changes, and its clients lose their connections"))
     }
 
-    /// A route that is renamed has a successor of its kind.
+    /// A renamed route has a new successor with the same hosts. An Ingress or a Gateway may own its
+    /// load balancer, which its successor does not inherit.
     fn route_usage(&self, Deleted { id, .. }: &Deleted) -> Option<Usage> {
-        let mut routes =
-            self.objects.iter().filter(|it| ROUTE_KINDS.contains(&str_or_empty(&it["kind"])));
-        let has_successor = routes
-            .any(|it| self.manifests.previous_manifest(it).is_none() || ObjectId::of(it) == *id);
-        (!has_successor).then(|| in_use("the clients that come through it are cut off"))
+        let mut routes = self.objects.iter().filter(|it| it["kind"] == id.kind.as_str());
+        if routes.clone().any(|it| ObjectId::of(it) == *id) {
+            return None;
+        }
+        let hosts = self.manifests.last_known_manifest(id).map(hosts_of);
+        let is_renamed = routes.any(|it| {
+            self.manifests.previous_manifest(it).is_none() && Some(hosts_of(it)) == hosts
+        });
+        match (is_renamed, id.kind.as_str()) {
+            (false, _) => Some(in_use("the clients that come through it are cut off")),
+            (true, "Ingress" | "Gateway") => Some(in_use(
+                "if it has a load balancer of its own, its successor gets another address",
+            )),
+            (true, _) => None,
+        }
     }
 
     fn custom_resource_usage(&self, id: &ObjectId) -> Option<Usage> {
@@ -285,6 +296,15 @@ impl<'a> Remaining<'a> {
 
 fn in_use(consequence: impl Into<String>) -> Usage {
     Usage::Other(consequence.into())
+}
+
+/// Returns the host names of an Ingress, a Gateway, a gateway route or an OpenShift Route.
+fn hosts_of(route: &Value) -> BTreeSet<&str> {
+    let spec = &route["spec"];
+    let items = |field: &str| spec[field].as_array().into_iter().flatten();
+    let hosts = items("rules").map(|it| &it["host"]).chain(items("hostnames"));
+    let hosts = hosts.chain(items("listeners").map(|it| &it["hostname"])).chain([&spec["host"]]);
+    hosts.filter_map(Value::as_str).collect()
 }
 
 /// Returns the service accounts among the subjects of a binding.

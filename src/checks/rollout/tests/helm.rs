@@ -116,6 +116,22 @@ fn a_dropped_secret_stalls_only_a_workload_that_restarts() {
 }
 
 #[test]
+fn a_successor_replaces_only_a_route_with_the_same_hosts_and_no_address() {
+    let consequence = |template: &str, new_host| {
+        let route = |name, host| template.replace("NAME", name).replace("HOST", host);
+        let mut upgrade = Upgrade::new(PLAIN, &[&route("old", "a.example")]);
+        upgrade.new[1] = yaml(&route("new", new_host));
+        let findings = upgrade.predict().findings;
+        findings.into_iter().find(|it| it.object.name == "old").map(|it| it.consequence)
+    };
+    let ingress = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: NAME, namespace: app}, spec: {rules: [{host: HOST}]}}";
+    let route = "{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: NAME, namespace: app}, spec: {hostnames: [HOST]}}";
+    assert!(consequence(ingress, "a.example").unwrap().contains("another address"));
+    assert!(consequence(route, "b.example").unwrap().contains("cut off"));
+    assert_eq!(consequence(route, "a.example"), None);
+}
+
+#[test]
 fn a_dropped_key_counts_like_its_secret() {
     let mut upgrade = Upgrade::new(USES_SECRET, &[SECRET]);
     upgrade.new[1]["stringData"] = json!({"renamed": "b"});
