@@ -393,6 +393,7 @@ fn explain_rbac_matches_the_listed_resources() {
         ("karpenter.sh", "nodepools"),
         ("longhorn.io", "replicas"),
         ("cluster.x-k8s.io", "machines"),
+        ("networking.k8s.io", "ingresses"),
         ("gateway.networking.k8s.io", "httproutes"),
         ("gateway.networking.k8s.io", "grpcroutes"),
     ] {
