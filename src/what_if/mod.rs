@@ -25,6 +25,7 @@ mod namespaces;
 mod other_kinds;
 mod patch;
 mod references;
+mod routes;
 mod schema;
 mod server;
 mod staging;

@@ -16,7 +16,7 @@ use crate::simulation::apply::edit::{array_items, str_or_empty};
 use super::deletions::{Deleted, key_of_id};
 use super::manifest::{Manifests, key_of};
 use super::references::{self, Reference};
-use super::{definitions, other_kinds};
+use super::{definitions, other_kinds, routes};
 
 /// Kinds whose deletion stops no pod, and cuts off no client.
 const DISPENSABLE_KINDS: [&str; 23] = [
@@ -44,10 +44,6 @@ const DISPENSABLE_KINDS: [&str; 23] = [
     "ValidatingWebhookConfiguration",
     "VolumeAttributesClass",
 ];
-
-/// Kinds that lead clients to a Service.
-const ROUTE_KINDS: [&str; 7] =
-    ["Gateway", "GRPCRoute", "HTTPRoute", "Ingress", "Route", "TCPRoute", "TLSRoute"];
 
 const WORKLOAD_KINDS: [Kind; 3] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
 
@@ -144,7 +140,7 @@ impl<'a> Remaining<'a> {
         let Deleted { id, cause } = deleted;
         let unused = Coverage::Harmless(Reason::Unused);
         let found = match id.kind.as_str() {
-            kind if ROUTE_KINDS.contains(&kind) => self.route_usage(deleted),
+            kind if routes::KINDS.contains(&kind) => self.route_usage(deleted),
             _ if other_kinds::is_custom_resource(id) => self.custom_resource_usage(id),
             "Deployment" | "StatefulSet" | "DaemonSet" | "PersistentVolumeClaim" => {
                 Some(Usage::Simulated)
@@ -228,24 +224,13 @@ impl<'a> Remaining<'a> {
         Some(in_use("its address changes, and its clients lose their connections"))
     }
 
-    /// A renamed route has a new successor with the same hosts. An Ingress or a Gateway may own its
-    /// load balancer, which its successor does not inherit.
-    fn route_usage(&self, Deleted { id, .. }: &Deleted) -> Option<Usage> {
-        let mut routes = self.objects.iter().filter(|it| it["kind"] == id.kind.as_str());
-        if routes.clone().any(|it| ObjectId::of(it) == *id) {
-            return None;
+    fn route_usage(&self, deleted: &Deleted) -> Option<Usage> {
+        if !deleted.is_final() {
+            return Some(in_use("its clients are cut off until it is created again"));
         }
-        let hosts = self.manifests.last_known_manifest(id).map(hosts_of);
-        let is_renamed = routes.any(|it| {
-            self.manifests.previous_manifest(it).is_none() && Some(hosts_of(it)) == hosts
-        });
-        match (is_renamed, id.kind.as_str()) {
-            (false, _) => Some(in_use("the clients that come through it are cut off")),
-            (true, "Ingress" | "Gateway") => Some(in_use(
-                "if it has a load balancer of its own, its successor gets another address",
-            )),
-            (true, _) => None,
-        }
+        let route = self.manifests.last_known_manifest(&deleted.id).unwrap_or(&Value::Null);
+        let added = self.objects.iter().filter(|it| self.manifests.previous_manifest(it).is_none());
+        routes::deletion_consequence(route, added.copied()).map(in_use)
     }
 
     fn custom_resource_usage(&self, id: &ObjectId) -> Option<Usage> {
@@ -296,15 +281,6 @@ impl<'a> Remaining<'a> {
 
 fn in_use(consequence: impl Into<String>) -> Usage {
     Usage::Other(consequence.into())
-}
-
-/// Returns the host names of an Ingress, a Gateway, a gateway route or an OpenShift Route.
-fn hosts_of(route: &Value) -> BTreeSet<&str> {
-    let spec = &route["spec"];
-    let items = |field: &str| spec[field].as_array().into_iter().flatten();
-    let hosts = items("rules").map(|it| &it["host"]).chain(items("hostnames"));
-    let hosts = hosts.chain(items("listeners").map(|it| &it["hostname"])).chain([&spec["host"]]);
-    hosts.filter_map(Value::as_str).collect()
 }
 
 /// Returns the service accounts among the subjects of a binding.
