@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::api::{Api, str_at};
 
 use super::site::{Site, deployment, is_ready};
-use super::traffic::{Traffic, is_served};
+use super::traffic::{Traffic, is_served, is_served_from};
 
 pub type Case = fn(&mut Site) -> Vec<String>;
 
@@ -182,11 +182,12 @@ fn killed_node(site: &mut Site) -> Vec<String> {
     site.place(&app("pair", &with_probe()), &["n1", "n2"]);
     site.wait_until_served(address);
     let document = site.predict("node-failure n1");
-    let (start, mut noticed) = (Instant::now(), 0.0);
+    let (start, mut noticed, mut stale_port) = (Instant::now(), 0.0, None);
     let traffic = Traffic::during(
         || || is_served(address),
         || {
             site.machines[0].kill();
+            stale_port = (9000..9020).find(|port| !is_served_from(*port, address));
             site.wait_until("the failure is noticed", || !site.pods("pair").iter().all(is_ready));
             noticed = start.elapsed().as_secs_f64();
             site.wait_until("the single replica is back", || {
@@ -200,6 +201,10 @@ fn killed_node(site: &mut Site) -> Vec<String> {
         ("the single replica is back in the predicted time", (least..=most).contains(&recovery)),
         ("failed requests are predicted", codes(&document).contains(&"failure-calls-time-out")),
         ("requests fail until the failure is noticed", (traffic.outage() - noticed).abs() < 5.0),
+        (
+            "a connection from the port of a failed one still fails",
+            stale_port.is_some_and(|port| !is_served_from(port, address)),
+        ),
     ];
     let real = format!(
         "{}; noticed after {noticed:.0} s; back after {recovery:.0} s, predicted {least} to {most} s",

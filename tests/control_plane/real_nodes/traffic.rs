@@ -1,10 +1,12 @@
 //! Sends ten requests per second, and counts those that fail.
 
 use std::io::{Read, Write};
-use std::net::{SocketAddr, TcpStream};
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::net::{Ipv4Addr, SocketAddr, TcpStream};
+use std::sync::atomic::{AtomicBool, AtomicU16, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
+
+use socket2::{Domain, Socket, Type};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 const TIMEOUT: Duration = Duration::from_secs(2);
@@ -73,10 +75,25 @@ impl Traffic {
     }
 }
 
+/// Returns a source port that no recent request has used. An unanswered connection stays in the
+/// node's conntrack table for two minutes, and a later one from its port would go to the same pod.
+fn fresh_port() -> u16 {
+    static COUNT: AtomicU16 = AtomicU16::new(0);
+    10_000 + COUNT.fetch_add(1, Ordering::Relaxed) % 16_384
+}
+
 /// Sends one request on a new connection, without a retry.
 pub fn is_served(address: SocketAddr) -> bool {
+    is_served_from(fresh_port(), address)
+}
+
+pub fn is_served_from(port: u16, address: SocketAddr) -> bool {
+    let socket = Socket::new(Domain::IPV4, Type::STREAM, None).expect("a socket");
+    socket.set_reuse_address(true).expect("a socket option");
+    socket.bind(&SocketAddr::from((Ipv4Addr::UNSPECIFIED, port)).into()).expect("a free port");
     let exchange = || {
-        let mut stream = TcpStream::connect_timeout(&address, TIMEOUT)?;
+        socket.connect_timeout(&address.into(), TIMEOUT)?;
+        let mut stream = TcpStream::from(socket);
         stream.set_read_timeout(Some(TIMEOUT))?;
         stream.write_all(b"GET / HTTP/1.0\r\n\r\n")?;
         let mut response = String::new();
