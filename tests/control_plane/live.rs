@@ -16,16 +16,17 @@ use crate::record;
 pub const LIVE_ENV_VAR: &str = "CONTROL_PLANE_LIVE";
 
 /// Each command line, with text that shows that it followed a provider or an autoscaler.
-const QUESTIONS: [(&str, &str); 9] = [
-    ("drain-preflight nfs --max-downtime 1h", "cms and quorum hang"),
-    ("drain-preflight export", "loader hangs"),
-    ("drain-preflight longhorn", "store hangs"),
-    ("drain-preflight karpenter", "Karpenter may add a node to pool general"),
-    ("drain-preflight gke", "Cluster Autoscaler may add a node to pool l4"),
-    ("drain-preflight --each", "store hangs"),
-    ("node-failure --each", "loader hangs"),
-    ("rollout-preflight -A", "to pool l4"),
-    ("audit", "loader hangs"),
+/// The flag says whether it reads a Service, without which routes do not matter.
+const QUESTIONS: [(&str, &str, bool); 9] = [
+    ("drain-preflight nfs --max-downtime 1h", "cms and quorum hang", true),
+    ("drain-preflight export", "loader hangs", false),
+    ("drain-preflight longhorn", "store hangs", false),
+    ("drain-preflight karpenter", "Karpenter may add a node to pool general", false),
+    ("drain-preflight gke", "Cluster Autoscaler may add a node to pool l4", false),
+    ("drain-preflight --each", "store hangs", true),
+    ("node-failure --each", "loader hangs", true),
+    ("rollout-preflight -A", "to pool l4", true),
+    ("audit", "loader hangs", true),
 ];
 
 /// The fields that say where an answer came from. The headline repeats the flags.
@@ -62,7 +63,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         fs::write(&add_ons, kubectl(cluster, &["get", kinds, "-A", "-o", "yaml"])).expect("a dump");
         let files = [&usual, &add_ons].map(|path| format!("--filename={}", path.display()));
         let mut problems = Vec::new();
-        for (line, expected) in QUESTIONS {
+        for (line, expected, needs_routes) in QUESTIONS {
             let live = ask(cluster, line, &[]);
             if !live.to_string().contains(expected) {
                 problems.push(format!("{line} does not say `{expected}`: {live:#}"));
@@ -72,22 +73,19 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
             if !differences.is_empty() {
                 problems.push(format!("{line} differs for a dump: {differences:#}"));
             }
-            problems.extend(check_released_role(line, &ask(cluster, line, &["--as", "released"])));
+            let restricted = ask(cluster, line, &["--as", "released"]);
+            problems.extend(check_released_role(line, &restricted, needs_routes));
         }
         problems
     })
 }
 
 /// Returns a problem unless the kinds that the role lacks are only assumed.
-fn check_released_role(line: &str, answer: &Value) -> Option<String> {
+fn check_released_role(line: &str, answer: &Value, needs_routes: bool) -> Option<String> {
     let assumed = answer["assumed"].to_string();
-    let unread = [
-        "nodepools.karpenter.sh",
-        "replicas.longhorn.io",
-        "ingresses",
-        "cluster-autoscaler-status",
-    ];
+    let unread = ["nodepools.karpenter.sh", "replicas.longhorn.io", "cluster-autoscaler-status"];
     let is_answered = !answer.to_string().contains(r#""affectsVerdict":true"#);
-    (!is_answered || !unread.iter().all(|kind| assumed.contains(kind)))
-        .then(|| format!("{line} with the released role: {answer:#}"))
+    let is_assumed = unread.iter().all(|kind| assumed.contains(kind))
+        && assumed.contains("ingresses") == needs_routes;
+    (!is_answered || !is_assumed).then(|| format!("{line} with the released role: {answer:#}"))
 }
