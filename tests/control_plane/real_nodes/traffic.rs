@@ -84,13 +84,22 @@ fn fresh_port() -> u16 {
 
 /// Sends one request on a new connection, without a retry.
 pub fn is_served(address: SocketAddr) -> bool {
-    is_served_from(fresh_port(), address)
+    // The control plane listens on a few of the ports.
+    let mut ports = std::iter::repeat_with(fresh_port).take(100);
+    is_served_on(ports.find_map(bound_socket).expect("a free port"), address)
 }
 
 pub fn is_served_from(port: u16, address: SocketAddr) -> bool {
+    is_served_on(bound_socket(port).expect("a free port"), address)
+}
+
+fn bound_socket(port: u16) -> Option<Socket> {
     let socket = Socket::new(Domain::IPV4, Type::STREAM, None).expect("a socket");
     socket.set_reuse_address(true).expect("a socket option");
-    socket.bind(&SocketAddr::from((Ipv4Addr::UNSPECIFIED, port)).into()).expect("a free port");
+    socket.bind(&SocketAddr::from((Ipv4Addr::UNSPECIFIED, port)).into()).ok().map(|()| socket)
+}
+
+fn is_served_on(socket: Socket, address: SocketAddr) -> bool {
     let exchange = || {
         socket.connect_timeout(&address.into(), TIMEOUT)?;
         let mut stream = TcpStream::from(socket);
