@@ -1,13 +1,14 @@
 //! Measures commands on realistic busy clusters: `cargo bench --bench busy`.
 //!
-//! Prints one table with the CPU time of each command (including reading its file), the time with
-//! `-o name` (which skips the search for a fix), and the number of `unknown` verdicts. `-- drain
-//! each` runs only the named rows. `-- write NODES FULL SEED` prints a cluster that is FULL percent
-//! full, for manual testing.
+//! The first table shows how time and memory grow (`growth`). The second has the CPU time of other
+//! commands (including reading their file), the time with `-o name` (which skips the search for a
+//! fix), and the number of `unknown` verdicts. `-- growth drain` runs only the named rows. `-- write
+//! NODES FULL SEED` prints a cluster that is FULL percent full, for manual testing.
 
 #![allow(clippy::unwrap_used)]
 
 mod cluster;
+mod growth;
 
 use std::fs::File;
 use std::io::{BufWriter, Read, Write};
@@ -47,58 +48,32 @@ fn main() {
     let is_selected = |row: &str| words.is_empty() || words.iter().any(|word| word == row);
     let folder = TempDir::new().unwrap();
     let ordinary = |nodes| write_cluster(&folder, BusyCluster { nodes, percent_full: 80, seed: 1 });
-    println!(
-        "| row | question | processor time | at most | `-o name` | `unknown` |\n|---|---|---|---|---|---|"
-    );
+    if is_selected("growth") {
+        growth::bench(&folder);
+    }
+    println!("| row | question | CPU time | `-o name` | `unknown` |\n|---|---|---|---|---|");
     if is_selected("drain") {
         bench_single_node_drains(&folder);
     }
     if is_selected("each") {
-        for (nodes, limit) in [(100, 0.5), (300, 1.0)] {
-            bench_preflight(
-                "each",
-                &format!("`--each` of {nodes} nodes"),
-                &["--each"],
-                &ordinary(nodes),
-                limit,
-            );
-        }
+        bench_preflight("each", "`--each` of 100 nodes", &["--each"], &ordinary(100));
     }
     if is_selected("one-by-one") {
         let ten = first_node_names(10);
-        bench_preflight(
-            "one-by-one",
-            "`--one-by-one` over ten nodes of ten",
-            &args_with_nodes(&["--one-by-one"], &ten),
-            &ordinary(10),
-            1.0,
-        );
-        bench_preflight(
-            "one-by-one",
-            "the same of 100",
-            &args_with_nodes(&["--one-by-one"], &ten),
-            &ordinary(100),
-            1.0,
-        );
+        for nodes in [10, 100] {
+            let label = format!("`--one-by-one` over ten nodes of {nodes}");
+            let words = args_with_nodes(&["--one-by-one"], &ten);
+            bench_preflight("one-by-one", &label, &words, &ordinary(nodes));
+        }
         let three = ["--one-by-one", "cp-1", "cp-2", "cp-3"];
-        bench_preflight(
-            "one-by-one",
-            "`--one-by-one` over the high-availability example",
-            &three,
-            Path::new(EXAMPLE),
-            1.0,
-        );
+        let label = "`--one-by-one` over the high-availability example";
+        bench_preflight("one-by-one", label, &three, Path::new(EXAMPLE));
     }
     if is_selected("at-once") {
-        for (nodes, limit) in [(20, 1.0), (100, 5.0)] {
+        for nodes in [20, 100] {
             let label = format!("a drain of {nodes} of 300 nodes at once");
-            bench_preflight(
-                "at-once",
-                &label,
-                &args_with_nodes(&[], &first_node_names(nodes)),
-                &ordinary(300),
-                limit,
-            );
+            let names = first_node_names(nodes);
+            bench_preflight("at-once", &label, &args_with_nodes(&[], &names), &ordinary(300));
         }
     }
     if is_selected("plan") {
@@ -107,55 +82,23 @@ fn main() {
             .write(BufWriter::new(File::create(&crowded).unwrap()))
             .unwrap();
         for (label, file) in [("300 nodes", ordinary(300)), ("7 crowded nodes", crowded)] {
-            print_row(
-                "plan",
-                &format!("`drain-plan` of {label}"),
-                median_times(&["drain-plan"], &file),
-                3.0,
-                "",
-            );
+            let took = median_times(&["drain-plan"], &file);
+            print_row("plan", &format!("`drain-plan` of {label}"), took, "");
         }
-    }
-    // Each has twice the limit of `drain-preflight --each`.
-    for (row, words) in
-        [("rollouts", ["rollout-preflight", "-A"]), ("failures", ["node-failure", "--each"])]
-    {
-        if is_selected(row) {
-            let label = format!("`{}`, 300 nodes", words.join(" "));
-            print_row(row, &label, median_times(&words, &ordinary(300)), 2.0, "");
-        }
-    }
-    if is_selected("zones") {
-        let took = median_times(&["node-failure", "--each-zone"], &ordinary(300));
-        print_row("zones", "`node-failure --each-zone`, 300 nodes", took, 10.0, "");
-    }
-    if is_selected("audit") {
-        print_row(
-            "audit",
-            "`audit`, 300 nodes",
-            median_times(&["audit"], &ordinary(300)),
-            15.0,
-            "",
-        );
     }
     if is_selected("replicas") {
-        for (replicas, limit) in [(500, 0.2), (5000, 3.0)] {
+        for replicas in [500, 5000] {
             let file = folder.path().join("deployment.json");
             cluster::write_large_deployment(replicas, File::create(&file).unwrap()).unwrap();
             let took = median_times(&["rollout-preflight", "-A"], &file);
-            print_row("replicas", &format!("one rollout of {replicas} replicas"), took, limit, "");
+            print_row("replicas", &format!("one rollout of {replicas} replicas"), took, "");
         }
     }
-    if is_selected("verify") {
-        for (nodes, limit) in [(300, 0.6), (3000, 6.0)] {
-            let took = median_times(&["verify"], &ordinary(nodes));
-            print_row("verify", &format!("`verify`, {nodes} nodes"), took, limit, "");
-        }
-    }
-    for view in ["placement", "pdb"].into_iter().filter(|view| is_selected(view)) {
-        for (nodes, limit) in [(300, 0.2), (3000, 2.0)] {
-            let took = median_times(&[view, "-A"], &ordinary(nodes));
-            print_row(view, &format!("`{view} -A`, {nodes} nodes"), took, limit, "");
+    let views: [&[&str]; 3] = [&["verify"], &["placement", "-A"], &["pdb", "-A"]];
+    for words in views.into_iter().filter(|words| is_selected(words[0])) {
+        for nodes in [300, 3000] {
+            let took = median_times(words, &ordinary(nodes));
+            print_row(words[0], &format!("`{}`, {nodes} nodes", words.join(" ")), took, "");
         }
     }
 }
@@ -172,7 +115,11 @@ fn write_cluster(folder: &TempDir, busy: BusyCluster) -> PathBuf {
     let path =
         folder.path().join(format!("{}-{}-{}.json", busy.nodes, busy.percent_full, busy.seed));
     if !path.exists() {
-        busy.write(BufWriter::new(File::create(&path).unwrap())).unwrap();
+        // A subprocess writes it, because the peak memory of a child includes that of its parent.
+        let mut writer = Command::new(std::env::current_exe().unwrap());
+        let numbers = [busy.nodes as u64, busy.percent_full.into(), busy.seed];
+        writer.arg("write").args(numbers.map(|number| number.to_string()));
+        assert!(writer.stdout(File::create(&path).unwrap()).status().unwrap().success());
     }
     path
 }
@@ -201,20 +148,18 @@ fn bench_single_node_drains(folder: &TempDir) {
         "drain",
         &format!("one drain in {CLUSTER_COUNT} clusters: median"),
         [times[CLUSTER_COUNT / 2], without_plans[CLUSTER_COUNT / 2]],
-        0.1,
         &unknown_count,
     );
     print_row(
         "drain",
         "the longest of them",
         [times[CLUSTER_COUNT - 1], without_plans[CLUSTER_COUNT - 1]],
-        0.5,
         "",
     );
 }
 
 /// Measures a preflight and prints its row.
-fn bench_preflight(name: &str, label: &str, words: &[&str], file: &Path, limit: f64) {
+fn bench_preflight(name: &str, label: &str, words: &[&str], file: &Path) {
     let mut document = Value::Null;
     let took = median_time(&mut || {
         let (took, output) = timed_preflight(words, file);
@@ -227,7 +172,7 @@ fn bench_preflight(name: &str, label: &str, words: &[&str], file: &Path, limit: 
         None => format!("{} of 1", usize::from(unknown(&&document))),
     };
     let without_plans = time_without_plans(&[&["drain-preflight"], words].concat(), file);
-    print_row(name, label, [took, without_plans], limit, &unknown_count);
+    print_row(name, label, [took, without_plans], &unknown_count);
 }
 
 /// Returns the median CPU time of a command with and without the search for a fix.
@@ -239,11 +184,9 @@ fn time_without_plans(words: &[&str], file: &Path) -> Duration {
     median_time(&mut || timed_run(&[words, &["-o", "name"]].concat(), file).0)
 }
 
-fn print_row(name: &str, label: &str, times: [Duration; 2], limit: f64, unknown_count: &str) {
+fn print_row(name: &str, label: &str, times: [Duration; 2], unknown_count: &str) {
     let [took, without_plans] = times.map(|time| time.as_secs_f64());
-    println!(
-        "| {name} | {label} | {took:.2} s | {limit} s | {without_plans:.2} s | {unknown_count} |"
-    );
+    println!("| {name} | {label} | {took:.2} s | {without_plans:.2} s | {unknown_count} |");
 }
 
 fn median_time(measure: &mut dyn FnMut() -> Duration) -> Duration {

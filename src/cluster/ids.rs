@@ -9,12 +9,14 @@ macro_rules! ids {
         pub struct $name(usize);
 
         impl From<usize> for $name {
+            #[inline]
             fn from(index: usize) -> Self {
                 Self(index)
             }
         }
 
         impl From<$name> for usize {
+            #[inline]
             fn from(id: $name) -> Self {
                 id.0
             }
@@ -41,6 +43,7 @@ impl NodeId {
 impl<T> Index<NodeId> for [T] {
     type Output = T;
 
+    #[inline]
     fn index(&self, node: NodeId) -> &T {
         &self[node.0]
     }
@@ -49,12 +52,14 @@ impl<T> Index<NodeId> for [T] {
 impl<T> Index<NodeId> for Vec<T> {
     type Output = T;
 
+    #[inline]
     fn index(&self, node: NodeId) -> &T {
         &self[node.0]
     }
 }
 
 impl<T> IndexMut<NodeId> for Vec<T> {
+    #[inline]
     fn index_mut(&mut self, node: NodeId) -> &mut T {
         &mut self[node.0]
     }

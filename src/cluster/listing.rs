@@ -8,7 +8,7 @@ use std::sync::{Arc, OnceLock};
 use foldhash::HashMap;
 
 use super::coverage::{NotRead, NotReadReason, Scope};
-use super::filter_cache::FilterCache;
+use super::derived_cache::DerivedCache;
 use super::kinds::Kind;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
@@ -117,13 +117,13 @@ pub(super) struct ListingStorage<T> {
     by_key: OnceLock<HashMap<u64, u32>>,
     /// Indexes of controlled objects, sorted by namespace and controller name. Built on first use.
     by_controller: OnceLock<Vec<u32>>,
-    filters: FilterCache,
+    pub(super) derived: DerivedCache,
 }
 
 impl<T> ListingStorage<T> {
     fn new(items: Vec<T>, coverage: BTreeMap<Scope, Result<(), NotRead>>) -> Self {
-        let (by_node, by_key, by_controller, filters) = Default::default();
-        Self { items, coverage, by_node, by_key, by_controller, filters }
+        let (by_node, by_key, by_controller, derived) = Default::default();
+        Self { items, coverage, by_node, by_key, by_controller, derived }
     }
 }
 
@@ -142,7 +142,7 @@ impl<T: Object> Listing<T> {
         let storage = Arc::make_mut(&mut self.storage);
         storage.by_node.take();
         storage.by_key.take();
-        storage.filters = FilterCache::default();
+        storage.derived = DerivedCache::default();
         storage.by_controller.take();
         &mut storage.items
     }
@@ -286,13 +286,18 @@ impl<T: Object> Listing<T> {
         let sorted = self.storage.by_controller.get_or_init(|| {
             let all = (0..).take(self.storage.items.len());
             let mut controlled = Vec::from_iter(all.filter(|it| key(it).is_some()));
-            controlled.sort_by_key(key);
+            controlled.sort_by_cached_key(key);
             controlled
         });
-        let start = |name: &str| sorted.partition_point(|it| key(it) < Some((namespace, name)));
-        // In ASCII, the dot follows the hyphen.
-        let [same, after, from, to] = ["", "\0", "-", "."].map(|it| start(&format!("{name}{it}")));
-        sorted[same..after].iter().chain(&sorted[from..to]).map(|it| *it as usize)
+        let start = sorted.partition_point(|it| key(it) < Some((namespace, name)));
+        // The byte that follows `name` in each controller's name. Hyphens sort before letters.
+        let next_bytes = sorted[start..].iter().map_while(|index| {
+            let (_, controller) = key(index).filter(|(own, _)| *own == namespace)?;
+            let next = controller.strip_prefix(name)?.bytes().next();
+            (next <= Some(b'-')).then_some((*index as usize, next))
+        });
+        let matching = next_bytes.filter(|(_, next)| next.is_none_or(|it| it == b'-'));
+        Vec::from_iter(matching.map(|(index, _)| index)).into_iter()
     }
 }
 
@@ -313,7 +318,7 @@ impl<T: CopyOnWrite> Listing<T> {
                     if controller_key(&storage.items[index]) != controller_key(&object) {
                         storage.by_controller.take();
                     }
-                    storage.filters = FilterCache::default();
+                    storage.derived = DerivedCache::default();
                     storage.items[index] = object;
                 }
                 Err(_) => added.push(object),
@@ -330,8 +335,16 @@ impl<T: CopyOnWrite> Listing<T> {
         &self,
         filter: F,
     ) -> impl Iterator<Item = &T> + use<'_, T, F> {
-        let indexes = self.storage.filters.get(&self.storage.items, filter);
+        let indexes = self.storage.derived.get(&self.storage.items, filter);
         (0..indexes.len()).map(move |at| &self.storage.items[indexes[at]])
+    }
+
+    /// Returns a summary of all objects, which is computed only once for the listing and its clones.
+    pub(crate) fn cached_summary<F: Fn(&[T]) -> V + 'static, V: Send + Sync + 'static>(
+        &self,
+        summarize: F,
+    ) -> Arc<V> {
+        self.storage.derived.get_or_compute::<F, _>(|| summarize(&self.storage.items))
     }
 
     /// Returns a superset of the objects whose controller has this name.

@@ -95,6 +95,21 @@ impl Listing<Pod> {
         indexes.into_iter().map(|index| self.nth(index))
     }
 
+    /// Returns the pods in `kube-system` that match a filter. The namespace has pods on every node,
+    /// so it is scanned only once for the listing and its clones.
+    pub(crate) fn cached_system_pods<F: Fn(&Pod) -> bool + Copy + 'static>(
+        &self,
+        filter: F,
+    ) -> impl Iterator<Item = &Pod> + use<'_, F> {
+        let range = self.namespace_range("kube-system");
+        let stored = self.storage.derived.get_or_compute::<F, Vec<usize>>(|| {
+            range.clone().filter(|index| filter(&self.storage.items[*index])).collect()
+        });
+        let indexes = stored.iter().copied().chain(self.overlay.indexes_in(range));
+        let pods = BTreeSet::from_iter(indexes).into_iter().map(|index| self.nth(index));
+        pods.filter(move |pod| filter(pod))
+    }
+
     fn slice(&self, indexes: Range<usize>) -> PodRange<'_> {
         PodRange { all: self, indexes }
     }

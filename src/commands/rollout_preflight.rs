@@ -204,8 +204,12 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
             (true, false, true) => Some(Scope::Namespace(namespace.to_owned())),
             _ => None,
         };
-        let options =
-            Options { each: each.clone(), max_downtime: self.downtime.max_downtime, request };
+        let options = Options {
+            each: each.clone(),
+            max_downtime: self.downtime.max_downtime,
+            request,
+            searches_fixes: self.output.output.shows_plans(),
+        };
         let document = rollout::assess(snapshot, change, &options);
         if document.rollouts.is_empty()
             && document.verdict == Verdict::Safe

@@ -33,8 +33,9 @@ impl Script {
     }
 
     /// Appends the commands of another script.
-    pub fn then(self, next: Self) -> Self {
-        Self::from_commands([self.commands, next.commands].concat())
+    pub fn then(mut self, next: Self) -> Self {
+        self.commands.extend(next.commands);
+        Self { commands: self.commands, line: self.line + " && " + &next.line }
     }
 
     /// Returns whether the script only shows objects.

@@ -20,6 +20,7 @@
 pub(crate) mod admission;
 pub(crate) mod api_extensions;
 pub(crate) mod autoscaling;
+pub(crate) mod cache;
 pub(crate) mod control_plane;
 pub(crate) mod disruption;
 pub mod drain;

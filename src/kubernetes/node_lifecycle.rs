@@ -3,7 +3,7 @@
 //! Follows `k8s.io/kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go`
 //! (`monitorNodeHealth`, `ComputeZoneState`, `handleDisruption`, `ReducedQPSFunc`).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use jiff::SignedDuration;
@@ -125,10 +125,8 @@ pub(crate) fn static_pods<'a>(
     snapshot: &'a Snapshot,
     component: &str,
 ) -> impl Iterator<Item = &'a Pod> {
-    let pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
-    pods.filter(move |pod| {
-        pod.metadata.labels.get_str("component") == Some(component) && pod.is_mirror()
-    })
+    let pods = snapshot.pods.cached_system_pods(Pod::is_mirror);
+    pods.filter(move |pod| pod.metadata.labels.get_str("component") == Some(component))
 }
 
 fn arguments(pod: &Pod) -> impl Iterator<Item = &str> {
@@ -201,31 +199,54 @@ pub(crate) fn failed_zones<'a>(
     failed: &[&'a Node],
     timers: &Timers,
 ) -> Vec<FailedZone<'a>> {
-    let mut zones = BTreeMap::new();
-    for node in failed {
-        let key = zone_key(node);
-        let tainting = TaintTiming::Never;
-        let empty = FailedZone { name: key.1, failed: Vec::new(), size: 0, not_ready: 0, tainting };
-        zones.entry(key).or_insert(empty).failed.push(&node.metadata.name);
-    }
     // Nodes that were not read are assumed to be Ready.
     let all_read = snapshot.nodes.all().is_ok();
-    let mut any_ready = !all_read;
-    for node in snapshot.nodes.loaded().iter().filter(|_| all_read) {
-        if node.metadata.labels.contains_key(EXCLUDE_DISRUPTION_LABEL) {
-            continue;
-        }
-        let ready = node.is_ready() && !failed.iter().any(|other| std::ptr::eq(*other, node));
-        any_ready |= ready;
-        if let Some(zone) = zones.get_mut(&zone_key(node)) {
-            zone.size += 1;
-            zone.not_ready += usize::from(!ready);
+    let sizes = snapshot.nodes.cached_summary(zone_sizes);
+    let mut ready: usize = sizes.values().map(|zone| zone.ready).sum();
+    let mut zones = BTreeMap::new();
+    let mut seen = BTreeSet::new();
+    for node in failed {
+        let key = zone_key(node);
+        let zone = zones.entry(key).or_insert_with(|| {
+            let size = sizes.get(&(key.0.to_owned(), key.1.to_owned())).filter(|_| all_read);
+            let (size, not_ready) = size.map_or((0, 0), |it| (it.nodes, it.nodes - it.ready));
+            let tainting = TaintTiming::Never;
+            FailedZone { name: key.1, failed: Vec::new(), size, not_ready, tainting }
+        });
+        zone.failed.push(&node.metadata.name);
+        if all_read && counts_for_zone(node) && node.is_ready() && seen.insert(&node.metadata.name)
+        {
+            zone.not_ready += 1;
+            ready = ready.saturating_sub(1);
         }
     }
-    for zone in zones.values_mut().filter(|_| any_ready) {
+    for zone in zones.values_mut().filter(|_| ready > 0 || !all_read) {
         zone.tainting = taint_timing(zone, timers);
     }
     zones.into_values().collect()
+}
+
+/// The numbers of nodes that count for a zone's state.
+#[derive(Default)]
+struct ZoneSize {
+    nodes: usize,
+    ready: usize,
+}
+
+/// Returns the size of each zone, by region and zone.
+fn zone_sizes(nodes: &[Node]) -> BTreeMap<(String, String), ZoneSize> {
+    let mut sizes: BTreeMap<_, ZoneSize> = BTreeMap::new();
+    for node in nodes.iter().filter(|node| counts_for_zone(node)) {
+        let (region, zone) = zone_key(node);
+        let size = sizes.entry((region.to_owned(), zone.to_owned())).or_default();
+        size.nodes += 1;
+        size.ready += usize::from(node.is_ready());
+    }
+    sizes
+}
+
+fn counts_for_zone(node: &Node) -> bool {
+    !node.metadata.labels.contains_key(EXCLUDE_DISRUPTION_LABEL)
 }
 
 fn taint_timing(zone: &FailedZone<'_>, timers: &Timers) -> TaintTiming {

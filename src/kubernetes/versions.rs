@@ -75,10 +75,13 @@ impl KubernetesVersion {
 /// Returns the highest minor version among the kubelets.
 fn newest_kubelet(snapshot: &Snapshot) -> Option<u32> {
     let kubelet = |node: &Node| node.status.node_info.kubelet_version.to_string();
-    let same_version = snapshot.nodes.loaded().chunk_by(|one, next| {
-        one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
-    });
-    same_version.filter_map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) }.minor()).max()
+    *snapshot.nodes.cached_summary(move |nodes| {
+        let same_version = nodes.chunk_by(|one, next| {
+            one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
+        });
+        let versions = same_version.map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) });
+        versions.filter_map(|version| version.minor()).max()
+    })
 }
 
 /// Returns the server version if it is newer than any tested version.

@@ -115,8 +115,8 @@ pub(crate) fn risks(context: FixContext<'_>, document: &NodeFailures) -> Vec<Ris
             findings,
         )
     });
+    let failures = BTreeMap::from_iter(document.failures.iter().map(|it| (it.nodes.first(), it)));
     advice::risks_in_words(context, &Vec::from_iter(problems), &|problem| {
-        let failure = document.failures.iter().find(|it| it.nodes.first() == problem.node.as_ref());
-        Some(format!("if {} fails", failure?.name()))
+        Some(format!("if {} fails", failures.get(&problem.node.as_ref())?.name()))
     })
 }

@@ -1,12 +1,10 @@
 //! Evaluates independent events on one snapshot, and combines their verdicts.
 
-use std::panic::resume_unwind;
-use std::thread;
-
 use crate::cluster::snapshot::Snapshot;
 use crate::document::conditional::ConditionalResult;
 use crate::document::finding::Verdict;
 use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::parallel;
 
 /// Evaluates each event, in order. The events are split across the CPUs, each with its own caches.
 pub(super) fn evaluate_each<E: Sync, R: Send>(
@@ -14,17 +12,10 @@ pub(super) fn evaluate_each<E: Sync, R: Send>(
     events: &[E],
     evaluate: impl Fn(&Baseline<'_>, &E) -> R + Sync,
 ) -> Vec<R> {
-    let processors = thread::available_parallelism().map_or(1, usize::from);
-    let evaluate_chunk = |chunk: &[E]| {
-        let baseline = Baseline::new(snapshot);
-        Vec::from_iter(chunk.iter().map(|event| evaluate(&baseline, event)))
-    };
-    thread::scope(|scope| {
-        let chunks = events.chunks(events.len().div_ceil(processors).max(1));
-        let workers = Vec::from_iter(chunks.map(|chunk| scope.spawn(|| evaluate_chunk(chunk))));
-        let results = workers.into_iter().map(|worker| worker.join());
-        results.flat_map(|result| result.unwrap_or_else(|panic| resume_unwind(panic))).collect()
-    })
+    if events.is_empty() {
+        return Vec::new();
+    }
+    parallel::map(events, &Baseline::new(snapshot), || Baseline::new(snapshot), evaluate)
 }
 
 /// Returns the worst verdict and, if it is unknown, the one that holds if all gaps are harmless.

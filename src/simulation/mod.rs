@@ -7,4 +7,5 @@
 pub(crate) mod apply;
 pub mod eviction;
 pub mod frequency;
+pub(crate) mod parallel;
 pub(crate) mod rollout;

@@ -89,6 +89,34 @@ fn a_zone_failure_does_not_schedule_again_after_each_pod() {
 }
 
 #[test]
+fn time_and_memory_grow_linearly_with_the_cluster() {
+    let clusters = [50, 400].map(|nodes| write_cluster(nodes, 70));
+    let questions: [&[&str]; 5] = [
+        &["drain-preflight", "--each"],
+        &["rollout-preflight", "-A"],
+        &["node-failure", "--each"],
+        &["node-failure", "--each-zone"],
+        &["audit"],
+    ];
+    let [drains, rollouts, nodes, zones, audit] = questions.map(|words| {
+        let [small, large] = clusters.each_ref().map(|cluster| {
+            let mut tool = plugin_command(words, cluster);
+            let usage = tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap();
+            assert!(matches!(usage.status.code(), Some(0 | 1)), "{tool:?}");
+            ((usage.rusage.utime + usage.rusage.stime).as_secs_f64(), usage.rusage.maxrss as f64)
+        });
+        // Linear growth gives 8, quadratic growth 64.
+        let (time, memory) = (large.0 / small.0, large.1 / small.1);
+        assert!(time < 20.0, "{words:?}: eight times the nodes take {time:.1} times as long");
+        assert!(memory < 10.0, "{words:?}: they need {memory:.1} times the memory");
+        large.0
+    });
+    let (zones, audit) = (zones / nodes, audit / (drains + rollouts + nodes));
+    assert!(zones < 5.5, "the zones take {zones:.1} times as long as the nodes");
+    assert!(audit < 3.0, "the audit takes {audit:.1} times as long as its three questions");
+}
+
+#[test]
 fn rollout_time_is_not_quadratic_in_replicas() {
     let [small, large] = [500, 2000].map(|replicas| {
         let file = NamedTempFile::new().unwrap();

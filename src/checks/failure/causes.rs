@@ -78,7 +78,8 @@ pub(super) fn explain_waiting<'a>(
         {
             continue;
         }
-        match state.replacements.find(|replacement| replacement.replaces == Some(pod)) {
+        let mut own = candidate.workload.iter().flat_map(|it| state.replacements.of_workload(*it));
+        match own.find(|(_, it)| it.replaces == Some(pod)).map(|(new, _)| new) {
             Some(new) if state.is_ready(model, &state.replacements[new]) => {}
             Some(new) => causes.push(explain_replacement(context, state, new)),
             None if state.fates[pod].is_in_place() => {

@@ -101,9 +101,8 @@ pub(super) fn unknown_members_gap(context: &FailureContext<'_>) -> Option<Gap> {
 
 /// Reports that kube-vip moves the API's address when `nodes` stop. The move needs a working API.
 pub(crate) fn virtual_ip_finding(snapshot: &Snapshot, nodes: &[String]) -> Option<Finding> {
-    let pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
-    let running =
-        pods.filter(|pod| is_kube_vip(pod) && snapshot.is_pod_running(pod)).filter_map(Pod::node);
+    let pods = snapshot.pods.cached_system_pods(is_kube_vip);
+    let running = pods.filter(|pod| snapshot.is_pod_running(pod)).filter_map(Pod::node);
     let (stopped, left): (Vec<&str>, Vec<&str>) =
         running.partition(|node| nodes.iter().any(|other| other == node));
     let (node, certainty) = match snapshot.leases.get("kube-system", KUBE_VIP_LEASE) {

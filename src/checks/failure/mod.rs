@@ -22,6 +22,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use foldhash::HashMap;
+
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
@@ -143,8 +145,11 @@ pub(crate) fn assess(
 /// the same under all assumptions.
 fn merge_rows(mut all: Vec<Vec<WorkloadRecovery>>) -> Vec<WorkloadRecovery> {
     let mut rows = all.pop().unwrap_or_default();
+    let known = rows.iter().enumerate().rev().filter(|_| !all.is_empty());
+    let mut positions: HashMap<_, _> = known.map(|(at, row)| (row_key(row), at)).collect();
     for other in all.into_iter().flatten() {
-        let Some(row) = rows.iter_mut().find(|row| row_key(row) == row_key(&other)) else {
+        let position = *positions.entry(row_key(&other)).or_insert(rows.len());
+        let Some(row) = rows.get_mut(position) else {
             rows.push(WorkloadRecovery { certainty: Certainty::Possible, ..other });
             continue;
         };
@@ -165,8 +170,8 @@ fn merge_rows(mut all: Vec<Vec<WorkloadRecovery>>) -> Vec<WorkloadRecovery> {
     rows
 }
 
-fn row_key(row: &WorkloadRecovery) -> (&str, &str, &str, Option<&str>) {
-    (&row.name, &row.namespace, &row.kind, row.role.as_deref())
+fn row_key(row: &WorkloadRecovery) -> ([String; 3], Option<String>) {
+    ([row.name.as_str(), &row.namespace, &row.kind].map(str::to_owned), row.role.clone())
 }
 
 /// Assembles the document. `alternatives` has the findings under each set of assumptions, and only
@@ -185,11 +190,11 @@ fn build_document(
     let Conclusion { mut findings, not_assessed, provided } =
         alternatives.conclude(&gaps, &about, "a workload", context.kubectl);
     // Within a severity, the findings about workloads and their data come first, by their harm.
+    let rows = workloads.iter().enumerate().rev();
+    let rows: HashMap<_, _> = rows.map(|(at, it)| ((Some(&it.namespace), &it.name), at)).collect();
     findings.sort_by_cached_key(|finding| {
         let object = &finding.object;
-        let row = workloads.iter().position(|row| {
-            row.name == object.name && object.namespace.as_ref() == Some(&row.namespace)
-        });
+        let row = rows.get(&(object.namespace.as_ref(), &object.name)).copied();
         let is_control_plane = object.kind == "Node" && context.failure.stops_control_plane;
         let harm = (row.is_some()
             || matches!(finding.code, Code::LocalData | Code::DependencyOutage))

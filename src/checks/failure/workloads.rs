@@ -64,17 +64,13 @@ fn count_survivors(model: &Model<'_>, state: &RunState<'_>, workload: &Workload<
 
 /// Returns the number of a workload's Ready pods in `state`.
 pub(super) fn count_ready<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) -> i64 {
-    let new = state.replacements.iter().filter(|replacement| {
-        model.controllers[replacement.controller].workload == id
-            && state.is_ready(model, replacement)
-    });
+    let new = state.replacements.of_workload(id).filter(|(_, it)| state.is_ready(model, it));
     count_survivors(model, state, &model.workloads[id]) + saturating_i64(new.count())
 }
 
 /// Returns when each of a workload's replacements is Ready, earliest first.
-fn ready_times(model: &Model<'_>, state: &RunState<'_>, id: WorkloadId) -> Vec<Arrival> {
-    let own =
-        state.replacements.iter().filter(|it| model.controllers[it.controller].workload == id);
+fn ready_times(state: &RunState<'_>, id: WorkloadId) -> Vec<Arrival> {
+    let own = state.replacements.of_workload(id).map(|(_, it)| it);
     let mut arrivals = Vec::from_iter(
         own.filter_map(|it| state.timeline.arrivals.get(&replacement_key(it)).copied()),
     );
@@ -129,7 +125,7 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let (mut first, mut last) = (Vec::new(), Vec::new());
     for end in runs {
         let missing = usize::try_from(before - count_survivors(model, end, workload)).unwrap_or(0);
-        let arrivals = ready_times(model, end, id);
+        let arrivals = ready_times(end, id);
         let needed = &arrivals[..missing.min(arrivals.len())];
         // The workload has recovered with its last pod, which may be any of them.
         let at = needed.iter().map(|arrival| arrival.at).reduce(DurationRange::later_of);
@@ -203,7 +199,8 @@ pub(super) fn lost_data_findings(context: &FailureContext<'_>) -> Vec<Finding> {
     let (model, runs) = (context.model, &context.trace.final_states);
     let mut lost = Vec::new();
     for (id, candidate) in model.candidates.with_ids() {
-        let Some(workload) = candidate.workload.map(|it| &model.workloads[it]) else { continue };
+        let Some(workload_id) = candidate.workload else { continue };
+        let workload = &model.workloads[workload_id];
         // The emergency steps delete and replace the pods that would otherwise wait for the node.
         let states = || runs.iter().map(|end| context.stage.state(end));
         if matches!(candidate.owner, Owner::DaemonSet(_) | Owner::Bare)
@@ -211,7 +208,7 @@ pub(super) fn lost_data_findings(context: &FailureContext<'_>) -> Vec<Finding> {
         {
             continue;
         }
-        let moves = states().flat_map(|state| state.replacements.iter()).any(|new| {
+        let moves = states().flat_map(|it| it.replacements.of_workload(workload_id)).any(|(_, new)| {
             new.replaces == Some(id)
                 && matches!(new.progress, ReplacementStage::Placed { node, .. } if node != candidate.node)
         });

@@ -11,8 +11,8 @@ use crate::document::risk::Cause;
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext};
 use crate::gpustack::values;
+use crate::kubernetes::scheduling::BrokenSpread;
 use crate::kubernetes::scheduling::Obstacle;
-use crate::kubernetes::scheduling::SpreadCounts;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::Workload;
@@ -71,10 +71,10 @@ pub(super) fn certainty_of(rejection: &Rejection) -> Certainty {
 pub(crate) fn describe_spread_violation(
     name: &str,
     replicas: usize,
-    counts: &SpreadCounts,
+    counts: &BrokenSpread,
     certainty: Certainty,
 ) -> String {
-    let most = counts.domains.values().max().copied().unwrap_or(0);
+    let most = counts.most;
     let place = match counts.topology_key.as_str() {
         values::HOSTNAME_LABEL => "on one node".to_owned(),
         key => format!("in one {}", key.rsplit('/').next().unwrap_or(key)),
@@ -345,8 +345,8 @@ impl Assessment<'_> {
         );
         // Without the nodes, nothing shows that the outage of `Recreate` is needed.
         let has_nodes = self.snapshot.nodes.all().is_ok();
-        let patched =
-            has_nodes.then(|| search::try_patch(self.simulator, rollouts, index, Patch::Recreate));
+        let patched = has_nodes
+            .then(|| self.search(|it| search::try_patch(it, rollouts, index, Patch::Recreate)));
         let remedy = match patched.flatten() {
             Some(fix) => self.remedy(&rollouts[index], &fix),
             None => Remedy::new("stop the old pod before the new one starts, with maxSurge: 0"),
@@ -371,7 +371,7 @@ impl Assessment<'_> {
         let rollout = &rollouts[index];
         let key = rollout.key();
         let message = describe_spread_violation(&key.name, predicted.replicas, counts, certainty);
-        let remedy = match search::spread_by_revision(self.simulator, rollouts, index) {
+        let remedy = match self.search(|it| search::spread_by_revision(it, rollouts, index)) {
             Some(patched) => self.remedy(rollout, &patched),
             None => Remedy::new(
                 "check the placement afterwards, and delete a pod where there are too many",

@@ -72,6 +72,8 @@ pub(crate) struct Options<'a> {
     pub each: Option<Scope>,
     pub max_downtime: Option<Duration>,
     pub request: &'a ViewOptions,
+    /// Whether to simulate patches for the remedies. They do not affect the verdict.
+    pub searches_fixes: bool,
 }
 
 /// Collects the rows, findings and gaps of all groups.
@@ -241,6 +243,11 @@ impl<'a> Assessment<'a> {
         }
     }
 
+    /// Runs a search for a fix, unless nobody would see its result.
+    fn search<T>(&self, search: impl FnOnce(&Simulator<'a>) -> Option<T>) -> Option<T> {
+        self.options.searches_fixes.then(|| search(self.simulator))?
+    }
+
     fn startup_duration(&self, rollout: &Rollout) -> Option<DurationRange> {
         let delay = startup::initial_delay(&rollout.workload.template().spec);
         let pods = self.simulator.pods_of(&rollout.key());
@@ -261,7 +268,9 @@ impl<'a> Assessment<'a> {
             rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
         }
         let mut prediction = self.simulator.predict(&rollouts);
-        let fixes = search::find_fixes_for_stalls(self.simulator, &rollouts, &prediction.rollouts);
+        let fixes = self
+            .search(|it| Some(search::find_fixes_for_stalls(it, &rollouts, &prediction.rollouts)))
+            .unwrap_or_default();
         let mut facts = self.collect_circumstances(&rollouts, &prediction.rollouts);
         dependencies::adjust_prediction(&facts, &rollouts, &mut prediction);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
@@ -479,7 +488,10 @@ impl<'a> Assessment<'a> {
             change,
             rollouts: self.rows,
             unchanged,
-            risks: advice::risks_of_rollouts(self.snapshot, &findings, &request.kubectl),
+            risks: match self.options.searches_fixes {
+                true => advice::risks_of_rollouts(self.snapshot, &findings, &request.kubectl),
+                false => Default::default(),
+            },
             findings,
             not_assessed,
         }

@@ -209,8 +209,9 @@ impl<'a> Assessment<'a> {
         strategy::change(self.fixes(), &rollout.workload, Patch::SurgeFirst)
             .ok()
             .filter(|_| !is_worker)?;
-        let patched =
-            search::try_patch(self.simulator, std::slice::from_ref(rollout), 0, Patch::SurgeFirst);
+        let patched = self.search(|it| {
+            search::try_patch(it, std::slice::from_ref(rollout), 0, Patch::SurgeFirst)
+        });
         patched.filter(|it| {
             it.result.goes_down == Frequency::Never && it.result.shares_claim.is_none()
         })

@@ -1,7 +1,7 @@
 //! Incremental update of a placement to a snapshot that differs by a few pods.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
@@ -29,10 +29,10 @@ impl<'a> Placement<'a> {
         }
         let mut nodes: NodeSet = joined.keys().copied().collect();
         nodes.union_with(&left);
-        let initial = Rc::make_mut(&mut self.initial);
+        let initial = Arc::make_mut(&mut self.initial);
         let InitialState { nodes: states, usage_cache, .. } = initial;
         for (resource, nodes_by_free_capacity) in initial.nodes_by_free_capacity.get_mut() {
-            let nodes_by_free_capacity = Rc::make_mut(nodes_by_free_capacity);
+            let nodes_by_free_capacity = Arc::make_mut(nodes_by_free_capacity);
             for node in nodes.iter() {
                 nodes_by_free_capacity
                     .remove(&(states[node].free_capacity(resource.as_deref()), node));
@@ -52,7 +52,7 @@ impl<'a> Placement<'a> {
             *state = new;
         }
         for (resource, nodes_by_free_capacity) in initial.nodes_by_free_capacity.get_mut() {
-            let nodes_by_free_capacity = Rc::make_mut(nodes_by_free_capacity);
+            let nodes_by_free_capacity = Arc::make_mut(nodes_by_free_capacity);
             nodes_by_free_capacity.extend(
                 nodes.iter().map(|node| (states[node].free_capacity(resource.as_deref()), node)),
             );
@@ -64,13 +64,13 @@ impl<'a> Placement<'a> {
             if old.metadata.labels != new.metadata.labels {
                 by_namespace.remove(&*new.metadata.namespace);
             } else if let Some(index) = by_namespace.get_mut(&*new.metadata.namespace) {
+                let index = Arc::make_mut(index);
                 index.nodes[usize::from(*pod) - index.first] = node_index;
             }
         }
         initial.generations.push(nodes);
         // A new identity invalidates the results that prepared pods have cached.
-        initial.origin = Rc::default();
-        initial.history.take();
+        initial.origin = Arc::default();
         *self = Self::from_initial_state(snapshot, self.initial.clone());
     }
 }

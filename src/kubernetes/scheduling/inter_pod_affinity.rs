@@ -172,9 +172,18 @@ fn matches_all_terms(
     result
 }
 
+/// Returns whether a pod's required anti-affinity may select pods in other namespaces.
+pub(super) fn repels_other_namespaces(spec: &PodSpec) -> bool {
+    required_anti_affinity(spec).iter().any(names_namespaces)
+}
+
+fn names_namespaces(term: &PodAffinityTerm) -> bool {
+    !term.namespaces.is_empty() || term.namespace_selector.is_some()
+}
+
 /// Returns whether a term of a pod in namespace `own` may select pods in namespace `other`.
 fn may_select_namespace(spec: &PodAffinityTerm, own: &str, other: &str) -> bool {
-    own == other || !spec.namespaces.is_empty() || spec.namespace_selector.is_some()
+    own == other || names_namespaces(spec)
 }
 
 /// Topology domains (label key and value) that contain a matching pod. An uncertain match has the
@@ -333,8 +342,9 @@ impl<'a> InterPodAffinity<'a> {
             }
             return this;
         }
-        for (node, pod) in placement.newer_with_anti_affinity() {
-            this.record_existing_anti_affinity(placement, node, &pod, incoming);
+        for (node, pod) in placement.newer.may_repel(incoming.namespace) {
+            let node = &placement.initial.nodes[*node];
+            this.record_existing_anti_affinity(placement, node, pod, incoming);
         }
         let initial = &placement.initial;
         for (node, position) in initial.anti_affinity.candidates(incoming.labels) {
@@ -357,7 +367,7 @@ impl<'a> InterPodAffinity<'a> {
             own_terms.iter().filter_map(|term| term.label_selector.as_ref()).collect();
         for namespace in namespaces {
             for (node, pod) in placement.pods_in(namespace, &selectors) {
-                this.record_matching_pod(placement, placement.node(node), &pod);
+                this.record_matching_pod(placement, &initial.nodes[node], &pod);
             }
         }
         this

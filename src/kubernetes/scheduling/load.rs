@@ -1,12 +1,12 @@
 //! Aggregate capacity checks, which prove that pods will fit regardless of scheduling order.
 
 use std::collections::BTreeSet;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use foldhash::HashMap;
 
 use super::resources_fit::{self, SchedulerAmounts};
-use super::{IncomingPod, NodeSet, NodeState, Placement};
+use super::{IncomingPod, NodeSet, NodeState, Placement, PreparedPod, Requests};
 use crate::cluster::ids::NodeId;
 
 /// The total requests of a group of pods.
@@ -19,7 +19,11 @@ pub struct Load<'a> {
 impl<'a> Load<'a> {
     /// Returns the load of one pod.
     pub(crate) fn for_pod(pod: &IncomingPod<'a>) -> Self {
-        Self { pods: 1, requests: resources_fit::pod_requests(pod.spec, None) }
+        Self::of_one_pod(resources_fit::pod_requests(pod.spec, None))
+    }
+
+    pub(super) fn of_one_pod(requests: SchedulerAmounts<'a>) -> Self {
+        Self { pods: 1, requests }
     }
 
     /// Returns the requested amount of a resource, or 0 if it is unknown.
@@ -49,7 +53,17 @@ impl<'a> Load<'a> {
 }
 
 /// For each resource (`None` is pod slots), the nodes in ascending order of free capacity.
-pub(super) type NodesByFreeCapacity = HashMap<Option<String>, Rc<BTreeSet<(Option<i128>, NodeId)>>>;
+pub(super) type NodesByFreeCapacity =
+    HashMap<Option<String>, Arc<BTreeSet<(Option<i128>, NodeId)>>>;
+
+/// The cached results of [`Placement::crowding_nodes`] for one pod.
+#[derive(Debug, Default)]
+pub(super) struct Crowding {
+    /// The requests of the other pod.
+    other: Requests,
+    checked: NodeSet,
+    crowded: NodeSet,
+}
 
 impl NodeState<'_> {
     /// Returns the free capacity of a resource (`None` is pod slots), or `None` if it is unknown.
@@ -82,7 +96,7 @@ impl Placement<'_> {
         load.required_capacity().all(|(resource, wanted)| {
             let Some(wanted) = wanted else { return nodes.is_empty() };
             let enough = |left: Option<i128>| left.is_some_and(|left| left >= wanted);
-            let mut changed = self.changed.iter().filter(|(node, _)| nodes.contains(**node));
+            let mut changed = self.changed_nodes().filter(|(node, _)| nodes.contains(*node));
             changed.all(|(_, state)| enough(state.free_capacity(resource)))
                 && self
                     .nodes_by_free_capacity(resource)
@@ -92,8 +106,32 @@ impl Placement<'_> {
         })
     }
 
+    /// Returns those of `nodes` on which `pod` would leave too little room for `other`.
+    pub(crate) fn crowding_nodes(
+        &self,
+        nodes: &[NodeId],
+        pod: &PreparedPod<'_>,
+        other: &Load<'_>,
+    ) -> Vec<NodeId> {
+        let (added, requests) = (pod.load(), resources_fit::to_owned(&other.requests));
+        let forget = |it: &mut Crowding, node, _: &NodeState<'_>| it.checked.remove(node);
+        pod.node_local.crowding.read(self, Crowding::default, forget, |known| {
+            if known.other != requests {
+                *known = Crowding { other: requests, ..Crowding::default() };
+            }
+            let mut is_crowded = |node: NodeId| {
+                if !known.checked.contains(node) {
+                    known.checked.insert(node);
+                    known.crowded.set(node, self.crowds_out(node, &added, other));
+                }
+                known.crowded.contains(node)
+            };
+            nodes.iter().copied().filter(|node| is_crowded(*node)).collect()
+        })
+    }
+
     /// Returns whether `pod` no longer fits on the node once the node also has the load `added`.
-    pub(crate) fn crowds_out(&self, node: NodeId, added: &Load<'_>, pod: &Load<'_>) -> bool {
+    fn crowds_out(&self, node: NodeId, added: &Load<'_>, pod: &Load<'_>) -> bool {
         let state = self.node(node);
         pod.required_capacity().any(|(resource, wanted)| {
             let taken = match resource {
@@ -209,11 +247,11 @@ impl Placement<'_> {
     fn nodes_by_free_capacity(
         &self,
         resource: Option<&str>,
-    ) -> Rc<BTreeSet<(Option<i128>, NodeId)>> {
-        let mut cache = self.initial.nodes_by_free_capacity.borrow_mut();
+    ) -> Arc<BTreeSet<(Option<i128>, NodeId)>> {
+        let mut cache = self.initial.nodes_by_free_capacity.lock();
         let sorted = cache.entry(resource.map(str::to_owned)).or_insert_with(|| {
             let nodes = self.ids().zip(&self.initial.nodes);
-            Rc::new(nodes.map(|(node, state)| (state.free_capacity(resource), node)).collect())
+            Arc::new(nodes.map(|(node, state)| (state.free_capacity(resource), node)).collect())
         });
         sorted.clone()
     }

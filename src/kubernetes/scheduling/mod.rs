@@ -24,8 +24,10 @@ mod incremental;
 mod inter_pod_affinity;
 mod label_keys;
 pub(crate) mod load;
+mod newer_pods;
 mod node_affinity;
 mod node_constraints;
+mod node_local;
 mod node_name;
 pub(crate) mod node_ports;
 mod node_set;
@@ -51,12 +53,13 @@ use std::rc::Rc;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, PodSpec, Taint, TopologySpreadConstraint, Volume};
-use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::versions::NUMERIC_TOLERATIONS;
 
 use self::dynamic_resources::DynamicResources;
 use self::inter_pod_affinity::{InterPodAffinity, required_anti_affinity};
-pub(crate) use self::scores::nodes_to_score;
+use self::node_local::NodeLocalFilters;
+pub(crate) use self::scores::{best_nodes, nodes_to_score};
 use self::taint_toleration::Tolerance;
 use self::topology_spread::TopologySpread;
 use self::volumes::PodVolumes;
@@ -73,6 +76,7 @@ pub use self::rejection::{FilterPlugin, Rejection, Undecided};
 pub use self::resources_fit::requests;
 pub use self::scores::ScoringInputs;
 pub use self::taint_toleration::{CORDON_TAINT, DisplayTaint};
+pub(crate) use self::topology_spread::{BrokenSpread, first_broken_spread};
 pub use self::topology_spread::{SpreadCounts, spread_counts, violated_spreads};
 pub use self::volume_limits::{csi_driver, pod_csi_drivers};
 pub(crate) use self::volumes::class_of_new_claim;
@@ -216,7 +220,7 @@ pub(crate) fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'
     match external_scheduler_decision(pod.incoming.spec) {
         Some(decision) => Decisions::from([(decision, NodeSet::first_n(placement.node_count()))]),
         None => match Filters::new(placement, pod) {
-            Ok(filters) => filters.run_on_all_nodes(true),
+            Ok(filters) => filters.run_on_all_nodes(filters.local.all_results(), true),
             Err(decision) => {
                 Decisions::from([(decision, NodeSet::first_n(placement.node_count()))])
             }
@@ -242,8 +246,13 @@ pub(crate) fn feasible_nodes_any_scheduler(
 }
 
 fn passing_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
+    let local = NodeLocalFilters::new(placement, pod).passing_results();
+    // In a full cluster most attempts end here, before the costly counting of other pods.
+    if local.is_empty() {
+        return local;
+    }
     Filters::new(placement, pod)
-        .map_or_else(|_| Decisions::new(), |filters| filters.run_on_all_nodes(false))
+        .map_or_else(|_| Decisions::new(), |filters| filters.run_on_all_nodes(local, false))
 }
 
 /// Returns whether only node-local filters apply, so that volumes and pods on other nodes do not
@@ -263,11 +272,16 @@ pub(crate) fn full_nodes(
     nodes: &NodeSet,
 ) -> NodeSet {
     let classes = placement.snapshot.device_classes.loaded();
-    let is_full = |node: &NodeId| {
-        let decision = resources_fit::filter(placement.node(*node), &pod.requests, classes);
+    let is_full = |node: &NodeState<'_>| {
+        let decision = resources_fit::filter(node, &pod.requests, classes);
         matches!(decision, Decision::Refused(refusal) if refusal.resolvable)
     };
-    nodes.iter().filter(is_full).collect()
+    pod.node_local.full.read(
+        placement,
+        || placement.ids().filter(|node| is_full(&placement.initial.nodes[*node])).collect(),
+        |full, node, state| full.set(node, is_full(state)),
+        |full| nodes.split(full).1,
+    )
 }
 
 /// Returns whether [`decide_all`] would find a node for the pod, stopping at the first one. With
@@ -284,15 +298,14 @@ pub(crate) fn fits_anywhere(
     let Ok(filters) = Filters::new(placement, &pod) else {
         return false;
     };
-    let initial = filters.initial_node_local_results();
+    let initial = filters.local.initial_results();
     let candidates = initial.iter().filter(|(local, _)| counts_as_fit(local, or_may)).flat_map(
         |(local, nodes)| {
             let unchanged = nodes.iter().filter(move |node| !placement.changed_ids.contains(*node));
             unchanged.map(move |node| (local.clone(), node))
         },
     );
-    let changed =
-        placement.changed.iter().map(|(node, state)| (filters.run_node_local(state), *node));
+    let changed = placement.changed_nodes().map(|(node, state)| (filters.local.run(state), node));
     candidates
         .chain(changed)
         .any(|(local, node)| counts_as_fit(&filters.with_cross_node_filters(local, node), or_may))
@@ -318,7 +331,7 @@ pub(crate) fn decide_on_node(
     }
     match Filters::new(placement, &PreparedPod::new(incoming)) {
         Ok(filters) => {
-            filters.with_cross_node_filters(filters.run_node_local(placement.node(node)), node)
+            filters.with_cross_node_filters(filters.local.run(placement.node(node)), node)
         }
         Err(decision) => decision,
     }
@@ -335,7 +348,7 @@ fn external_scheduler_decision(spec: &PodSpec) -> Option<Decision> {
 }
 
 /// A cross-node filter, with the state it precomputed for one pod. Unlike the filters in
-/// [`Filters::run_node_local`], its results are not cached, so it may read anything.
+/// [`NodeLocalFilters`], its results are not cached, so it may read anything.
 trait Filter<'a> {
     /// Returns the nodes that this filter might not pass. It is not run on any other node.
     fn affected_nodes(&self, placement: &Placement<'_>) -> NodeSet;
@@ -353,12 +366,9 @@ trait Filter<'a> {
 /// All filters, with their PreFilter state for one pod.
 struct Filters<'f, 'a> {
     placement: &'f Placement<'a>,
-    pod: &'f PreparedPod<'a>,
-    all_pods: Result<(), NotRead>,
+    local: NodeLocalFilters<'f, 'a>,
     /// The PreFilter result, which applies to every node.
     pre_filter: Decision,
-    /// The unknown decision to use if Nodes were not read, and are known only by name from pods.
-    nodes_unread: Option<Decision>,
     /// Cross-node filters, each with the nodes that it affects.
     cross_node: Vec<(NodeSet, Box<dyn Filter<'a> + 'f>)>,
 }
@@ -385,16 +395,10 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         let cross_node =
             filters.into_iter().map(|filter| (filter.affected_nodes(placement), filter));
         let cross_node = cross_node.filter(|(affected, _)| !affected.is_empty());
-        let unread = placement.check_nodes_read().err();
-        Ok(Self {
-            placement,
-            pod,
-            all_pods: placement.check_pods_read(),
-            pre_filter,
-            // These filters need node labels, which are unavailable if Nodes were not read.
-            cross_node: if unread.is_none() { cross_node.collect() } else { Vec::new() },
-            nodes_unread: unread.map(|unread| Decision::Unknown(Undecided::from_unread(unread))),
-        })
+        // These filters need node labels, which are unavailable if Nodes were not read.
+        let has_labels = placement.check_nodes_read().is_ok();
+        let cross_node = if has_labels { cross_node.collect() } else { Vec::new() };
+        Ok(Self { placement, local: NodeLocalFilters::new(placement, pod), pre_filter, cross_node })
     }
 
     /// Combines a node's node-local result with PreFilter and the cross-node filters.
@@ -414,123 +418,9 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         nodes
     }
 
-    /// Runs the node-local filters, which read only the node and its pods.
-    fn run_node_local(&self, node: &NodeState<'_>) -> Decision {
-        let constraints = &self.pod.constraints;
-        if let Some(unread) = &self.nodes_unread {
-            let by_pods = [
-                node_unschedulable::filter(node, constraints),
-                node_name::filter(node, constraints),
-                node_ports::filter(node, &self.pod.ports),
-            ];
-            return combine_decisions(by_pods.into_iter().chain([unread.clone()]));
-        }
-        let filters: [&dyn Fn() -> Decision; _] = [
-            &|| node_unschedulable::filter(node, constraints),
-            &|| node_name::filter(node, constraints),
-            &|| taint_toleration::filter(node, constraints, self.placement.numeric_tolerations),
-            &|| node_affinity::filter(node, constraints),
-            &|| node_ports::filter(node, &self.pod.ports),
-            &|| {
-                resources_fit::filter(
-                    node,
-                    &self.pod.requests,
-                    self.placement.snapshot.device_classes.loaded(),
-                )
-            },
-            &|| declared_features::filter(node, constraints),
-            &|| match &self.all_pods {
-                Ok(()) => Decision::Fits,
-                Err(_) => match self.placement.snapshot.pods.on_node(node.name()) {
-                    Ok(_) => Decision::Fits,
-                    Err(unread) => Decision::Unknown(Undecided::unread(
-                        format!("what the pods on node {} leave", node.name()),
-                        &unread,
-                    )),
-                },
-            },
-        ];
-        combine_decisions(filters.iter().map(|filter| filter()))
-    }
-
-    /// Returns the node-local results for the initial placement. They are cached per pod, and
-    /// shared between pods with the same requirements.
-    fn initial_node_local_results(&self) -> Rc<Decisions> {
-        let initial = &self.placement.initial;
-        let cached = self
-            .pod
-            .node_local
-            .initial
-            .get()
-            .filter(|(origin, _)| Rc::ptr_eq(origin, &initial.origin));
-        if let Some((_, decisions)) = cached {
-            return decisions.clone();
-        }
-        // Host ports are rare and not part of the cache key, so such pods bypass the shared cache.
-        let decisions = match self.pod.ports.is_empty() {
-            true => {
-                let requests =
-                    self.pod.requests.iter().map(|(name, amount)| ((*name).to_owned(), *amount));
-                let key = (self.pod.constraints.clone(), requests.collect::<Requests>());
-                let mut cache = initial.decisions.borrow_mut();
-                let decisions = match cache.remove(&key) {
-                    Some((seen, stale)) => self.refresh_initial_results(seen, stale),
-                    None => self.compute_initial_results(),
-                };
-                if cache.len() >= MAX_CACHE_ENTRIES {
-                    cache.clear();
-                }
-                cache.insert(key, (initial.generations.len(), decisions.clone()));
-                decisions
-            }
-            false => self.compute_initial_results(),
-        };
-        self.pod.node_local.initial.get_or_init(|| (initial.origin.clone(), decisions.clone()));
-        decisions
-    }
-
-    /// Runs the node-local filters on every node of the initial placement.
-    fn compute_initial_results(&self) -> Rc<Decisions> {
-        let initial = &self.placement.initial;
-        let mut decisions = Decisions::new();
-        for (index, node) in NodeId::all(initial.nodes.len()).zip(&initial.nodes) {
-            decisions.entry(self.run_node_local(node)).or_default().insert(index);
-        }
-        Rc::new(decisions)
-    }
-
-    /// Updates results that were cached at generation `seen`, for the nodes that changed since.
-    fn refresh_initial_results(&self, seen: usize, mut decisions: Rc<Decisions>) -> Rc<Decisions> {
-        let initial = &self.placement.initial;
-        for node in initial.changed_since_generation(seen).iter() {
-            prepared::set_decision(
-                Rc::make_mut(&mut decisions),
-                node,
-                self.run_node_local(&initial.nodes[node]),
-            );
-        }
-        decisions
-    }
-
-    /// Returns the node-local results for the current placement.
-    fn node_local_results(&self) -> Decisions {
-        let mut decisions = (*self.initial_node_local_results()).clone();
-        for (index, node) in &self.placement.changed {
-            prepared::set_decision(&mut decisions, *index, self.run_node_local(node));
-        }
-        decisions
-    }
-
-    /// Runs all filters on all nodes. Rejected nodes are omitted unless `include_rejected` is set.
-    fn run_on_all_nodes(&self, include_rejected: bool) -> Decisions {
-        let local = match include_rejected {
-            true => self.node_local_results(),
-            false => self.pod.latest_node_local(
-                self.placement,
-                &self.initial_node_local_results(),
-                |node| self.run_node_local(node),
-            ),
-        };
+    /// Adds the cross-node filters to the node-local results. The nodes that they reject are omitted
+    /// unless `include_rejected` is set.
+    fn run_on_all_nodes(&self, local: Decisions, include_rejected: bool) -> Decisions {
         let affected = self.affected_nodes();
         if affected.is_empty() {
             return local;
@@ -582,7 +472,7 @@ mod tests {
     };
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::cluster::snapshot::{NotReadReason, Scope};
+    use crate::cluster::snapshot::{NotRead, NotReadReason, Scope};
 
     const CLUSTER: &str = r#"
         node a

@@ -27,11 +27,13 @@ impl NodeSet {
         self.words.iter().map(|word| word.count_ones() as usize).sum()
     }
 
+    #[inline]
     pub fn contains(&self, node: NodeId) -> bool {
         let node = usize::from(node);
         self.words.get(node / BITS).is_some_and(|word| word >> (node % BITS) & 1 == 1)
     }
 
+    #[inline]
     pub fn insert(&mut self, node: NodeId) {
         let node = usize::from(node);
         if self.words.len() <= node / BITS {
@@ -48,9 +50,26 @@ impl NodeSet {
         self.trim();
     }
 
+    /// Inserts or removes a node.
+    pub(crate) fn set(&mut self, node: NodeId, is_member: bool) {
+        if is_member { self.insert(node) } else { self.remove(node) }
+    }
+
     /// Iterates over the nodes in ascending order.
     pub fn iter(&self) -> NodeSetIter<'_> {
         NodeSetIter { words: &self.words, index: 0, word: self.words.first().copied().unwrap_or(0) }
+    }
+
+    /// Returns up to `limit` nodes, starting at position `first` and wrapping around at the end.
+    pub(crate) fn window(&self, first: usize, limit: usize) -> Vec<NodeId> {
+        let mut nodes = vec![NodeId::default(); limit];
+        let mut rest = self.iter();
+        first.checked_sub(1).and_then(|skipped| rest.nth(skipped));
+        let filled = rest.fill(&mut nodes);
+        nodes.truncate(filled + first);
+        let wrapped = self.iter().fill(&mut nodes[filled..]);
+        nodes.truncate(filled + wrapped);
+        nodes
     }
 
     /// Adds all nodes of another set.
@@ -111,7 +130,23 @@ pub struct NodeSetIter<'s> {
 }
 
 impl NodeSetIter<'_> {
+    /// Writes the remaining nodes to the start of `slots`. Returns how many it wrote.
+    fn fill(self, slots: &mut [NodeId]) -> usize {
+        let Self { words, mut index, mut word } = self;
+        for (filled, slot) in slots.iter_mut().enumerate() {
+            while word == 0 {
+                index += 1;
+                let Some(next) = words.get(index) else { return filled };
+                word = *next;
+            }
+            *slot = NodeId::from(index * BITS + word.trailing_zeros() as usize);
+            word &= word - 1;
+        }
+        slots.len()
+    }
+
     /// Advances to the next word. Returns false at the end.
+    #[inline]
     fn next_word(&mut self) -> bool {
         self.index += 1;
         self.word = self.words.get(self.index).copied().unwrap_or(0);
@@ -122,6 +157,7 @@ impl NodeSetIter<'_> {
 impl Iterator for NodeSetIter<'_> {
     type Item = NodeId;
 
+    #[inline]
     fn next(&mut self) -> Option<NodeId> {
         while self.word == 0 {
             if !self.next_word() {
@@ -173,6 +209,10 @@ mod tests {
             assert_eq!(set.iter().collect::<Vec<_>>(), *one);
             for count in 0..=one.len() {
                 assert_eq!(set.iter().skip(count).collect::<Vec<_>>(), one[count..]);
+            }
+            for (first, limit) in (0..one.len()).flat_map(|it| [(it, 1), (it, 70), (it, 500)]) {
+                let rotated = one[first..].iter().chain(&one[..first]).copied();
+                assert_eq!(set.window(first, limit), Vec::from_iter(rotated.take(limit)));
             }
             assert_eq!((set.len(), set.is_empty()), (one.len(), one.is_empty()));
             assert!(NodeId::all(300).all(|node| set.contains(node) == one.contains(&node)));

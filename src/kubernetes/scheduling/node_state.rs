@@ -1,6 +1,6 @@
 //! Per-node scheduling state: a node, its pods and the resources they use.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use foldhash::HashMap;
 
@@ -8,6 +8,7 @@ use crate::cluster::objects::{
     Condition, ContainerStatus, Node, Pod, PodSpec, PodStatus, ResourceList, StringMap,
 };
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::cache::address_of;
 use crate::kubernetes::node_lifecycle::NodeHealth;
 
 use super::inter_pod_affinity::required_anti_affinity;
@@ -73,35 +74,36 @@ impl<'a> PodUsage<'a> {
 
 /// Cache key made of the addresses of the shared spec and status data that determine a pod's usage.
 /// Pods with the same key use the same resources.
-pub(super) type UsageKey =
-    (*const PodSpec, [*const Vec<ContainerStatus>; 2], *const Vec<Condition>);
+pub(super) type UsageKey = [usize; 4];
 
 /// Cache of parsed pod usage and node allocatable, shared between identical objects.
 #[derive(Clone, Debug, Default)]
 pub(super) struct UsageCache<'a> {
-    pub(super) pod_usage: HashMap<UsageKey, Rc<PodUsage<'a>>>,
-    pub(super) allocatable: HashMap<*const ResourceList, Rc<SchedulerAmounts<'a>>>,
+    pub(super) pod_usage: HashMap<UsageKey, Arc<PodUsage<'a>>>,
+    pub(super) allocatable: HashMap<usize, Arc<SchedulerAmounts<'a>>>,
 }
 
 impl<'a> UsageCache<'a> {
-    pub(super) fn pod_usage(&mut self, pod: &'a Pod) -> Rc<PodUsage<'a>> {
+    pub(super) fn pod_usage(&mut self, pod: &'a Pod) -> Arc<PodUsage<'a>> {
         let status = &pod.status;
-        let statuses = [&status.container_statuses, &status.init_container_statuses];
-        let key = (
-            &raw const *pod.spec,
-            statuses.map(|statuses| &raw const **statuses),
-            &raw const *status.conditions,
-        );
-        let usage = || Rc::new(PodUsage::new(&pod.spec, Some(status)));
+        let key = [
+            address_of::<PodSpec>(&pod.spec),
+            address_of::<Vec<ContainerStatus>>(&status.container_statuses),
+            address_of::<Vec<ContainerStatus>>(&status.init_container_statuses),
+            address_of::<Vec<Condition>>(&status.conditions),
+        ];
+        let usage = || Arc::new(PodUsage::new(&pod.spec, Some(status)));
         self.pod_usage.entry(key).or_insert_with(usage).clone()
     }
 
     pub(super) fn empty_node_state(&mut self, node: &'a Node) -> NodeState<'a> {
         let allocatable = &*node.status.allocatable;
-        let entry = self.allocatable.entry(&raw const *allocatable);
+        let entry = self.allocatable.entry(address_of::<ResourceList>(allocatable));
         NodeState::with_allocatable(
             node,
-            entry.or_insert_with(|| Rc::new(resources_fit::parse_allocatable(allocatable))).clone(),
+            entry
+                .or_insert_with(|| Arc::new(resources_fit::parse_allocatable(allocatable)))
+                .clone(),
         )
     }
 
@@ -128,17 +130,15 @@ pub struct NodeState<'a> {
     pub(super) cordoned: bool,
     pub(super) health: NodeHealth,
     /// Pods that the snapshot has on this node, with their usage.
-    pub(super) snapshot_pods: Vec<(&'a Pod, Rc<PodUsage<'a>>)>,
+    pub(super) snapshot_pods: Vec<(&'a Pod, Arc<PodUsage<'a>>)>,
     /// Pods that were bound or modified since.
-    pub(super) newer: Vec<(Occupant<'a>, Rc<PodUsage<'a>>)>,
-    pub(super) allocatable: Rc<SchedulerAmounts<'a>>,
+    pub(super) newer: Vec<(Occupant<'a>, Arc<PodUsage<'a>>)>,
+    pub(super) allocatable: Arc<SchedulerAmounts<'a>>,
     pub(super) requested: SchedulerAmounts<'a>,
     /// Requested and allocatable amounts of each scored resource.
     pub(super) scored: [(i64, i64); 2],
     /// Whether any snapshot pod on this node has, or had, required anti-affinity.
     pub(super) has_anti_affinity: bool,
-    /// The pods in `newer` that have required anti-affinity.
-    pub(super) newer_with_anti_affinity: Vec<Occupant<'a>>,
 }
 
 impl<'a> NodeState<'a> {
@@ -146,11 +146,11 @@ impl<'a> NodeState<'a> {
     pub fn new(node: &'a Node) -> Self {
         Self::with_allocatable(
             node,
-            Rc::new(resources_fit::parse_allocatable(&node.status.allocatable)),
+            Arc::new(resources_fit::parse_allocatable(&node.status.allocatable)),
         )
     }
 
-    pub(super) fn with_allocatable(node: &'a Node, allocatable: Rc<SchedulerAmounts<'a>>) -> Self {
+    pub(super) fn with_allocatable(node: &'a Node, allocatable: Arc<SchedulerAmounts<'a>>) -> Self {
         Self {
             node,
             cordoned: node.spec.unschedulable,
@@ -161,7 +161,6 @@ impl<'a> NodeState<'a> {
             requested: SchedulerAmounts::new(),
             scored: Default::default(),
             has_anti_affinity: false,
-            newer_with_anti_affinity: Vec::new(),
         }
     }
 
@@ -247,20 +246,13 @@ impl<'a> NodeState<'a> {
         requests: SchedulerAmounts<'a>,
     ) {
         let usage =
-            Rc::new(PodUsage { requests, ports: node_ports::declared_ports(occupant.spec) });
+            Arc::new(PodUsage { requests, ports: node_ports::declared_ports(occupant.spec) });
         resources_fit::add_requests(&mut self.requested, &usage.requests);
-        self.push_occupant(occupant, usage);
-    }
-
-    fn push_occupant(&mut self, occupant: Occupant<'a>, usage: Rc<PodUsage<'a>>) {
         self.newer.push((occupant, usage));
-        if !required_anti_affinity(occupant.spec).is_empty() {
-            self.newer_with_anti_affinity.push(occupant);
-        }
     }
 
     /// Adds a snapshot pod with its precomputed usage.
-    pub(super) fn add_snapshot_pod(&mut self, pod: &'a Pod, usage: Rc<PodUsage<'a>>) {
+    pub(super) fn add_snapshot_pod(&mut self, pod: &'a Pod, usage: Arc<PodUsage<'a>>) {
         resources_fit::add_requests(&mut self.requested, &usage.requests);
         self.has_anti_affinity |= !required_anti_affinity(&pod.spec).is_empty();
         self.snapshot_pods.push((pod, usage));
@@ -293,7 +285,7 @@ impl<'a> NodeState<'a> {
         &mut self,
         namespace: &str,
         name: &str,
-    ) -> Option<(Occupant<'a>, Rc<PodUsage<'a>>)> {
+    ) -> Option<(Occupant<'a>, Arc<PodUsage<'a>>)> {
         let is_snapshot_pod =
             |(pod, _): &(&Pod, _)| pod.metadata.name == name && pod.metadata.namespace == namespace;
         if let Some(index) = self.snapshot_pods.iter().position(is_snapshot_pod) {
@@ -301,20 +293,16 @@ impl<'a> NodeState<'a> {
             return Some((Occupant::from_pod(pod), usage));
         }
         let is_target = |pod: &Occupant<'_>| pod.name == name && pod.namespace == namespace;
-        if let Some(index) = self.newer_with_anti_affinity.iter().position(is_target) {
-            self.newer_with_anti_affinity.remove(index);
-        }
         let index = self.newer.iter().position(|(pod, _)| is_target(pod))?;
         Some(self.newer.remove(index))
     }
 
-    /// Marks a pod as terminating. Returns false if it is not on the node.
-    pub(crate) fn set_terminating(&mut self, namespace: &str, name: &str) -> bool {
-        let taken = self.take_occupant(namespace, name);
-        let Some((occupant, usage)) = taken else { return false };
-        let terminating = true;
-        self.push_occupant(Occupant { terminating, ..occupant }, usage);
-        true
+    /// Marks a pod as terminating and returns it, or `None` if it is not on the node.
+    pub(crate) fn set_terminating(&mut self, namespace: &str, name: &str) -> Option<Occupant<'a>> {
+        let (occupant, usage) = self.take_occupant(namespace, name)?;
+        let occupant = Occupant { terminating: true, ..occupant };
+        self.newer.push((occupant, usage));
+        Some(occupant)
     }
 
     pub fn cordon(&mut self) {

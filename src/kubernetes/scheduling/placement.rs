@@ -1,26 +1,26 @@
 //! The assignment of pods to nodes, which a simulation clones and modifies.
 //!
 //! All clones share the initial state and its lazily built indexes. Each clone stores only the
-//! nodes that it changed, copy-on-write. A shared change log tells caches which nodes differ
-//! between two versions.
+//! nodes that it changed, copy-on-write. Its change log tells caches which nodes differ from
+//! an earlier version.
 
-use std::cell::{OnceCell, RefCell, RefMut};
-use std::collections::BTreeMap;
-use std::rc::Rc;
-use std::sync::LazyLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use foldhash::{HashMap, HashSet};
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::kubernetes::cache::Cache;
 use crate::kubernetes::label_index::LabelIndex;
 use crate::kubernetes::node_lifecycle::NodeHealth;
 use crate::kubernetes::selectors::matches;
 use crate::kubernetes::versions::{KubernetesVersion, NUMERIC_TOLERATIONS};
 
-use super::inter_pod_affinity::{AntiAffinityIndex, required_anti_affinity};
+use super::inter_pod_affinity::AntiAffinityIndex;
 use super::load::{Load, NodesByFreeCapacity};
+use super::newer_pods::NewerPods;
 use super::node_constraints::NodeConstraints;
 use super::node_state::{NodeState, Occupant, UsageCache};
 use super::topology_spread::EligibilityCache;
@@ -33,12 +33,12 @@ pub(super) struct InitialState<'a> {
     /// Node IDs by name.
     pub(super) by_name: HashMap<&'a str, NodeId>,
     /// Identity token, compared by pointer to check that a cached result belongs to this state.
-    pub(super) origin: Rc<()>,
+    pub(super) origin: Arc<()>,
     pub(super) anti_affinity: AntiAffinityIndex<'a>,
     /// For each label key, the nodes with each value.
-    pub(super) domains: RefCell<HashMap<String, Rc<HashMap<String, NodeSet>>>>,
+    pub(super) domains: Cache<HashMap<String, Arc<HashMap<String, NodeSet>>>>,
     /// For each label key, the domain number of each node.
-    pub(super) domain_numbers: RefCell<HashMap<String, Rc<scores::DomainNumbers>>>,
+    pub(super) domain_numbers: Cache<HashMap<String, Arc<scores::DomainNumbers>>>,
     /// Nodes that are Ready.
     pub(super) ready: NodeSet,
     /// Names of nodes whose kubelet is unreachable.
@@ -52,25 +52,30 @@ pub(super) struct InitialState<'a> {
     /// Nodes with a `PreferNoSchedule` taint.
     pub(super) prefer_no_schedule: NodeSet,
     /// For each CSI driver, the nodes on which it is registered.
-    pub(super) drivers: OnceCell<HashMap<String, NodeSet>>,
-    pub(super) decisions: RefCell<DecisionCache>,
+    pub(super) drivers: OnceLock<HashMap<String, NodeSet>>,
+    pub(super) decisions: Cache<DecisionCache>,
+    pub(super) changed_decisions: Cache<ChangedDecisionCache>,
     /// The nodes changed by each call to [`Placement::advance_to`]. Its length is the generation.
     pub(super) generations: Vec<NodeSet>,
     pub(super) usage_cache: UsageCache<'a>,
-    pub(super) nodes_by_free_capacity: RefCell<NodesByFreeCapacity>,
+    pub(super) nodes_by_free_capacity: Cache<NodesByFreeCapacity>,
     /// Whether the nodes start with the snapshot's pods, rather than empty.
     pub(super) occupied: bool,
-    pub(super) read: RefCell<HashMap<String, NamespacePods>>,
+    pub(super) read: Cache<HashMap<String, Arc<NamespacePods>>>,
     /// Each node's resource score by pod requests, with the generation at which it was computed.
-    resource_scores: RefCell<ResourceScoreCache>,
-    pub(super) eligibility: RefCell<EligibilityCache>,
-    pub(super) history: RefCell<ChangeLog>,
+    resource_scores: Cache<ResourceScoreCache>,
+    pub(super) eligibility: Cache<EligibilityCache>,
+    /// The last version that any clone of the placement was given.
+    last_version: Arc<AtomicUsize>,
 }
 
 /// Node-local filter results by pod requirements, with the generation at which they were computed.
-type DecisionCache = HashMap<(NodeConstraints, Requests), (usize, Rc<Decisions>)>;
+type DecisionCache = HashMap<(NodeConstraints, Requests), (usize, Arc<Decisions>)>;
 
-type ResourceScoreCache = HashMap<[i64; 2], (usize, Rc<Vec<i16>>)>;
+/// Node-local filter results by pod requirements and version of the placement.
+type ChangedDecisionCache = HashMap<((NodeConstraints, Requests), usize), Decisions>;
+
+type ResourceScoreCache = HashMap<[i64; 2], (usize, Arc<Vec<i16>>)>;
 
 /// Index of one namespace's pods in the snapshot.
 #[derive(Clone, Debug)]
@@ -99,59 +104,22 @@ impl InitialState<'_> {
     }
 }
 
-/// Maximum number of entries in the change log.
-const MAX_HISTORY_LEN: usize = 1 << 18;
-
-/// The change log shared by all clones of a placement.
-#[derive(Clone, Debug, Default)]
-pub(super) struct ChangeLog {
-    /// For each change, the node and the placement's previous version. A change's own version is
-    /// its 1-based position among all changes.
-    changes: Vec<(NodeId, usize)>,
-    /// Number of earlier changes that were discarded.
-    discarded: usize,
-}
-
-impl ChangeLog {
-    /// Records a change and returns its version.
-    fn record(&mut self, node: NodeId, before: usize) -> usize {
-        if self.changes.len() == MAX_HISTORY_LEN {
-            self.discarded += MAX_HISTORY_LEN;
-            self.changes.clear();
-        }
-        self.changes.push((node, before));
-        self.discarded + self.changes.len()
-    }
-
-    /// Returns the nodes that changed between two versions, or `None` if `before` is not an
-    /// ancestor of `now` or was discarded.
-    fn changed_between(&self, before: usize, now: usize) -> Option<NodeSet> {
-        let mut nodes = NodeSet::default();
-        let mut at = now;
-        while at > before {
-            let (node, earlier) = self.changes[at.checked_sub(self.discarded + 1)?];
-            nodes.insert(node);
-            at = earlier;
-        }
-        (at == before).then_some(nodes)
-    }
-}
-
 /// An assignment of pods to nodes. Cloning is cheap, because unchanged nodes are shared.
 #[derive(Clone, Debug)]
 pub struct Placement<'a> {
     pub(super) snapshot: &'a Snapshot,
-    pub(super) initial: Rc<InitialState<'a>>,
+    pub(super) initial: Arc<InitialState<'a>>,
     /// Nodes that differ from the initial state.
-    pub(super) changed: BTreeMap<NodeId, Rc<NodeState<'a>>>,
+    changed: HashMap<NodeId, Arc<NodeState<'a>>>,
     /// The keys of `changed`, as a bitset.
     pub(super) changed_ids: NodeSet,
     /// Version of the last change. Placements with the same origin and version are equal.
     pub(super) version: usize,
-    /// For each namespace, the nodes that have or had a newly bound or modified pod from it.
-    newer_in_namespace: HashMap<&'a str, NodeSet>,
-    /// Nodes with a newly bound or modified pod that has required anti-affinity.
-    with_anti_affinity: NodeSet,
+    /// The version and the node of each change, oldest first.
+    changes: Vec<(usize, NodeId)>,
+    pub(super) newer: NewerPods<'a>,
+    /// The nodes whose object was deleted in the simulation.
+    pub(super) removed: NodeSet,
     /// Whether the scheduler may support numeric tolerations.
     pub(super) numeric_tolerations: bool,
     /// The Kubernetes version whose scheduler is modeled.
@@ -195,11 +163,11 @@ impl<'a> Placement<'a> {
         };
         let initial = InitialState {
             by_name: nodes.iter().map(NodeState::name).zip(NodeId::all(nodes.len())).collect(),
-            origin: Rc::default(),
+            origin: Arc::default(),
             anti_affinity: AntiAffinityIndex::new(&nodes),
-            domains: RefCell::default(),
-            domain_numbers: RefCell::default(),
-            drivers: OnceCell::new(),
+            domains: Cache::default(),
+            domain_numbers: Cache::default(),
+            drivers: OnceLock::new(),
             ready: nodes_where(&|node| node.node.is_ready()),
             unreachable: nodes
                 .iter()
@@ -214,34 +182,36 @@ impl<'a> Placement<'a> {
             no_execute: nodes_where(&|node| {
                 node.node.spec.taints.iter().any(|taint| taint.effect == "NoExecute")
             }),
-            decisions: RefCell::default(),
+            decisions: Cache::default(),
+            changed_decisions: Cache::default(),
             generations: Vec::new(),
             usage_cache,
-            nodes_by_free_capacity: RefCell::default(),
+            nodes_by_free_capacity: Cache::default(),
             occupied,
-            read: RefCell::default(),
-            resource_scores: RefCell::default(),
-            eligibility: RefCell::default(),
-            history: RefCell::default(),
+            read: Cache::default(),
+            resource_scores: Cache::default(),
+            eligibility: Cache::default(),
+            last_version: Arc::default(),
             nodes,
         };
-        Self::from_initial_state(snapshot, Rc::new(initial))
+        Self::from_initial_state(snapshot, Arc::new(initial))
     }
 
     /// Creates an unmodified placement from an initial state.
     pub(super) fn from_initial_state(
         snapshot: &'a Snapshot,
-        initial: Rc<InitialState<'a>>,
+        initial: Arc<InitialState<'a>>,
     ) -> Self {
         let release = KubernetesVersion::from_snapshot(snapshot);
         Self {
             snapshot,
             initial,
-            changed: BTreeMap::new(),
+            changed: HashMap::default(),
             changed_ids: NodeSet::default(),
             version: 0,
-            newer_in_namespace: HashMap::default(),
-            with_anti_affinity: NodeSet::default(),
+            changes: Vec::new(),
+            newer: NewerPods::default(),
+            removed: NodeSet::default(),
             numeric_tolerations: release.enables(NUMERIC_TOLERATIONS),
             release,
         }
@@ -263,11 +233,13 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns a node's current state.
+    #[inline]
     pub fn node(&self, node: NodeId) -> &NodeState<'a> {
         self.changed_state(node).unwrap_or(&self.initial.nodes[node])
     }
 
     /// Returns a node's state if it differs from the initial one.
+    #[inline]
     pub(super) fn changed_state(&self, node: NodeId) -> Option<&NodeState<'a>> {
         // Most nodes are unchanged, so check the bitset before the map.
         let changed = self.changed_ids.contains(node).then(|| self.changed.get(&node));
@@ -330,33 +302,29 @@ impl<'a> Placement<'a> {
     }
 
     /// Groups nodes by the value of a label, omitting those without it.
-    pub fn domains(&self, key: &str) -> Rc<HashMap<String, NodeSet>> {
-        let mut cache = self.initial.domains.borrow_mut();
-        let domains = cache.entry(key.to_owned()).or_insert_with(|| {
+    pub fn domains(&self, key: &str) -> Arc<HashMap<String, NodeSet>> {
+        self.initial.domains.get_or_insert(key, || {
             let mut domains: HashMap<String, NodeSet> = HashMap::default();
             for (index, node) in self.ids().zip(&self.initial.nodes) {
                 if let Some(value) = node.node.metadata.labels.get_str(key) {
                     domains.entry(value.to_owned()).or_default().insert(index);
                 }
             }
-            Rc::new(domains)
-        });
-        domains.clone()
+            Arc::new(domains)
+        })
     }
 
     /// Returns each node's domain number for a topology key.
-    pub(super) fn domain_numbers(&self, key: &str) -> Rc<scores::DomainNumbers> {
-        let mut cache = self.initial.domain_numbers.borrow_mut();
-        let domain_numbers = cache.entry(key.to_owned()).or_insert_with(|| {
+    pub(super) fn domain_numbers(&self, key: &str) -> Arc<scores::DomainNumbers> {
+        self.initial.domain_numbers.get_or_insert(key, || {
             let domains = self.domains(key);
             let mut by_node = vec![None; self.node_count()];
             for (number, nodes) in (0..).zip(domains.values()) {
                 nodes.iter().for_each(|node| by_node[node] = Some(number));
             }
             let one_per_node = domains.len() == self.node_count();
-            Rc::new(scores::DomainNumbers { by_node, count: domains.len(), one_per_node })
-        });
-        domain_numbers.clone()
+            Arc::new(scores::DomainNumbers { by_node, count: domains.len(), one_per_node })
+        })
     }
 
     /// Returns the nodes that have any of these label key and value pairs.
@@ -379,26 +347,27 @@ impl<'a> Placement<'a> {
         namespace: &str,
         selectors: &[&LabelSelector],
     ) -> Vec<(NodeId, Occupant<'a>)> {
-        let mut indexes: Vec<usize> = Vec::new();
+        let mut pods = Vec::new();
         if let Some(indexed) = self.namespace_pods(namespace) {
-            let matching =
-                selectors.iter().flat_map(|selector| indexed.by_label.matching(selector));
-            indexes.extend(matching.map(|offset| indexed.first + offset));
+            let mut offsets = Vec::new();
+            selectors.iter().for_each(|it| offsets.append(&mut indexed.by_label.matching(it)));
+            offsets.sort_unstable();
+            offsets.dedup();
+            for offset in offsets {
+                let pod = self.snapshot.pods.at((indexed.first + offset).into());
+                // The index has no node for a terminating pod.
+                let node = indexed.nodes[offset].map(|node| NodeId::from(node as usize));
+                let node =
+                    node.or_else(|| self.node_id(pod.node().filter(|_| !pod.is_finished())?));
+                let node = node.filter(|node| self.is_unmodified(*node, pod));
+                pods.extend(node.map(|node| (node, Occupant::from_pod(pod))));
+            }
         }
-        indexes.sort_unstable();
-        indexes.dedup();
-        let pods = indexes.into_iter().map(|index| self.snapshot.pods.at(index.into()));
-        let unmodified = pods.filter(|pod| !pod.is_finished()).filter_map(|pod| {
-            let node = self.node_id(pod.node()?).filter(|node| self.is_unmodified(*node, pod))?;
-            Some((node, Occupant::from_pod(pod)))
+        let newer = self.newer.matching(namespace, |labels| {
+            selectors.iter().any(|selector| matches(selector, labels))
         });
-        let is_selected =
-            |pod: &Occupant<'_>| selectors.iter().any(|selector| matches(selector, pod.labels));
-        unmodified
-            .chain(
-                self.newer_in_namespace(namespace).into_iter().filter(|(_, pod)| is_selected(pod)),
-            )
-            .collect()
+        pods.extend(newer);
+        pods
     }
 
     /// Returns the node of each matching pod in a namespace, excluding finished and terminating
@@ -423,16 +392,15 @@ impl<'a> Placement<'a> {
                 }
             }
         }
-        let newer = self.newer_in_namespace(namespace).into_iter();
-        let newer = newer.filter(|(_, pod)| !pod.terminating && matches(selector, pod.labels));
-        nodes.extend(newer.map(|(node, _)| node));
+        let newer = self.newer.matching(namespace, |labels| matches(selector, labels));
+        nodes.extend(newer.filter(|(_, pod)| !pod.terminating).map(|(node, _)| *node));
         nodes
     }
 
     /// Returns each node's resource score in the initial state, for a pod with these requests.
-    pub(super) fn resource_scores(&self, requests: [i64; 2]) -> Rc<Vec<i16>> {
+    pub(super) fn resource_scores(&self, requests: [i64; 2]) -> Arc<Vec<i16>> {
         let initial = &self.initial;
-        let mut cache = initial.resource_scores.borrow_mut();
+        let mut cache = initial.resource_scores.lock();
         if cache.len() >= MAX_CACHE_ENTRIES {
             cache.clear();
         }
@@ -440,53 +408,13 @@ impl<'a> Placement<'a> {
             || initial.nodes.iter().map(|node| scores::resource_score(node, requests)).collect();
         let (seen, resource_scores) = cache
             .entry(requests)
-            .or_insert_with(|| (initial.generations.len(), Rc::new(compute())));
+            .or_insert_with(|| (initial.generations.len(), Arc::new(compute())));
         for node in initial.changed_since_generation(*seen).iter() {
-            Rc::make_mut(resource_scores)[node] =
+            Arc::make_mut(resource_scores)[node] =
                 scores::resource_score(&initial.nodes[node], requests);
         }
         *seen = initial.generations.len();
         resource_scores.clone()
-    }
-
-    /// Returns a namespace's pods that were bound or modified since the initial state, with their
-    /// nodes.
-    fn newer_in_namespace(&self, namespace: &str) -> Vec<(NodeId, Occupant<'a>)> {
-        let nodes = match self.initial.occupied {
-            true => self.newer_in_namespace.get(namespace).cloned().unwrap_or_default(),
-            false => self.changed.keys().copied().collect(),
-        };
-        let mut pods = Vec::new();
-        for node in nodes.iter() {
-            let state = self.node(node);
-            let newer = self
-                .added_snapshot_pods(state)
-                .chain(state.newer.iter().map(|(occupant, _)| *occupant));
-            pods.extend(newer.filter(|pod| pod.namespace == namespace).map(|pod| (node, pod)));
-        }
-        pods
-    }
-
-    /// Returns the newly bound or modified pods that have required anti-affinity.
-    pub(super) fn newer_with_anti_affinity(
-        &self,
-    ) -> impl Iterator<Item = (&NodeState<'a>, Occupant<'a>)> {
-        self.with_anti_affinity.iter().flat_map(|node| {
-            let state = self.node(node);
-            let added = self
-                .added_snapshot_pods(state)
-                .filter(|pod| !required_anti_affinity(pod.spec).is_empty());
-            added
-                .chain(state.newer_with_anti_affinity.iter().copied())
-                .map(move |occupant| (state, occupant))
-        })
-    }
-
-    /// Returns a node's snapshot pods if the placement started empty, since they were all added
-    /// later.
-    fn added_snapshot_pods(&self, state: &NodeState<'a>) -> impl Iterator<Item = Occupant<'a>> {
-        let added = if self.initial.occupied { &[][..] } else { &state.snapshot_pods };
-        added.iter().map(|(pod, _)| Occupant::from_pod(pod))
     }
 
     /// Returns whether a snapshot pod is still on its node, unmodified.
@@ -495,13 +423,9 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns the index of a namespace's snapshot pods, or `None` if the placement started empty.
-    fn namespace_pods(&self, namespace: &str) -> Option<RefMut<'_, NamespacePods>> {
-        if !self.initial.occupied {
-            return None;
-        }
-        Some(RefMut::map(self.initial.read.borrow_mut(), |cache| {
-            cache.entry(namespace.to_owned()).or_insert_with(|| self.index_namespace(namespace))
-        }))
+    fn namespace_pods(&self, namespace: &str) -> Option<Arc<NamespacePods>> {
+        let index = || Arc::new(self.index_namespace(namespace));
+        self.initial.occupied.then(|| self.initial.read.get_or_insert(namespace, index))
     }
 
     /// Builds the index of a namespace's snapshot pods.
@@ -540,40 +464,37 @@ impl<'a> Placement<'a> {
     }
 
     /// Modifies a copy of a node's state, then updates the indexes and the version.
-    pub(super) fn modify_node<T>(
+    fn modify_node<T>(
         &mut self,
         node: NodeId,
         change: impl FnOnce(&mut NodeState<'a>) -> T,
     ) -> Option<T> {
         let initial = self.initial.nodes.get(usize::from(node))?;
-        let state = self.changed.entry(node).or_insert_with(|| Rc::new(initial.clone()));
+        let state = self.changed.entry(node).or_insert_with(|| Arc::new(initial.clone()));
         self.changed_ids.insert(node);
-        let state = Rc::make_mut(state);
+        let state = Arc::make_mut(state);
         let result = change(state);
         state.update_score_inputs();
-        // A change appends at most one pod, so only the last can be new.
-        if let Some((pod, _)) = state.newer.last() {
-            self.newer_in_namespace.entry(pod.namespace).or_default().insert(node);
-        }
-        match state.newer_with_anti_affinity.is_empty()
-            && (self.initial.occupied || !state.has_anti_affinity)
-        {
-            true => self.with_anti_affinity.remove(node),
-            false => self.with_anti_affinity.insert(node),
-        }
-        self.version = self.initial.history.borrow_mut().record(node, self.version);
+        self.version = self.initial.last_version.fetch_add(1, Ordering::Relaxed) + 1;
+        self.changes.push((self.version, node));
         Some(result)
     }
 
     /// Returns the nodes that changed since `version`, or `None` if this placement never had that
-    /// version or the log no longer has it.
+    /// version.
     pub(super) fn changed_since(&self, version: usize) -> Option<NodeSet> {
-        self.initial.history.borrow().changed_between(version, self.version)
+        let start = match version {
+            0 => return Some(self.changed_ids.clone()),
+            _ => self.changes.binary_search_by_key(&version, |(version, _)| *version).ok()? + 1,
+        };
+        Some(self.changes[start..].iter().map(|(_, node)| *node).collect())
     }
 
     /// Binds a pod to a node.
     pub fn bind(&mut self, node: NodeId, occupant: Occupant<'a>) {
-        self.modify_node(node, |state| state.add(occupant));
+        if self.modify_node(node, |state| state.add(occupant)).is_some() {
+            self.newer.insert(node, occupant);
+        }
     }
 
     /// Binds a pod to a node without parsing its requests again.
@@ -583,28 +504,56 @@ impl<'a> Placement<'a> {
         occupant: Occupant<'a>,
         load: &Load<'a>,
     ) {
-        self.modify_node(node, |state| state.add_with_requests(occupant, load.requests.clone()));
+        let requests = load.requests.clone();
+        if self.modify_node(node, |state| state.add_with_requests(occupant, requests)).is_some() {
+            self.newer.insert(node, occupant);
+        }
     }
 
     /// Removes a deleted pod from a node. Returns `None` if it was not there.
     pub fn remove(&mut self, node: NodeId, namespace: &str, name: &str) -> Option<Occupant<'a>> {
-        self.modify_node(node, |state| state.remove(namespace, name)).flatten()
+        let (removed, was_newer) = self.change_pod(node, |state| state.remove(namespace, name))?;
+        if was_newer {
+            self.newer.remove(node, &removed);
+        }
+        Some(removed)
     }
 
     /// Marks a pod as terminating, as after an accepted eviction. Returns false if it was not
     /// there.
     pub fn terminate(&mut self, node: NodeId, namespace: &str, name: &str) -> bool {
-        self.modify_node(node, |state| state.set_terminating(namespace, name)).unwrap_or(false)
+        let changed = self.change_pod(node, |state| state.set_terminating(namespace, name));
+        let Some((pod, was_newer)) = changed else { return false };
+        if was_newer {
+            self.newer.remove(node, &pod);
+        }
+        self.newer.insert(node, pod);
+        true
+    }
+
+    /// Changes a pod on a node. Returns it, and whether it had been bound or modified before.
+    fn change_pod(
+        &mut self,
+        node: NodeId,
+        change: impl FnOnce(&mut NodeState<'a>) -> Option<Occupant<'a>>,
+    ) -> Option<(Occupant<'a>, bool)> {
+        self.modify_node(node, |state| {
+            let unmodified = state.snapshot_pods.len();
+            Some((change(state)?, state.snapshot_pods.len() == unmodified))
+        })?
     }
 
     pub(crate) fn set_health(&mut self, node: NodeId, health: NodeHealth) {
         self.modify_node(node, |state| state.health = health);
+        match health {
+            NodeHealth::Deleted => self.removed.insert(node),
+            _ => self.removed.remove(node),
+        }
     }
 
-    /// Returns the nodes whose object was deleted in the simulation.
-    pub(super) fn removed_nodes(&self) -> NodeSet {
-        let removed = self.changed.iter().filter(|(_, state)| state.health == NodeHealth::Deleted);
-        removed.map(|(node, _)| *node).collect()
+    /// Returns the nodes that differ from the initial state, in ascending order.
+    pub(super) fn changed_nodes(&self) -> impl Iterator<Item = (NodeId, &NodeState<'a>)> {
+        self.changed_ids.iter().map(|node| (node, self.node(node)))
     }
 
     pub fn cordon(&mut self, node: NodeId) {

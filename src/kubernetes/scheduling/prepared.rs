@@ -2,8 +2,9 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
+use std::sync::Arc;
 
-use super::load::Load;
+use super::load::{Crowding, Load};
 use super::node_ports::{self, HostPort};
 use super::resources_fit::SchedulerAmounts;
 use super::{Decision, Decisions, IncomingPod, NodeConstraints, NodeSet, NodeState, Placement};
@@ -21,19 +22,51 @@ pub struct PreparedPod<'a> {
     cached: RefCell<Option<CachedDecisions>>,
 }
 
-/// Node-local filter results, shared by pods with the same requirements.
+/// Node-local filter results and scores, shared by pods with the same requirements.
 #[derive(Debug, Default)]
 pub(super) struct NodeLocalCache {
     /// Results for the initial state, with that state's identity token.
-    pub(super) initial: OnceCell<(Rc<()>, Rc<Decisions>)>,
+    pub(super) initial: OnceCell<(Arc<()>, Arc<Decisions>)>,
     /// Results for up to two recent placements: the one before the drain and one derived from it.
     latest: RefCell<Vec<NodeLocalDecisions>>,
+    /// Each node's resource score.
+    pub(super) scores: Incremental<Vec<i16>>,
+    /// The nodes that lack capacity only because of the pods on them.
+    pub(super) full: Incremental<NodeSet>,
+    pub(super) crowding: Incremental<Crowding>,
+}
+
+/// A value that depends on each node separately, for the most recent version of a placement.
+#[derive(Debug, Default)]
+pub(super) struct Incremental<T>(RefCell<Option<(Arc<()>, usize, T)>>);
+
+impl<T> Incremental<T> {
+    /// Updates the value for the nodes that changed, and passes it to `read`. `initial` returns the
+    /// value for the initial state.
+    pub(super) fn read<'n, R>(
+        &self,
+        placement: &Placement<'n>,
+        initial: impl FnOnce() -> T,
+        update: impl Fn(&mut T, NodeId, &NodeState<'n>),
+        read: impl FnOnce(&mut T) -> R,
+    ) -> R {
+        let origin = &placement.initial.origin;
+        let known = self.0.take().filter(|(own, ..)| Arc::ptr_eq(own, origin));
+        let known =
+            known.and_then(|(_, version, value)| Some((placement.changed_since(version)?, value)));
+        let (changed, mut value) =
+            known.unwrap_or_else(|| (placement.changed_ids.clone(), initial()));
+        changed.iter().for_each(|node| update(&mut value, node, placement.node(node)));
+        let result = read(&mut value);
+        self.0.replace(Some((origin.clone(), placement.version, value)));
+        result
+    }
 }
 
 /// The cached result of all filters for one version of a placement.
 #[derive(Debug)]
 struct CachedDecisions {
-    origin: Rc<()>,
+    origin: Arc<()>,
     version: usize,
     decisions: Rc<Decisions>,
 }
@@ -41,7 +74,7 @@ struct CachedDecisions {
 /// The cached node-local results for one version of a placement, without rejections.
 #[derive(Debug)]
 struct NodeLocalDecisions {
-    origin: Rc<()>,
+    origin: Arc<()>,
     version: usize,
     decisions: Decisions,
 }
@@ -62,6 +95,11 @@ impl<'a> PreparedPod<'a> {
             node_local: Rc::default(),
             cached: RefCell::default(),
         }
+    }
+
+    /// Returns the pod's requests, without parsing them again.
+    pub(crate) fn load(&self) -> Load<'a> {
+        Load::of_one_pod(self.requests.clone())
     }
 
     /// Prepares the pod as if it requested no resources.
@@ -94,7 +132,7 @@ impl<'a> PreparedPod<'a> {
     ) -> Rc<Decisions> {
         let origin = &placement.initial.origin;
         if let Some(cached) = &*self.cached.borrow()
-            && Rc::ptr_eq(&cached.origin, origin)
+            && Arc::ptr_eq(&cached.origin, origin)
             && cached.version == placement.version
         {
             return cached.decisions.clone();
@@ -118,7 +156,7 @@ impl<'a> PreparedPod<'a> {
     ) -> Decisions {
         let origin = &placement.initial.origin;
         let mut latest = self.node_local.latest.borrow_mut();
-        latest.retain(|cached| Rc::ptr_eq(&cached.origin, origin));
+        latest.retain(|cached| Arc::ptr_eq(&cached.origin, origin));
         // The newest cached version is the closest, if it is an ancestor of this placement.
         let cached =
             latest.iter().enumerate().rev().find_map(|(index, cached)| {

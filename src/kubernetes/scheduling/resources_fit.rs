@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use litemap::LiteMap;
 
 use super::dynamic_resources::is_device_class_resource;
-use super::{Decision, FilterPlugin, NodeState, Rejection, Undecided};
+use super::{Decision, FilterPlugin, NodeState, Rejection, Requests, Undecided};
 use crate::cluster::objects::{
     Container, ContainerStatus, DeviceClass, PodSpec, PodStatus, QuantityText, ResourceList,
 };
@@ -159,6 +159,11 @@ fn to_scheduler_units<'a>(list: &QuantityMap<'a>) -> SchedulerAmounts<'a> {
             )
         })
         .collect()
+}
+
+/// Copies amounts, for use as a cache key.
+pub(super) fn to_owned(amounts: &SchedulerAmounts<'_>) -> Requests {
+    amounts.iter().map(|(name, amount)| ((*name).to_owned(), *amount)).collect()
 }
 
 /// Parses a node's allocatable resources.

@@ -6,11 +6,12 @@
 //! change the result.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use super::inter_pod_affinity;
-use super::load::Load;
+use super::prepared::NodeLocalCache;
 use super::taint_toleration::{Tolerance, tolerance};
-use super::{IncomingPod, NodeSet, NodeState, Placement};
+use super::{IncomingPod, NodeSet, NodeState, Placement, PreparedPod};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::LabelSelector;
 use crate::kubernetes::selectors;
@@ -69,7 +70,7 @@ impl DomainCounts {
 /// A scoring term that attracts a pod to, or repels it from, domains with matching pods.
 #[derive(Debug)]
 struct TopologyTerm {
-    domains: Rc<DomainNumbers>,
+    domains: Arc<DomainNumbers>,
     pod_counts: Rc<DomainCounts>,
     /// Whether the term matches the pod's own replicas.
     matches_self: bool,
@@ -83,37 +84,34 @@ impl TopologyTerm {
     /// Adds this term's score for each node. `placed_since` lists the nodes of replicas that were
     /// placed after the pods were counted.
     fn add_to(&self, sums: &mut [i64], nodes: &[NodeId], placed_since: &[NodeId]) {
+        let placed_since = if self.matches_self { placed_since } else { &[] };
+        let by_node = self.domains.by_node.as_slice();
         match &*self.pod_counts {
             DomainCounts::ByDomain(pod_counts) => {
+                let score = |count: &u16| i64::from(*count) * self.weight + self.offset;
+                let mut scores = Vec::from_iter(pod_counts.iter().map(score));
+                for domain in placed_since.iter().filter_map(|node| by_node[usize::from(*node)]) {
+                    scores[domain as usize] += self.weight;
+                }
                 for (sum, node) in sums.iter_mut().zip(nodes) {
-                    if let Some(domain) = self.domains.by_node[*node] {
-                        *sum += i64::from(pod_counts[domain as usize]) * self.weight + self.offset;
+                    if let Some(domain) = by_node[usize::from(*node)] {
+                        *sum += scores[domain as usize];
                     }
                 }
             }
             DomainCounts::OnNodes(occupied, pods) => {
+                let mut occupied = occupied.clone();
+                placed_since.iter().for_each(|node| occupied.insert(*node));
                 for (sum, node) in sums.iter_mut().zip(nodes) {
                     *sum += self.offset;
                     if occupied.contains(*node) {
-                        let here = pods[pods.partition_point(|other| other < node)..]
+                        let earlier = pods[pods.partition_point(|other| other < node)..]
                             .iter()
                             .take_while(|other| *other == node);
+                        let here = earlier.chain(placed_since.iter().filter(|it| *it == node));
                         *sum += here.map(|_| self.weight).sum::<i64>();
                     }
                 }
-            }
-        }
-        for new in placed_since
-            .iter()
-            .filter(|_| self.matches_self)
-            .filter_map(|node| self.domains.by_node[*node])
-        {
-            for (sum, _) in sums
-                .iter_mut()
-                .zip(nodes)
-                .filter(|(_, node)| self.domains.by_node[**node] == Some(new))
-            {
-                *sum += self.weight;
             }
         }
     }
@@ -126,7 +124,7 @@ struct CountCache {
     selector: LabelSelector,
     /// The node of each matching pod, or `None` before the first lookup.
     nodes: Option<Vec<NodeId>>,
-    by_topology: Vec<(Rc<DomainNumbers>, Rc<DomainCounts>)>,
+    by_topology: Vec<(Arc<DomainNumbers>, Rc<DomainCounts>)>,
 }
 
 impl CountCache {
@@ -134,7 +132,7 @@ impl CountCache {
     fn domain_counts(
         &mut self,
         selector: &LabelSelector,
-        domains: &Rc<DomainNumbers>,
+        domains: &Arc<DomainNumbers>,
         look_up: impl FnOnce() -> Vec<NodeId>,
     ) -> Rc<DomainCounts> {
         if self.nodes.is_none() || self.selector != *selector {
@@ -145,7 +143,7 @@ impl CountCache {
             };
         }
         if let Some((_, pod_counts)) =
-            self.by_topology.iter().find(|(cached, _)| Rc::ptr_eq(cached, domains))
+            self.by_topology.iter().find(|(cached, _)| Arc::ptr_eq(cached, domains))
         {
             return pod_counts.clone();
         }
@@ -194,6 +192,7 @@ impl TermBuilder<'_, '_> {
 #[derive(Debug)]
 pub struct ScoringInputs {
     requests: [i64; 2],
+    cache: Rc<NodeLocalCache>,
     /// Number of untolerated `PreferNoSchedule` taints per node. Empty if all are zero.
     taints: Vec<i64>,
     /// Weight of the matching preferred node affinity terms per node. Empty if all are zero.
@@ -204,16 +203,17 @@ pub struct ScoringInputs {
 
 impl ScoringInputs {
     /// Computes a pod's scoring inputs, ignoring pods on the `drained` nodes. `replicated` enables
-    /// the default spreading among its owner's pods.
+    /// the default spreading among its owner's pods. `prepared` must have the pod's requests.
     pub fn new(
         placement: &Placement<'_>,
         pod: &IncomingPod<'_>,
-        load: &Load<'_>,
+        prepared: &PreparedPod<'_>,
         drained: &NodeSet,
         replicated: bool,
     ) -> Self {
         let requested = |name: &str| {
-            load.requests.get(name).copied().flatten().and_then(|amount| i64::try_from(amount).ok())
+            let amount = prepared.requests.get(name).copied().flatten();
+            amount.and_then(|amount| i64::try_from(amount).ok())
         };
         let mut builder =
             TermBuilder { placement, pod: *pod, drained, counts: CountCache::default() };
@@ -235,6 +235,7 @@ impl ScoringInputs {
                 requested(SCORED_RESOURCES[0]).unwrap_or(0),
                 requested(SCORED_RESOURCES[1]).unwrap_or(0),
             ],
+            cache: Rc::clone(&prepared.node_local),
             spread,
             terms,
             taints: match placement.initial.prefer_no_schedule.is_empty() {
@@ -264,37 +265,34 @@ impl ScoringInputs {
         nodes: &[NodeId],
         placed_since: &[NodeId],
     ) -> Vec<i64> {
-        let resource_scores = placement.resource_scores(self.requests);
-        let mut scores: Vec<i64> = nodes
-            .iter()
-            .map(|node| match placement.changed_state(*node) {
-                Some(state) => i64::from(resource_score(state, self.requests)),
-                None => i64::from(resource_scores[*node]),
-            })
-            .collect();
+        let mut scores = self.resource_scores(placement, nodes);
         let listed =
             |by_node: &[i64]| nodes.iter().map(|node| by_node[*node]).collect::<Vec<i64>>();
         if !self.taints.is_empty() {
-            add_weighted(&mut scores, 3, normalize_reversed(&listed(&self.taints)));
+            add_weighted(&mut scores, 3, &listed(&self.taints), normalize_reversed);
         }
         if !self.affinity.is_empty() {
-            add_weighted(&mut scores, 2, normalize(&listed(&self.affinity)));
+            add_weighted(&mut scores, 2, &listed(&self.affinity), normalize);
         }
         if !self.spread.is_empty() {
-            add_weighted(
-                &mut scores,
-                2,
-                normalize_spread(&sum_terms(&self.spread, nodes, placed_since)),
-            );
+            let sums = sum_terms(&self.spread, nodes, placed_since);
+            add_weighted(&mut scores, 2, &sums, normalize_spread);
         }
         if !self.terms.is_empty() {
-            add_weighted(
-                &mut scores,
-                2,
-                normalize_min_max(&sum_terms(&self.terms, nodes, placed_since)),
-            );
+            let sums = sum_terms(&self.terms, nodes, placed_since);
+            add_weighted(&mut scores, 2, &sums, normalize_min_max);
         }
         scores
+    }
+
+    /// Returns the resource score of each of `nodes`.
+    fn resource_scores(&self, placement: &Placement<'_>, nodes: &[NodeId]) -> Vec<i64> {
+        self.cache.scores.read(
+            placement,
+            || placement.resource_scores(self.requests).to_vec(),
+            |by_node, node, state| by_node[node] = resource_score(state, self.requests),
+            |by_node| nodes.iter().map(|node| i64::from(by_node[*node])).collect(),
+        )
     }
 }
 
@@ -322,10 +320,19 @@ pub(super) fn resource_score(node: &NodeState<'_>, requests: [i64; 2]) -> i16 {
     i16::try_from(score).unwrap_or(i16::MAX)
 }
 
-/// Adds one plugin's normalized scores to the totals.
-fn add_weighted(scores: &mut [i64], weight: i64, normalized: Vec<i64>) {
-    for (score, plugin_score) in scores.iter_mut().zip(normalized) {
-        *score += weight * plugin_score;
+/// Adds one plugin's normalized scores to the totals. `normalize` gets a raw score, and the lowest
+/// and the highest of them.
+fn add_weighted(scores: &mut [i64], weight: i64, raw: &[i64], normalize: fn(i64, i64, i64) -> i64) {
+    let (least, most) = min_max(raw);
+    // There are few distinct scores, and normalizing one takes several divisions.
+    let mut known = [(least, weight * normalize(least, least, most)); 64];
+    for (score, raw) in scores.iter_mut().zip(raw) {
+        let hash = raw.cast_unsigned().wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 58;
+        let slot = &mut known[hash as usize];
+        if slot.0 != *raw {
+            *slot = (*raw, weight * normalize(*raw, least, most));
+        }
+        *score += slot.1;
     }
 }
 
@@ -396,18 +403,6 @@ fn count_soft_taints(
     i64::try_from(untolerated.count()).unwrap_or(i64::MAX)
 }
 
-/// Divides small integers, truncating. Floating-point division is exact at this size, and several
-/// times faster than integer division.
-#[allow(
-    clippy::cast_possible_truncation,
-    clippy::cast_precision_loss,
-    reason = "the numbers are small"
-)]
-#[inline]
-fn fast_div(part: i64, whole: i64) -> i64 {
-    (part as f64 / whole as f64) as i64
-}
-
 /// Returns the minimum and maximum.
 fn min_max(raw: &[i64]) -> (i64, i64) {
     let first = raw.first().copied().unwrap_or(0);
@@ -415,42 +410,38 @@ fn min_max(raw: &[i64]) -> (i64, i64) {
 }
 
 /// Normalizes scores relative to the highest (`plugins/helper/normalize_score.go`).
-fn normalize(raw: &[i64]) -> Vec<i64> {
-    let (_, most) = min_max(raw);
-    raw.iter()
-        .map(|score| if most == 0 { 0 } else { fast_div(MAX_NODE_SCORE * score, most) })
-        .collect()
+fn normalize(score: i64, _least: i64, most: i64) -> i64 {
+    if most == 0 { 0 } else { MAX_NODE_SCORE * score / most }
 }
 
-fn normalize_reversed(raw: &[i64]) -> Vec<i64> {
-    normalize(raw).into_iter().map(|score| MAX_NODE_SCORE - score).collect()
+fn normalize_reversed(score: i64, least: i64, most: i64) -> i64 {
+    MAX_NODE_SCORE - normalize(score, least, most)
 }
 
-/// Normalizes spread scores so that the fewest pods score highest (`podtopologyspread/scoring.go`,
-/// NormalizeScore).
-fn normalize_spread(thousandths: &[i64]) -> Vec<i64> {
-    let raw: Vec<i64> = thousandths.iter().map(|score| (score + 500) / 1000).collect();
-    let (least, most) = min_max(&raw);
-    raw.iter()
-        .map(|score| {
-            if most == 0 {
-                MAX_NODE_SCORE
-            } else {
-                fast_div(MAX_NODE_SCORE * (most + least - score), most)
-            }
-        })
-        .collect()
+/// Normalizes spread scores, given in thousandths, so that the fewest pods score highest
+/// (`podtopologyspread/scoring.go`, NormalizeScore).
+fn normalize_spread(score: i64, least: i64, most: i64) -> i64 {
+    let [score, least, most] = [score, least, most].map(|it| (it + 500) / 1000);
+    if most == 0 { MAX_NODE_SCORE } else { MAX_NODE_SCORE * (most + least - score) / most }
 }
 
 /// Scales scores linearly between the lowest and the highest (`interpodaffinity/scoring.go`,
 /// NormalizeScore).
-fn normalize_min_max(raw: &[i64]) -> Vec<i64> {
-    let (least, most) = min_max(raw);
-    raw.iter()
-        .map(|score| {
-            if most == least { 0 } else { fast_div(MAX_NODE_SCORE * (score - least), most - least) }
-        })
-        .collect()
+fn normalize_min_max(score: i64, least: i64, most: i64) -> i64 {
+    if most == least { 0 } else { MAX_NODE_SCORE * (score - least) / (most - least) }
+}
+
+/// Returns the nodes that score within `leeway` points of the best.
+pub(crate) fn best_nodes(nodes: &[NodeId], scores: &[i64], leeway: i64) -> Vec<NodeId> {
+    let enough = scores.iter().fold(i64::MIN, |best, it| best.max(*it)).saturating_sub(leeway);
+    // Without a branch, because the processor cannot predict which nodes are kept.
+    let (mut best, mut count) = (nodes.to_vec(), 0);
+    for (node, score) in nodes.iter().zip(scores) {
+        best[count] = *node;
+        count += usize::from(*score >= enough);
+    }
+    best.truncate(count);
+    best
 }
 
 /// Returns how many feasible nodes the scheduler scores in a cluster of this size

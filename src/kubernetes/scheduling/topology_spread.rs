@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use crate::cluster::objects::{
     LabelSelector, NodeSelector, PodSpec, SelectorOperator, StringMap, TopologySpreadConstraint,
@@ -54,6 +54,28 @@ pub fn violated_spreads(
     TopologySpread::new(placement, incoming).counts(placement, true)
 }
 
+/// A hard spread constraint that the existing pods violate.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct BrokenSpread {
+    pub topology_key: String,
+    pub max_skew: i64,
+    /// The number of pods in the fullest domain.
+    pub most: i64,
+}
+
+/// Returns the first of the [`violated_spreads`], without listing every domain.
+pub(crate) fn first_broken_spread(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+) -> Option<BrokenSpread> {
+    let constraints = TopologySpread::new(placement, incoming).constraints;
+    constraints.into_iter().find(SpreadConstraint::is_violated).map(|it| BrokenSpread {
+        topology_key: it.spec.topology_key.clone(),
+        max_skew: it.spec.max_skew,
+        most: it.domains.values().max().copied().unwrap_or(0),
+    })
+}
+
 /// Cache of node eligibility for spread constraints. It stays valid because a drain never changes
 /// node labels.
 #[derive(Clone, Debug, Default)]
@@ -75,7 +97,7 @@ impl Placement<'_> {
     }
 
     fn nodes_with_label(&self, key: &str) -> NodeSet {
-        let mut cache = self.initial.eligibility.borrow_mut();
+        let mut cache = self.initial.eligibility.lock();
         let nodes = || self.nodes_where(|node| node.node.metadata.labels.contains_key(key));
         cache.labelled.entry(key.to_owned()).or_insert_with(nodes).clone()
     }
@@ -83,7 +105,10 @@ impl Placement<'_> {
     fn matching_node_affinity(&self, spec: &PodSpec) -> NodeSet {
         let required =
             &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
-        let mut cache = self.initial.eligibility.borrow_mut();
+        if required.is_none() && spec.node_selector.is_empty() {
+            return NodeSet::first_n(self.node_count());
+        }
+        let mut cache = self.initial.eligibility.lock();
         let node_constraints = LazyCell::new(|| NodeConstraints::from_spec(spec));
         let nodes = || self.nodes_where(|node| node_constraints.matches(node.node));
         let key = (spec.node_selector.clone(), required.clone());
@@ -91,14 +116,15 @@ impl Placement<'_> {
     }
 
     fn count_domains(&self, key: &str, nodes: &NodeSet) -> usize {
-        let mut cache = self.initial.eligibility.borrow_mut();
+        let numbers = self.domain_numbers(key);
+        if numbers.one_per_node {
+            return nodes.len();
+        }
+        let mut cache = self.initial.eligibility.lock();
         if cache.domains.len() >= MAX_CACHE_ENTRIES {
             cache.domains.clear();
         }
-        let count = || {
-            let domains = self.domains(key);
-            domains.values().filter(|domain| !domain.split(nodes).1.is_empty()).count()
-        };
+        let count = || HashSet::from_iter(nodes.iter().filter_map(|it| numbers.by_node[it])).len();
         *cache.domains.entry((key.to_owned(), nodes.clone())).or_insert_with(count)
     }
 }
@@ -274,7 +300,7 @@ impl<'a> SpreadConstraint<'a> {
             "Honor" => nodes.split(&placement.matching_node_affinity(incoming.spec)).1,
             _ => nodes.clone(),
         };
-        self.eligible.subtract(&placement.removed_nodes());
+        self.eligible.subtract(&placement.removed);
         if self.spec.node_taints_policy.as_deref() == Some("Honor") {
             let node_constraints = NodeConstraints::from_spec(incoming.spec);
             for index in self.eligible.clone().iter() {
@@ -298,7 +324,8 @@ impl<'a> SpreadConstraint<'a> {
     fn count_pods(&mut self, placement: &Placement<'a>, namespace: &str) {
         let Some(selector) = self.selector.as_ref() else { return };
         for (node, pod) in placement.pods_in(namespace, &[selector]) {
-            let domain = placement.node(node).node.metadata.labels.get_str(&self.spec.topology_key);
+            let labels = &placement.initial.nodes[node].node.metadata.labels;
+            let domain = labels.get_str(&self.spec.topology_key);
             if let Some(domain) =
                 domain.filter(|_| self.eligible.contains(node) && !pod.terminating)
             {

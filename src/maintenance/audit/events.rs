@@ -64,6 +64,17 @@ pub(super) type Outcomes = BTreeMap<Event, Vec<Problem>>;
 /// What is not known about each event that has gaps.
 pub(super) type OpenQuestions = BTreeMap<Event, Unsettled>;
 
+/// How much work an evaluation does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Depth {
+    /// Runs only a few simulations.
+    Quick,
+    /// Runs all simulations that decide the problems.
+    Full,
+    /// Also simulates patches for the remedies of rollouts.
+    WithRemedies,
+}
+
 /// Evaluates events with the same options on any copy of a cluster.
 pub(crate) struct Evaluator<'a> {
     pub options: &'a ViewOptions,
@@ -73,18 +84,17 @@ pub(crate) struct Evaluator<'a> {
 }
 
 impl Evaluator<'_> {
-    /// Returns the problems of some events, and what could not be checked. With `quick`, only a
-    /// few simulations are run.
+    /// Returns the problems of some events, and what could not be checked.
     pub(super) fn evaluate(
         &self,
         snapshot: &Snapshot,
         events: &BTreeSet<Event>,
-        quick: bool,
+        depth: Depth,
     ) -> (Outcomes, OpenQuestions) {
         let installations = self.install.map_or(Installations::None, |it| {
             install::find(snapshot, Some(it.release), Some(it.namespace))
         });
-        let effort = Effort { quick, ..Effort::default() };
+        let effort = Effort { quick: depth == Depth::Quick, ..Effort::default() };
         let (options, max_downtime) = (self.options, self.drain.max_downtime);
         let failure =
             FailureOptions { options, install: installations.single(), max_downtime, effort };
@@ -114,7 +124,12 @@ impl Evaluator<'_> {
             .filter_map(|it| if let Event::Rollout(key) = it { Some(key) } else { None });
         let keys = Vec::from_iter(keys.cloned());
         if !keys.is_empty() {
-            let options = rollout::Options { each: None, max_downtime, request: options };
+            let options = rollout::Options {
+                each: None,
+                max_downtime,
+                request: options,
+                searches_fixes: depth == Depth::WithRemedies,
+            };
             let by_workload = rollout::assess_separately(snapshot, &keys, &options);
             for (key, (findings, gaps)) in keys.into_iter().zip(by_workload) {
                 let event = Event::Rollout(key);

@@ -10,7 +10,7 @@ use crate::document::risk::Cure;
 use crate::what_if;
 
 use super::cures::SimulatedFix;
-use super::events::weight;
+use super::events::{Depth, weight};
 use super::proof::{Prover, harmed_objects, is_gone};
 
 /// Lists the fixes. Each cure was proven alone, so those with commands are checked together, and
@@ -37,7 +37,7 @@ pub(super) fn build(prover: &Prover<'_>, simulated: Vec<SimulatedFix>) -> Vec<Pe
         let commands: Vec<&PlanCommand> =
             with_commands.iter().flat_map(|(_, it)| &it.commands).collect();
         let after = what_if::apply_actions(prover.snapshot.clone(), commands, 0)
-            .map(|cluster| prover.evaluator.evaluate(&cluster, &events, false).0);
+            .map(|cluster| prover.evaluator.evaluate(&cluster, &events, Depth::Full).0);
         if let Some(after) = after.ok().filter(|it| harmed_objects(&prover.before, it).is_empty()) {
             for (_, fix) in fixes.iter_mut().filter(|(_, it)| !it.commands.is_empty()) {
                 fix.prevents.retain(|it| is_gone(it, &after));

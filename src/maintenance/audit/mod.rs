@@ -31,8 +31,8 @@ use crate::fixes::FixContext;
 
 use cells::{CellTable, Residents};
 use cures::SimulatedFix;
+use events::{Depth, Outcomes, total_weight, weight};
 pub(crate) use events::{Evaluator, Event};
-use events::{Outcomes, total_weight, weight};
 use proof::Prover;
 
 /// The workloads that an audit is about.
@@ -62,7 +62,8 @@ pub(crate) fn assess(
     let (keys, unread) = rollout::all_workloads(snapshot, evaluator.options);
     let mut events = BTreeSet::from_iter(nodes.iter().flat_map(|it| Event::of_node(it)));
     events.extend(keys.iter().cloned().map(Event::Rollout));
-    let (mut outcomes, questions) = evaluator.evaluate(snapshot, &events, false);
+    let depth = if scope.skips_fixes { Depth::Full } else { Depth::WithRemedies };
+    let (mut outcomes, questions) = evaluator.evaluate(snapshot, &events, depth);
     let residents = Residents::new(snapshot, &keys);
     let counts = |event: &Event, problem: &Problem| {
         residents.concerned_by(event, problem).iter().any(|object| scope.contains(object))

@@ -18,7 +18,7 @@ use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::node_pool;
 use crate::what_if;
 
-use super::events::{Evaluator, Event, Outcomes, is_lasting, weight};
+use super::events::{Depth, Evaluator, Event, Outcomes, is_lasting, weight};
 
 /// In a cluster of up to this many pods, each cure is checked against all events.
 const SMALL_CLUSTER: usize = 1000;
@@ -151,7 +151,7 @@ impl<'a> Prover<'a> {
             let cluster = self.apply(attempts, seed)?;
             let mut events = self.affected_events(attempts, &cluster);
             events.retain(|it| kinds.contains(&it.kind()));
-            let after = self.evaluator.evaluate(&cluster, &events, true).0;
+            let after = self.evaluator.evaluate(&cluster, &events, Depth::Quick).0;
             self.check_cured(attempts, &after).map(|()| after)
         };
         if !is_strict {
@@ -164,10 +164,10 @@ impl<'a> Prover<'a> {
         let mut events = self.affected_events(attempts, &cluster);
         // New pods take room that the workloads of any other node may need.
         events.extend(self.asked.iter().filter(|_| self.is_small()).cloned());
-        let after = self.evaluator.evaluate(&cluster, &events, false).0;
+        let after = self.evaluator.evaluate(&cluster, &events, Depth::Full).0;
         self.check_cured(attempts, &after)?;
         events.retain(|it| !self.before.contains_key(it));
-        self.before.extend(self.evaluator.evaluate(self.snapshot, &events, false).0);
+        self.before.extend(self.evaluator.evaluate(self.snapshot, &events, Depth::Full).0);
         let harmed = harmed_objects(&self.before, &after);
         check(
             (0..attempts.len())

@@ -1,8 +1,7 @@
 //! The cluster before a drain, with lookup caches shared by all drains that start from it.
 
-use std::cell::{OnceCell, RefCell, RefMut};
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use std::sync::{Arc, OnceLock};
 
 use foldhash::HashMap;
 
@@ -12,6 +11,7 @@ use crate::cluster::objects::{
     ContainerPort, Lease, Pod, PodDisruptionBudget, Service, ServicePort,
 };
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::kubernetes::cache::{Cache, address_of};
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::eviction;
@@ -28,19 +28,19 @@ pub struct Baseline<'a> {
     /// The pods on each node.
     pub placement: Placement<'a>,
     /// Membership caches, keyed by namespace.
-    members: Rc<RefCell<HashMap<String, MembershipCache>>>,
+    members: Arc<Cache<HashMap<String, Arc<MembershipCache>>>>,
     /// Where the control plane runs. No drain moves it.
-    pub control_plane: Rc<Result<ControlPlane<'a>, NotRead>>,
-    leases: Rc<OnceCell<HolderIndex>>,
-    unscheduled_pods: Rc<OnceCell<Vec<Vec<PodId>>>>,
-    lowest_priority: Rc<OnceCell<i64>>,
-    providers: Rc<OnceCell<ProviderIndex>>,
+    pub control_plane: Arc<Result<ControlPlane<'a>, NotRead>>,
+    leases: Arc<OnceLock<HolderIndex>>,
+    unscheduled_pods: Arc<OnceLock<Vec<Vec<PodId>>>>,
+    lowest_priority: Arc<OnceLock<i64>>,
+    providers: Arc<OnceLock<ProviderIndex>>,
     /// Pods that the scheduler marked Unschedulable although the snapshot shows a node that fits.
     /// Maps namespace and name to the scheduler's message.
-    pub unexplained: Rc<BTreeMap<(String, String), String>>,
+    pub unexplained: Arc<BTreeMap<(String, String), String>>,
 }
 
-type PodIds = Rc<Vec<PodId>>;
+type PodIds = Arc<Vec<PodId>>;
 
 /// The active pods of one controller, excluding finished and terminating ones.
 #[derive(Clone, Debug)]
@@ -63,9 +63,11 @@ pub struct WorkloadPod {
 /// because each one scans the whole namespace.
 #[derive(Clone, Debug, Default)]
 struct MembershipCache {
-    workloads: OnceCell<HashMap<WorkloadKey, Rc<Vec<ControllerPods>>>>,
-    budgets: HashMap<*const PodDisruptionBudget, (PodIds, bool)>,
-    routes: HashMap<(*const Service, *const ServicePort), PodIds>,
+    workloads: OnceLock<HashMap<WorkloadKey, Arc<Vec<ControllerPods>>>>,
+    /// By the address of the PDB.
+    budgets: Cache<HashMap<usize, (PodIds, bool)>>,
+    /// By the addresses of the Service and its port.
+    routes: Cache<HashMap<[usize; 2], PodIds>>,
 }
 
 impl WorkloadPod {
@@ -79,32 +81,36 @@ impl<'a> Baseline<'a> {
     pub fn new(snapshot: &'a Snapshot) -> Self {
         let placement = Placement::new(snapshot);
         Self {
-            unexplained: Rc::new(find_unexplained_pending(&placement)),
+            unexplained: Arc::new(find_unexplained_pending(&placement)),
             placement,
-            members: Rc::default(),
-            control_plane: Rc::new(ControlPlane::find(snapshot)),
-            leases: Rc::default(),
-            unscheduled_pods: Rc::default(),
-            lowest_priority: Rc::default(),
-            providers: Rc::default(),
+            members: Arc::default(),
+            control_plane: Arc::new(ControlPlane::find(snapshot)),
+            leases: Arc::default(),
+            unscheduled_pods: Arc::default(),
+            lowest_priority: Arc::default(),
+            providers: Arc::default(),
         }
     }
 
     /// Advances to `snapshot`, which must differ from the current one only in `pods`. Keeps the
     /// caches that are still valid.
     pub(crate) fn advance_to(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
-        let members = Rc::make_mut(&mut self.members).get_mut();
+        let members = Arc::make_mut(&mut self.members).get_mut();
+        // Another baseline must not see what this one computes for the new snapshot.
+        for shared in members.values_mut() {
+            Arc::make_mut(shared);
+        }
         for pod in pods {
             let (old, new) = (self.placement.snapshot().pods.at(*pod), snapshot.pods.at(*pod));
             if !same_memberships(old, new) {
                 members.remove(&*new.metadata.namespace);
             }
             if old.node().is_none() || new.node().is_none() {
-                self.unscheduled_pods = Rc::default();
-                self.lowest_priority = Rc::default();
+                self.unscheduled_pods = Arc::default();
+                self.lowest_priority = Arc::default();
             }
             if preemption::pod_priority(&old.spec) != preemption::pod_priority(&new.spec) {
-                self.lowest_priority = Rc::default();
+                self.lowest_priority = Arc::default();
             }
         }
         self.placement.advance_to(snapshot, pods);
@@ -125,18 +131,18 @@ impl<'a> Baseline<'a> {
         self.snapshot().pods.at(pod)
     }
 
-    fn members(&self, namespace: &str) -> RefMut<'_, MembershipCache> {
-        RefMut::map(self.members.borrow_mut(), |all| all.entry(namespace.to_owned()).or_default())
+    fn members(&self, namespace: &str) -> Arc<MembershipCache> {
+        self.members.get_or_insert(namespace, Arc::default)
     }
 
     /// Returns a workload's pods in the snapshot, grouped by controller.
-    pub(crate) fn workload_pods(&self, key: &WorkloadKey) -> Rc<Vec<ControllerPods>> {
+    pub(crate) fn workload_pods(&self, key: &WorkloadKey) -> Arc<Vec<ControllerPods>> {
         let members = self.members(&key.namespace);
         let workloads = members.workloads.get_or_init(|| self.index_workloads(&key.namespace));
         workloads.get(key).cloned().unwrap_or_default()
     }
 
-    fn index_workloads(&self, namespace: &str) -> HashMap<WorkloadKey, Rc<Vec<ControllerPods>>> {
+    fn index_workloads(&self, namespace: &str) -> HashMap<WorkloadKey, Arc<Vec<ControllerPods>>> {
         let mut workloads: HashMap<WorkloadKey, Vec<ControllerPods>> = HashMap::default();
         let pods = self.pods_in_namespace(namespace).map(|index| (index, self.pod(index)));
         let mut owned = pods
@@ -160,15 +166,18 @@ impl<'a> Baseline<'a> {
                     .push(ControllerPods { controller: reference.name.clone(), pods: members }),
             }
         }
-        workloads.into_iter().map(|(key, groups)| (key, Rc::new(groups))).collect()
+        workloads.into_iter().map(|(key, groups)| (key, Arc::new(groups))).collect()
     }
 
     /// Returns the pods in the snapshot that a PDB selects, and whether another PDB also selects
     /// any of them.
     pub(crate) fn pods_selected_by(&self, budget: &PodDisruptionBudget) -> (PodIds, bool) {
-        let mut members = self.members(&budget.metadata.namespace);
-        let known = members.budgets.entry(&raw const *budget);
-        known.or_insert_with(|| self.compute_selected_pods(budget)).clone()
+        let members = self.members(&budget.metadata.namespace);
+        let mut known = members.budgets.lock();
+        known
+            .entry(address_of(budget))
+            .or_insert_with(|| self.compute_selected_pods(budget))
+            .clone()
     }
 
     fn compute_selected_pods(&self, budget: &PodDisruptionBudget) -> (PodIds, bool) {
@@ -179,7 +188,7 @@ impl<'a> Baseline<'a> {
         let budgets = self.snapshot().budgets.in_namespace(namespace).unwrap_or_default();
         let mut others = budgets.iter().filter(|other| other.metadata.name != budget.metadata.name);
         let shared = others.any(|other| pods.iter().any(|pod| selects(other, pod)));
-        (Rc::new(pods), shared)
+        (Arc::new(pods), shared)
     }
 
     /// Returns the pods in the snapshot that serve a Service port.
@@ -187,9 +196,10 @@ impl<'a> Baseline<'a> {
         let namespace = &route.service().metadata.namespace;
         let serving_pods =
             || self.pods_in_namespace(namespace).filter(|pod| route.is_serving(self.pod(*pod)));
-        let key = (&raw const *route.service(), &raw const *route.port());
-        let mut members = self.members(namespace);
-        members.routes.entry(key).or_insert_with(|| Rc::new(serving_pods().collect())).clone()
+        let key = [address_of::<Service>(route.service()), address_of::<ServicePort>(route.port())];
+        let members = self.members(namespace);
+        let mut known = members.routes.lock();
+        known.entry(key).or_insert_with(|| Arc::new(serving_pods().collect())).clone()
     }
 
     /// Returns the pods that are waiting to be scheduled, grouped by controller.

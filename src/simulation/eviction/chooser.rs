@@ -14,6 +14,8 @@ pub(crate) struct Chooser {
     /// The product of the option counts along the current path, which estimates the number of
     /// paths.
     path_estimate: usize,
+    /// The estimate above which the current run is of no use.
+    max_paths: usize,
 }
 
 #[derive(Debug)]
@@ -32,7 +34,11 @@ struct ChoicePoint {
 impl Chooser {
     /// Creates a chooser that picks at random from `seed`.
     pub(crate) fn random(seed: u64) -> Self {
-        Self { mode: ChooserMode::Random(Rng::with_seed(seed)), path_estimate: 1 }
+        Self {
+            mode: ChooserMode::Random(Rng::with_seed(seed)),
+            path_estimate: 1,
+            max_paths: usize::MAX,
+        }
     }
 
     /// Creates an exhaustive chooser at its first path. [`Chooser::advance`] moves to the next.
@@ -40,7 +46,18 @@ impl Chooser {
         Self {
             mode: ChooserMode::Exhaustive { choice_points: Vec::new(), next: 0 },
             path_estimate: 1,
+            max_paths: usize::MAX,
         }
+    }
+
+    /// Makes a run give up as soon as it shows that there are more than `max_paths`.
+    pub(crate) fn abandon_above(&mut self, max_paths: usize) {
+        self.max_paths = max_paths;
+    }
+
+    /// Returns whether the result of the current run will be discarded.
+    pub(crate) fn is_abandoned(&self) -> bool {
+        self.path_estimate > self.max_paths
     }
 
     /// Picks an index in `0..options`.

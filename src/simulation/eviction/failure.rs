@@ -5,7 +5,7 @@
 //! If a workload does not recover, the run goes on with an administrator's emergency steps.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::cluster::ids::NodeId;
 use crate::document::seconds::DurationRange;
@@ -54,16 +54,16 @@ pub struct Timeline<'a> {
     /// The Terminating pods that quotas no longer count.
     pub uncharged: BTreeSet<CandidateId>,
     /// The state after the out-of-service taint, if anything was left to recover.
-    pub after_taint: Option<Rc<RunState<'a>>>,
+    pub after_taint: Option<Arc<RunState<'a>>>,
     /// The state after the Nodes were then deleted, if anything was still left to recover.
-    pub after_deletion: Option<Rc<RunState<'a>>>,
+    pub after_deletion: Option<Arc<RunState<'a>>>,
 }
 
 /// A failure that was simulated under one set of assumptions about unknown facts.
 #[derive(Debug)]
 pub(crate) struct FailureTrace<'a> {
     pub trace: Trace<'a>,
-    pub failure: Rc<FailureModel<'a>>,
+    pub failure: Arc<FailureModel<'a>>,
 }
 
 /// Simulates the failure of `nodes` under every set of assumptions. `evaluate` gets the trace that

@@ -39,18 +39,18 @@ impl<I, T> Default for IdVec<I, T> {
 }
 
 impl<I: From<usize>, T> IdVec<I, T> {
+    /// Returns a list of `len` copies of an entry.
+    pub(crate) fn filled(entry: T, len: usize) -> Self
+    where
+        T: Clone,
+    {
+        Self { entries: vec![entry; len], id: PhantomData }
+    }
+
     /// Appends an entry and returns its id.
     pub fn add(&mut self, entry: T) -> I {
         self.entries.push(entry);
         I::from(self.entries.len() - 1)
-    }
-
-    /// Removes an entry, which shifts the ids of all later entries.
-    pub fn remove(&mut self, id: I)
-    where
-        I: Into<usize>,
-    {
-        self.entries.remove(id.into());
     }
 
     /// Returns the entry, or `None` if the id is out of range.

@@ -22,7 +22,7 @@ mod failure;
 mod late_requests;
 mod scheduler;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::cluster::dry_run_results::Denial;
@@ -30,8 +30,9 @@ use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::eviction::{self, EvictionResponse};
 use crate::kubernetes::scheduling::IncomingPod;
 
+pub(super) use self::scheduler::MANY_PODS;
 use super::chooser::Chooser;
-use super::ids::{BudgetId, CandidateId};
+use super::ids::{BudgetId, CandidateId, IdVec};
 use super::model::{Model, saturating_i64};
 use super::sampling::{PlacementStrategy, Sampler, counted_by_spread};
 use super::state::{PodFate, RunState};
@@ -73,7 +74,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
 
     /// Runs the simulation from `state` to the end of the drain.
     pub(super) fn drain(&mut self, mut state: RunState<'a>) -> RunState<'a> {
-        while state.drain_position < self.model.nodes.len() {
+        while state.drain_position < self.model.nodes.len() && !self.chooser.is_abandoned() {
             let outcome = match self.model.is_node_refused(state.drain_position) {
                 true => DrainOutcome::Refused,
                 false => self.drain_node(&mut state),
@@ -167,10 +168,8 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         let failed = self
             .pods_to_remove(state)
             .any(|index| matches!(state.fates[index], PodFate::Failed(_)));
-        let mut candidates = self.model.candidates.iter();
-        if candidates.any(|other| {
-            other.drain_position == state.drain_position && self.model.is_awaited(other)
-        }) {
+        let mut candidates = self.model.candidates_at(state.drain_position);
+        if candidates.any(|other| self.model.is_awaited(&self.model.candidates[other])) {
             return DrainOutcome::Hangs;
         }
         // With plain deletes, kubectl returns on the first error without waiting.
@@ -208,10 +207,8 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         state: &RunState<'a>,
     ) -> impl Iterator<Item = CandidateId> + use<'a, 'b> {
         let (position, model) = (state.drain_position, self.model);
-        model.candidates.ids().filter(move |index| {
-            model.candidates[*index].drain_position == position
-                && model.is_removal_requested(&model.candidates[*index])
-        })
+        let on_node = model.candidates_at(position);
+        on_node.filter(move |index| model.is_removal_requested(&model.candidates[*index]))
     }
 
     /// Simulates plain deletes, which are sent one at a time and stop at the first error.
@@ -359,11 +356,14 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         accepted: &[CandidateId],
     ) {
         let entry = &self.model.budgets[budget];
-        let unsure = state.replacements.ids_where(|replacement| {
+        let workloads = entry.controllers.iter().map(|it| self.model.controllers[*it].workload);
+        let pods = workloads.flat_map(|it| state.replacements.of_workload(it));
+        let unsure = pods.filter(|(_, replacement)| {
             !replacement.certainly_ready
                 && entry.controllers.contains(&replacement.controller)
                 && state.is_ready(self.model, replacement)
         });
+        let unsure = BTreeSet::from_iter(unsure.map(|(id, _)| id));
         let evicted = accepted
             .iter()
             .filter(|index| self.model.candidates[**index].budgets.contains(&budget));
@@ -384,10 +384,11 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 self.mark_certainly_ready(state, *budget, &removals.accepted);
             }
         } else {
+            let mut guarded = IdVec::filled(false, self.model.controllers.len());
+            let budgets = removals.budgets.iter().map(|budget| &self.model.budgets[*budget]);
+            budgets.flat_map(|budget| &budget.controllers).for_each(|it| guarded[*it] = true);
             for replacement in state.replacements.iter_mut() {
-                replacement.certainly_ready |= removals.budgets.iter().any(|budget| {
-                    self.model.budgets[*budget].controllers.contains(&replacement.controller)
-                });
+                replacement.certainly_ready |= guarded[replacement.controller];
             }
         }
         self.fail_late_removals(state, &mut removals);
@@ -441,6 +442,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
     fn eviction_pace_matters(&self, accepted: &[CandidateId]) -> bool {
         accepted.iter().any(|evicted| {
             let template = self.model.controller_of(*evicted).and_then(|it| it.template);
+            let template = template.filter(|it| !it.spec.topology_spread_constraints.is_empty());
             template.is_some_and(|template| {
                 let mut others = accepted.iter().filter(|other| *other != evicted);
                 others.any(|other| {

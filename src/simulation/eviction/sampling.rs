@@ -19,6 +19,9 @@
 //! that ignore the scores: some place replacements on any feasible node, and some place them where
 //! they hurt one controller most.
 //!
+//! The sampled runs of a large drain are spread across the CPUs. Each has its own seed, so the
+//! result does not depend on the number of threads.
+//!
 //! # Order independence
 //!
 //! Most drains do not need to explore scheduling at all, because each controller's replacements
@@ -48,13 +51,14 @@ use crate::kubernetes::scheduling::{
 };
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::{host_ports, selectors};
+use crate::simulation::parallel;
 
 use self::facts::run_facts;
 use super::chooser::Chooser;
 use super::ids::{ControllerId, IdVec, ReplacementId};
 use super::model::{Controller, DeletionBlocker, Model};
 use super::pending::{self, PendingRival};
-use super::run::Run;
+use super::run::{MANY_PODS, Run};
 use super::state::{RunState, TerminationGrace};
 
 /// Maximum number of paths that are enumerated exhaustively.
@@ -111,8 +115,8 @@ pub(crate) struct Sampler<'a, 'b> {
     pub(super) later_nodes: NodeSet,
     /// Pending pods outside the model that may take capacity from replacements.
     pub(super) pending_rivals: Vec<PendingRival<'a>>,
-    /// The controllers whose replacements may or may not find a node, depending on where other pods
-    /// go.
+    /// The first controllers whose replacements may or may not find a node, depending on where
+    /// other pods go. Each gets an unlucky run.
     order_dependent: Vec<ControllerId>,
     /// Whether the result is proved to be the same wherever replacements are placed.
     pub(super) order_independent: bool,
@@ -137,9 +141,7 @@ pub(crate) fn simulate_runs<'a>(model: &Model<'a>) -> RunResults<'a> {
     let mut sampler = Sampler::new(model);
     let mut final_states = sampler.scored_runs();
     if !sampler.order_independent && !model.effort.quick {
-        let controllers = model.controllers.ids();
-        sampler.has_capacity =
-            controllers.map(|controller| !lacks_room(&final_states, controller)).collect();
+        sampler.has_capacity = controllers_with_room(model, &final_states);
         final_states.extend(sampler.adversarial_runs());
     }
     RunResults {
@@ -149,14 +151,22 @@ pub(crate) fn simulate_runs<'a>(model: &Model<'a>) -> RunResults<'a> {
     }
 }
 
-/// Returns whether, in any run, a replacement of the controller stayed Pending or had to preempt.
-fn lacks_room(final_states: &[RunState<'_>], controller: ControllerId) -> bool {
-    final_states.iter().any(|end| {
-        let mut replacements = end.replacements.iter();
-        replacements.any(|new| new.controller == controller && new.progress.is_waiting())
-            || end.preempted.iter().any(|(preempting, _)| *preempting == controller)
-    })
+/// Returns for each controller whether none of its replacements stayed Pending or had to preempt.
+fn controllers_with_room(
+    model: &Model<'_>,
+    final_states: &[RunState<'_>],
+) -> IdVec<ControllerId, bool> {
+    let mut has_room = model.controllers.map(|_| true);
+    for end in final_states {
+        let waiting = end.replacements.iter().filter(|new| new.progress.is_waiting());
+        let preempting = end.preempted.iter().map(|(controller, _)| *controller);
+        waiting.map(|new| new.controller).chain(preempting).for_each(|it| has_room[it] = false);
+    }
+    has_room
 }
+
+/// The strategy of a sampled run, and the number that selects its seed.
+type PlannedRun = (PlacementStrategy, usize);
 
 impl<'a, 'b> Sampler<'a, 'b> {
     /// Builds the shared context, and checks whether the drain is order-independent.
@@ -164,7 +174,9 @@ impl<'a, 'b> Sampler<'a, 'b> {
         let mut sampler = Self::without_order_check(model);
         let pending_rivals = pending::pending_rivals(model);
         sampler.order_dependent =
-            order_dependent_controllers(model, &sampler.prepared, &pending_rivals);
+            order_dependent_controllers(model, &sampler.prepared, &pending_rivals)
+                .take(sampler.scale_run_count(MAX_WORST_CASE_RUNS))
+                .collect();
         if !sampler.order_dependent.is_empty() {
             sampler.pending_rivals = pending_rivals;
         }
@@ -210,9 +222,8 @@ impl<'a, 'b> Sampler<'a, 'b> {
         self.scoring_inputs[controller].get_or_init(|| {
             let owner = &self.model.controllers[controller].owner;
             let replicated = matches!(owner, Owner::ReplicaSet { .. } | Owner::StatefulSet(_));
-
-            let load = &self.model.controllers[controller].load;
-            ScoringInputs::new(&self.model.placement, incoming, load, &self.drained, replicated)
+            let prepared = self.prepared(controller, incoming);
+            ScoringInputs::new(&self.model.placement, incoming, prepared, &self.drained, replicated)
         })
     }
 
@@ -226,7 +237,11 @@ impl<'a, 'b> Sampler<'a, 'b> {
         scheduling::feasible_nodes(placement, self.prepared(controller, incoming))
     }
 
-    fn prepared(&self, controller: ControllerId, incoming: &IncomingPod<'a>) -> &PreparedPod<'a> {
+    pub(super) fn prepared(
+        &self,
+        controller: ControllerId,
+        incoming: &IncomingPod<'a>,
+    ) -> &PreparedPod<'a> {
         get_or_prepare(self.model, &self.prepared, controller, incoming)
     }
 
@@ -256,8 +271,11 @@ impl<'a, 'b> Sampler<'a, 'b> {
         if !self.has_capacity[replacement.controller] || replacement.waiting.is_some() {
             return NodeSet::default();
         }
-        let without_requests = self.prepared_without_requests[replacement.controller]
-            .get_or_init(|| PreparedPod::without_requests(incoming));
+        let all = &self.prepared_without_requests;
+        let without_requests = all[replacement.controller].get_or_init(|| {
+            let others = all.iter().filter_map(OnceCell::get);
+            PreparedPod::without_requests(incoming).sharing_cache_with(others)
+        });
         let open = RunState::feasible_nodes(
             self.model,
             &scheduling::feasible_nodes(&state.placement, without_requests),
@@ -284,15 +302,45 @@ impl<'a, 'b> Sampler<'a, 'b> {
         if self.model.effort.quick {
             return self
                 .exhaustive_runs(PlacementStrategy::Scored(0), MAX_QUICK_RUNS)
-                .unwrap_or_else(|| (0..MAX_QUICK_RUNS).map(|run| self.quick_run(run)).collect());
+                .unwrap_or_else(|| {
+                    self.run_all((0..MAX_QUICK_RUNS).map(|run| (PlacementStrategy::Scored(0), run)))
+                });
         }
         self.exhaustive_runs(PlacementStrategy::Scored(0), MAX_EXHAUSTIVE_RUNS)
             .unwrap_or_else(|| self.random_runs())
     }
 
-    /// Simulates one run of a quick simulation. `run` selects the random seed.
-    fn quick_run(&self, run: usize) -> RunState<'a> {
-        self.run_once(PlacementStrategy::Scored(0), &mut Chooser::random(run_seed(run)))
+    /// Simulates sampled runs, and returns their final states in order.
+    fn run_all(&self, runs: impl Iterator<Item = PlannedRun>) -> Vec<RunState<'a>> {
+        let run = |sampler: &Self, (strategy, run): &PlannedRun| {
+            sampler.run_once(*strategy, &mut Chooser::random(run_seed(*run)))
+        };
+        if !self.is_large() {
+            return runs.map(|planned| run(self, &planned)).collect();
+        }
+        let Self { model, order_independent, has_capacity, .. } = self;
+        let has_rivals = !self.pending_rivals.is_empty();
+        let fork = || Self {
+            order_independent: *order_independent,
+            pending_rivals: if has_rivals { pending::pending_rivals(model) } else { Vec::new() },
+            has_capacity: has_capacity.clone(),
+            ..Self::without_order_check(model)
+        };
+        let results = parallel::map(&Vec::from_iter(runs), self, fork, |sampler, planned| {
+            (run(sampler, planned), sampler.gaps.take(), sampler.victims.take())
+        });
+        let mut final_states = Vec::new();
+        for (end, gaps, victims) in results {
+            final_states.push(end);
+            self.gaps.borrow_mut().extend(gaps);
+            self.victims.borrow_mut().extend(victims);
+        }
+        final_states
+    }
+
+    /// Returns whether a run takes long enough to be worth a thread, or to be abandoned early.
+    fn is_large(&self) -> bool {
+        self.model.candidates.len() > MANY_PODS
     }
 
     /// Runs every path through the tree of choices. Returns `None` if there are more than
@@ -303,10 +351,12 @@ impl<'a, 'b> Sampler<'a, 'b> {
         max_runs: usize,
     ) -> Option<Vec<RunState<'a>>> {
         let mut chooser = Chooser::exhaustive();
+        chooser.abandon_above(if self.is_large() { max_runs } else { usize::MAX });
         let mut final_states = vec![self.run_once(strategy, &mut chooser)];
         if chooser.path_estimate() > max_runs {
             return None;
         }
+        chooser.abandon_above(usize::MAX);
         while chooser.advance() {
             if final_states.len() == max_runs {
                 return None;
@@ -326,30 +376,27 @@ impl<'a, 'b> Sampler<'a, 'b> {
             self.scale_run_count(*SAMPLED_RUNS.start()),
             self.scale_run_count(*SAMPLED_RUNS.end()),
         );
-        while final_states.len() < max_runs
-            && (final_states.len() < min_runs
-                || final_states.len() - last_new_fact < STABLE_RUNS_TO_STOP)
-        {
+        loop {
+            let needed = (last_new_fact + STABLE_RUNS_TO_STOP).max(min_runs).min(max_runs);
             // Scores that are not modelled, such as image locality, can make up a few points.
-            let leeway = [0, 0, 4, 20][final_states.len() % 4];
-            let end = self.run_once(
-                PlacementStrategy::Scored(leeway),
-                &mut Chooser::random(run_seed(final_states.len())),
-            );
-            let before = facts.len();
-            facts.extend(run_facts(self.model, &end));
-            final_states.push(end);
-            if facts.len() > before {
-                last_new_fact = final_states.len();
+            let scored = (final_states.len()..needed)
+                .map(|run| (PlacementStrategy::Scored([0, 0, 4, 20][run % 4]), run));
+            if scored.len() == 0 {
+                break;
+            }
+            for end in self.run_all(scored) {
+                let before = facts.len();
+                facts.extend(run_facts(self.model, &end));
+                final_states.push(end);
+                if facts.len() > before {
+                    last_new_fact = final_states.len();
+                }
             }
         }
-        let unlucky = self.order_dependent.iter().take(self.scale_run_count(MAX_WORST_CASE_RUNS));
-        final_states.extend(unlucky.map(|controller| {
-            self.run_once(
-                PlacementStrategy::WorstTieBreak(*controller),
-                &mut Chooser::random(run_seed(500 + usize::from(*controller))),
-            )
-        }));
+        let unlucky = self.order_dependent.iter();
+        final_states.extend(self.run_all(
+            unlucky.map(|it| (PlacementStrategy::WorstTieBreak(*it), 500 + usize::from(*it))),
+        ));
         final_states
     }
 
@@ -362,14 +409,8 @@ impl<'a, 'b> Sampler<'a, 'b> {
             .into_iter()
             .take(self.scale_run_count(MAX_WORST_CASE_RUNS))
             .map(PlacementStrategy::WorstFor);
-        anywhere
-            .chain(against)
-            .enumerate()
-            .map(|(index, strategy)| RunState {
-                adversarial: true,
-                ..self.run_once(strategy, &mut Chooser::random(run_seed(1000 + index)))
-            })
-            .collect()
+        let runs = self.run_all(anywhere.chain(against).zip(1000..));
+        runs.into_iter().map(RunState::into_adversarial).collect()
     }
 
     /// Scales a number of runs down for a large drain, to no fewer than two.
@@ -384,15 +425,12 @@ impl<'a, 'b> Sampler<'a, 'b> {
         let model = self.model;
         let mut controllers: Vec<ControllerId> =
             model.controllers.ids_where(|controller| controller.template.is_some());
-        controllers.sort_by_key(|controller| {
+        let guarded = HashSet::from_iter(model.budgets.iter().flat_map(|it| &it.controllers));
+        let backends = model.webhooks.iter().filter_map(|hook| hook.backend);
+        let called = HashSet::from_iter(backends.flat_map(|it| &model.backends[it].controllers));
+        controllers.sort_by_cached_key(|controller| {
             let entry = &model.controllers[*controller];
-            let guarded =
-                model.budgets.iter().any(|budget| budget.controllers.contains(controller));
-            let called = model
-                .webhooks
-                .iter()
-                .filter_map(|hook| hook.backend)
-                .any(|backend| model.backends[backend].controllers.contains(controller));
+            let (called, guarded) = (called.contains(controller), guarded.contains(controller));
             std::cmp::Reverse((
                 called,
                 !entry.ports.is_empty() || !entry.obstacles.is_empty(),
@@ -468,12 +506,13 @@ fn order_dependent_controllers<'a>(
     model: &Model<'a>,
     prepared: &IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
     pending_rivals: &[PendingRival<'a>],
-) -> Vec<ControllerId> {
+) -> impl Iterator<Item = ControllerId> {
     let demand = CompetingPods::new(model, pending_rivals);
-    let dependent = demand.templates.iter().filter(|(controller, template)| {
-        !demand.is_order_independent(model, prepared, *controller, template)
-    });
-    dependent.map(|(controller, _)| *controller).collect()
+    (0..demand.templates.len()).filter_map(move |at| {
+        let (controller, template) = &demand.templates[at];
+        (!demand.is_order_independent(model, prepared, *controller, template))
+            .then_some(*controller)
+    })
 }
 
 /// All pods that may compete for nodes during the drain.
@@ -497,12 +536,8 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
             .collect();
         let mut load = Load::default();
         for (controller, _) in &templates {
-            let pods = model
-                .candidates
-                .iter()
-                .filter(|candidate| candidate.controller == Some(*controller))
-                .count();
-            load.add(&model.controllers[*controller].load, pods);
+            let controller = &model.controllers[*controller];
+            load.add(&controller.load, controller.members.len());
         }
         pending_rivals.iter().for_each(|pending_rival| load.add(&pending_rival.load, 1));
         Self { templates, pending_rivals, load }

@@ -268,7 +268,7 @@ fn allowed_around_eviction<'a>(
     replacement: Option<SimulatedPod>,
 ) -> (i64, i64) {
     let budget = model.candidates[evicted].budgets[0];
-    state.replacements = replacement.into_iter().collect();
+    state.replacements = super::state::Replacements::new(model, replacement);
     state.recompute_budgets(model);
     let before = state.allowances[budget].allowed;
     state.fates[evicted] = PodFate::Terminating(1);
@@ -353,7 +353,7 @@ fn allowed_without<'a>(
     for index in gone {
         state.fates[*index] = PodFate::Gone(1);
     }
-    state.replacements = replacement.into_iter().collect();
+    state.replacements = super::state::Replacements::new(model, replacement);
     state.recompute_budgets(model);
     state.allowances[0.into()].allowed
 }

@@ -15,7 +15,7 @@ use crate::simulation::frequency::Frequency;
 
 use super::assumptions::Assumptions;
 use super::baseline::Baseline;
-use super::ids::{CandidateId, IdVec, ReplacementId, WorkloadId};
+use super::ids::{CandidateId, ReplacementId, WorkloadId};
 use super::model::{Model, PodTemplates};
 use super::sampling::{self, RunResults, Sampler};
 use super::state::{PodFate, ReplacementStage, RunState, SimulatedPod, TerminationGrace};
@@ -25,19 +25,13 @@ use super::uncordoned::{UNCORDON_SAMPLES, UncordonResult, settled_after_uncordon
 #[derive(Debug)]
 pub struct FinalState<'a> {
     state: RunState<'a>,
-    /// The replacements of each workload.
-    by_workload: IdVec<WorkloadId, Vec<ReplacementId>>,
     /// The possible results of the uncordon, computed on first use.
     after_uncordon: OnceCell<Rc<[UncordonResult]>>,
 }
 
 impl<'a> FinalState<'a> {
-    fn new(model: &Model<'a>, state: RunState<'a>) -> Self {
-        let mut by_workload = model.workloads.map(|_| Vec::new());
-        for (id, replacement) in state.replacements.with_ids() {
-            by_workload[model.controllers[replacement.controller].workload].push(id);
-        }
-        Self { state, by_workload, after_uncordon: OnceCell::new() }
+    fn new(state: RunState<'a>) -> Self {
+        Self { state, after_uncordon: OnceCell::new() }
     }
 
     /// Returns whether the drain finished on every node that it reached.
@@ -51,7 +45,7 @@ impl<'a> FinalState<'a> {
         &self,
         workload: WorkloadId,
     ) -> impl Iterator<Item = (ReplacementId, &SimulatedPod)> {
-        self.by_workload[workload].iter().map(|id| (*id, &self.state.replacements[*id]))
+        self.state.replacements.of_workload(workload)
     }
 }
 
@@ -99,7 +93,7 @@ pub fn settle<'a>(
     let end = sampler.run_to_fixpoint(start, run);
     let victims = sampler.victims.take();
     drop(sampler);
-    let final_states = vec![FinalState::new(&model, end)];
+    let final_states = vec![FinalState::new(end)];
     Trace { model, final_states, gaps: BTreeSet::new(), victims }
 }
 
@@ -144,7 +138,7 @@ impl<'a> Trace<'a> {
     pub(super) fn from_model(model: Model<'a>) -> Self {
         let RunResults { final_states, gaps, victims } = sampling::simulate_runs(&model);
         let gaps = model.gaps.iter().cloned().chain(gaps).collect();
-        let final_states = final_states.into_iter().map(|end| FinalState::new(&model, end));
+        let final_states = final_states.into_iter().map(FinalState::new);
         Self { final_states: final_states.collect(), model, gaps, victims }
     }
 

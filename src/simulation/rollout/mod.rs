@@ -21,14 +21,15 @@ mod scheduler;
 mod stall;
 
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 use crate::cluster::objects::Pod;
 use crate::document::gap::Gap;
 use crate::kubernetes::api_extensions::Extension;
-use crate::kubernetes::scheduling::{SpreadCounts, depends_on_other_pods};
+use crate::kubernetes::scheduling::{BrokenSpread, depends_on_other_pods};
 
 use super::frequency::Frequency;
+use super::parallel;
 
 pub(crate) use model::Simulator;
 pub(crate) use plan::{
@@ -39,10 +40,13 @@ pub(crate) use stall::Stall;
 
 use model::{GroupModel, RolloutModel};
 use plan::Plan;
-use run::GroupRun;
+use run::{Endpoints, GroupRun};
 
 /// Number of nodes above which a cluster gets fewer runs, because each takes longer.
 const SMALL_CLUSTER: usize = 120;
+
+/// Number of simulated pods above which the runs are spread across the CPUs.
+const LARGE_ROLLOUT: usize = 500;
 
 /// Budget of one prediction in simulated pods, so that results do not depend on machine speed.
 const MAX_SIMULATED_PODS: usize = 8_000;
@@ -79,7 +83,7 @@ pub(crate) struct Predicted {
     /// The number of nodes that run its Ready pods afterwards.
     pub nodes: RangeInclusive<usize>,
     /// How often it finishes with a `DoNotSchedule` spread violated, and an example.
-    pub breaks_spread: Option<(Frequency, SpreadCounts)>,
+    pub breaks_spread: Option<(Frequency, BrokenSpread)>,
     /// How often its pods preempt others, and the namespace and name of all possible victims.
     pub preempts: Option<(Frequency, BTreeSet<(String, String)>)>,
     /// How often a new and an old pod write to one `ReadWriteOnce` claim, and that claim.
@@ -102,7 +106,7 @@ pub(crate) struct RunResult {
     pub nodes: Vec<String>,
     /// The number of pods of the previous template that should have been replaced, but still run.
     pub outdated: usize,
-    pub broken_spread: Option<SpreadCounts>,
+    pub broken_spread: Option<BrokenSpread>,
     pub preempted: BTreeSet<(String, String)>,
     pub shared_claim: Option<String>,
     /// The positions of the deleted pods among the old ones.
@@ -130,6 +134,27 @@ pub(crate) struct ServiceOutage<'a> {
     pub lasts: Frequency,
 }
 
+/// What a prediction needs from one run.
+struct RunSummary {
+    results: Vec<RunResult>,
+    endpoints: Vec<Endpoints>,
+    contended: bool,
+    /// The gaps that the model has recorded since its previous run.
+    gaps: BTreeSet<Gap>,
+}
+
+impl RunSummary {
+    fn new(model: &GroupModel<'_>, seed: usize) -> Self {
+        let run = GroupRun::simulate(model, seed);
+        Self {
+            results: (0..model.rollouts.len()).map(|index| run.result(index)).collect(),
+            gaps: model.gaps.take(),
+            contended: run.contended,
+            endpoints: run.endpoints,
+        }
+    }
+}
+
 impl<'a> Simulator<'a> {
     /// Simulates rollouts that start together, often enough to tell certain from possible results.
     pub(crate) fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
@@ -143,23 +168,29 @@ impl<'a> Simulator<'a> {
             (false, false) => (4, 12),
         };
         let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
-        let mut results = vec![Vec::new(); plans.len()];
-        let (mut endpoints, mut is_contended) = (Vec::new(), false);
+        let simulate = |seeds: Range<usize>| {
+            let (seeds, fork) = (Vec::from_iter(seeds), || GroupModel::new(self, &plans));
+            match model.pods.len() > LARGE_ROLLOUT {
+                true => parallel::map(&seeds, &model, fork, |it, seed| RunSummary::new(it, *seed)),
+                false => Vec::from_iter(seeds.iter().map(|seed| RunSummary::new(&model, *seed))),
+            }
+        };
+        let mut runs = simulate(0..min_runs.min(max_runs));
         // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
         let mut templates = plans.iter().map(|plan| &plan.template.spec);
-        let mut contended =
-            plans.len() > 1 || is_small && templates.any(|it| depends_on_other_pods(it));
-        for seed in 0..max_runs {
-            if seed >= min_runs && !contended {
-                break;
-            }
-            let run = GroupRun::simulate(&model, seed);
-            contended |= run.contended;
-            is_contended |= run.contended;
-            for (index, results) in results.iter_mut().enumerate() {
-                results.push(run.result(index));
-            }
+        if plans.len() > 1
+            || is_small && templates.any(|it| depends_on_other_pods(it))
+            || runs.iter().any(|run| run.contended)
+        {
+            runs.extend(simulate(runs.len()..max_runs));
+        }
+        let is_contended = runs.iter().any(|run| run.contended);
+        let mut results = vec![Vec::new(); plans.len()];
+        let (mut endpoints, mut gaps) = (Vec::new(), BTreeSet::new());
+        for run in runs {
+            results.iter_mut().zip(run.results).for_each(|(all, result)| all.push(result));
             endpoints.push(run.endpoints);
+            gaps.extend(run.gaps);
         }
         let outages = self.backends.iter().enumerate().filter_map(|(index, backend)| {
             let happens = Frequency::of(&endpoints, |run| run[index].lost);
@@ -173,7 +204,7 @@ impl<'a> Simulator<'a> {
         Prediction {
             outages: outages.collect(),
             rollouts: plans.iter().zip(results).filter_map(summarize).collect(),
-            gaps: model.gaps.take(),
+            gaps,
             is_contended,
         }
     }

@@ -1,17 +1,21 @@
 //! The static input of all runs: the cluster, and the pods that take part.
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
+use std::sync::OnceLock;
+
+use foldhash::HashMap;
 
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{Pod, Webhook};
+use crate::cluster::objects::{Pod, PodSpec, Webhook};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::gap::Gap;
 use crate::gpustack::tenants;
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
 use crate::kubernetes::api_extensions::{self, Extension};
+use crate::kubernetes::cache::address_of;
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
@@ -43,7 +47,7 @@ pub(crate) struct Simulator<'a> {
     pending: Vec<&'a Pod>,
     /// Whether only room counts: nodes, ports, volumes and quotas.
     room_only: bool,
-    lowest_priority: OnceCell<i64>,
+    lowest_priority: OnceLock<i64>,
 }
 
 /// A Service port that the API server calls.
@@ -169,6 +173,8 @@ pub(super) struct GroupModel<'a> {
     /// The quotas, each with the change of its usage since it was read.
     pub quotas: Vec<(Quota<'a>, QuotaUsage)>,
     pub gaps: RefCell<BTreeSet<Gap>>,
+    /// The host ports of pods, by the address of their spec.
+    ports: RefCell<HashMap<usize, Rc<[BoundPort]>>>,
 }
 
 /// One rollout, with what can stop its new pods.
@@ -249,8 +255,8 @@ pub(super) struct Disk<'a> {
 
 impl<'a> GroupModel<'a> {
     pub(super) fn new(simulator: &'a Simulator<'a>, plans: &'a [Plan<'a>]) -> Self {
-        let (rollouts, pods, quotas, gaps) = Default::default();
-        let mut model = Self { simulator, rollouts, pods, quotas, gaps };
+        let (rollouts, pods, quotas, gaps, ports) = Default::default();
+        let mut model = Self { simulator, rollouts, pods, quotas, gaps, ports };
         let namespaces = plans.iter().map(|plan| plan.template.metadata.namespace.as_str());
         BTreeSet::from_iter(namespaces).into_iter().for_each(|it| model.add_quotas(it));
         let own: BTreeSet<_> = plans.iter().flat_map(Plan::existing_pods).map(Pod::key).collect();
@@ -267,6 +273,15 @@ impl<'a> GroupModel<'a> {
 
     pub(super) fn snapshot(&self) -> &'a Snapshot {
         self.simulator.placement.snapshot()
+    }
+
+    /// Like [`host_ports::bound_ports`], but parses each spec only once.
+    pub(super) fn bound_ports(&self, spec: &'a PodSpec) -> Rc<[BoundPort]> {
+        let mut known = self.ports.borrow_mut();
+        known
+            .entry(address_of(spec))
+            .or_insert_with(|| host_ports::bound_ports(spec).into())
+            .clone()
     }
 
     pub(super) fn add_gap(&self, gap: Gap) {

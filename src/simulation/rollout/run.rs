@@ -396,7 +396,7 @@ impl<'a> GroupRun<'a> {
         nodes.sort_unstable();
         let template = IncomingPod::from_pod(&rollout.plan.template);
         let spreads = stall.is_none() && !template.spec.topology_spread_constraints.is_empty();
-        let broken = spreads.then(|| scheduling::violated_spreads(&self.placement, &template));
+        let broken = spreads.then(|| scheduling::first_broken_spread(&self.placement, &template));
         let timeline = &self.timelines[index];
         RunResult {
             stall,
@@ -404,7 +404,7 @@ impl<'a> GroupRun<'a> {
             lowest: timeline.iter().map(|step| step.ready).min().unwrap_or(0),
             nodes,
             outdated: self.outdated(index).count(),
-            broken_spread: broken.and_then(|all| all.into_iter().next()),
+            broken_spread: broken.flatten(),
             preempted: self.preempted[index].clone(),
             shared_claim: self.shared_claims[index].map(str::to_owned),
             deleted: (0..rollout.old.len())

@@ -5,7 +5,6 @@ use std::cmp::Reverse;
 use crate::cluster::ids::NodeId;
 use crate::document::gap::Gap;
 use crate::kubernetes::preemption;
-use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
     self, Decision, Decisions, IncomingPod, NodeSet, Occupant, ScoringInputs,
 };
@@ -52,7 +51,11 @@ impl<'a> GroupRun<'a> {
 
     fn bind(&mut self, index: usize, node: NodeId) {
         let pod = &self.model.pods[index];
-        self.placement.bind(node, Occupant::from_pod(pod.pod));
+        let occupant = Occupant::from_pod(pod.pod);
+        match &pod.prepared {
+            Some(prepared) => self.placement.bind_with_requests(node, occupant, &prepared.load()),
+            None => self.placement.bind(node, occupant),
+        }
         self.pods[index].node = Some(node);
         if let Some(vacated) = pod.rollout.map(|it| &mut self.vacated[it])
             && let Some(position) = vacated.iter().position(|it| *it == node)
@@ -118,43 +121,33 @@ impl<'a> GroupRun<'a> {
         feasible: &NodeSet,
         cache: &mut ScoreCache,
     ) -> Option<NodeId> {
-        let mut nodes = Vec::from_iter(feasible.iter());
+        let mut nodes = feasible.clone();
         let leeway = match self.luck {
             Luck::Scored(leeway) => leeway,
             Luck::Best => {
                 let blocked = self.nodes_blocking_start(index, feasible);
-                prefer(&mut nodes, |node| !blocked.contains(*node));
+                prefer(&mut nodes, &feasible.split(&blocked).0);
                 0
             }
             Luck::Worst => {
-                let siblings = self.nodes_of_new_siblings(index);
-                let blocked = self.nodes_blocking_start(index, feasible);
-                prefer(&mut nodes, |node| blocked.contains(*node));
-                prefer(&mut nodes, |node| siblings.contains(*node));
-                return self.rng.choice(nodes);
+                prefer(&mut nodes, &self.nodes_blocking_start(index, feasible));
+                prefer(&mut nodes, &self.nodes_of_new_siblings(index));
+                return nodes.iter().nth(self.rng.usize(..nodes.len().max(1)));
             }
         };
-        let limit = scheduling::nodes_to_score(self.placement.node_count());
-        if nodes.len() > limit {
-            let first = self.rng.usize(..nodes.len());
-            nodes.rotate_left(first);
-            nodes.truncate(limit);
-        }
+        let (count, limit) = (nodes.len(), scheduling::nodes_to_score(self.placement.node_count()));
+        let first = if count > limit { self.rng.usize(..count) } else { 0 };
+        let nodes = nodes.window(first, limit.min(count));
         let pod = &self.model.pods[index];
         let key = pod.rollout.filter(|_| pod.updated);
         cache.inputs.retain(|key, (_, placed)| key.is_some() && placed.len() < cache.max_placed);
+        let prepared = pod.prepared.as_ref()?;
         let (inputs, placed) = cache.inputs.entry(key).or_insert_with(|| {
-            let incoming = IncomingPod::from_pod(pod.pod);
-            let load = Load::for_pod(&incoming);
-            (
-                ScoringInputs::new(&self.placement, &incoming, &load, &NodeSet::default(), true),
-                Vec::new(),
-            )
+            let (incoming, drained) = (IncomingPod::from_pod(pod.pod), NodeSet::default());
+            (ScoringInputs::new(&self.placement, &incoming, prepared, &drained, true), Vec::new())
         });
         let scores = inputs.score_nodes(&self.placement, &nodes, placed);
-        let best = scores.iter().copied().max().unwrap_or(0);
-        let good = nodes.into_iter().zip(scores).filter(|(_, score)| score + leeway >= best);
-        let (node, _) = self.rng.choice(Vec::from_iter(good))?;
+        let node = self.rng.choice(scheduling::best_nodes(&nodes, &scores, leeway))?;
         placed.push(node);
         Some(node)
     }
@@ -240,8 +233,8 @@ impl<'a> GroupRun<'a> {
 }
 
 /// Keeps only the preferred nodes, if there are any.
-fn prefer(nodes: &mut Vec<NodeId>, is_preferred: impl Fn(&NodeId) -> bool) {
-    let preferred = Vec::from_iter(nodes.iter().copied().filter(is_preferred));
+fn prefer(nodes: &mut NodeSet, preferred: &NodeSet) {
+    let (_, preferred) = nodes.split(preferred);
     if !preferred.is_empty() {
         *nodes = preferred;
     }

@@ -360,12 +360,10 @@ impl GroupRun<'_> {
         let state = self.placement.node(node);
         let mut holders = Vec::new();
         for occupant in state.occupants() {
-            let mut ports = host_ports::bound_ports(occupant.spec).into_iter();
-            let Some(port) =
-                ports.find(|port| wanted.iter().any(|it| host_ports::ports_conflict(it, port)))
-            else {
-                continue;
-            };
+            let ports = self.model.bound_ports(occupant.spec);
+            let is_wanted =
+                |port: &&_| wanted.iter().any(|it| host_ports::ports_conflict(it, port));
+            let Some(port) = ports.iter().find(is_wanted).cloned() else { continue };
             let other = self.find_pod(node, &occupant);
             if other.is_none_or(|other| other != index && (reserved || self.pods[other].started)) {
                 let is_new = other.is_some_and(|other| self.model.pods[other].updated);

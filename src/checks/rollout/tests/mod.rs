@@ -116,7 +116,11 @@ fn preflight(
         namespace: None,
         only: None,
     };
-    assess(snapshot, change, &Options { each, max_downtime, request: &request })
+    assess(
+        snapshot,
+        change,
+        &Options { each, max_downtime, request: &request, searches_fixes: true },
+    )
 }
 
 fn changed(snapshot: &Snapshot, change: &str) -> RolloutPreflight {
@@ -411,4 +415,16 @@ fn a_restart_moves_the_pod_off_a_cordoned_node() {
         Vec::from_iter(after.pods.loaded().map(|pod| (pod.node(), pod.is_ready()))),
         [(Some("n1"), true)]
     );
+}
+
+#[test]
+fn a_large_rollout_has_the_same_answer_for_any_number_of_threads() {
+    let nodes = Vec::from_iter((0..510).map(|pod| pod % 53));
+    let snapshot = snapshot(&Cluster::new(53).web(&nodes, SPREAD, "{}").text());
+    let [one, many] = [1, 5].map(|threads| {
+        let restart = || preflight(&snapshot, Change::none(&snapshot), Some(Scope::Cluster), None);
+        json!(crate::simulation::parallel::with_threads(threads, restart))
+    });
+    assert_eq!(one["rollouts"][0]["before"], 510);
+    assert_eq!(one, many);
 }

@@ -94,7 +94,12 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         pass.cordons =
             (0..scope.nodes.len()).map(|position| pass.cordon_request(position)).collect();
         pass.starts = owners.controllers.ids().map(|id| pass.start_requests(id)).collect();
-        pass.removals = scope.candidates.ids().map(|id| pass.removal_requests(id)).collect();
+        let mut budgets_of = scope.candidates.map(|_| Vec::new());
+        for budget in budgets.ids() {
+            budgets[budget].candidates.iter().for_each(|it| budgets_of[*it].push(budget));
+        }
+        let candidates = scope.candidates.ids();
+        pass.removals = candidates.map(|id| pass.removal_requests(id, &budgets_of[id])).collect();
         pass
     }
 
@@ -197,8 +202,12 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         StartRequests { creation, binding, status, endpoints, quota_usage: charge }
     }
 
-    /// Builds the requests that remove a candidate.
-    fn removal_requests(&mut self, index: CandidateId) -> RemovalRequests<'a> {
+    /// Builds the requests that remove a candidate, which `budgets` select.
+    fn removal_requests(
+        &mut self,
+        index: CandidateId,
+        budgets: &[BudgetId],
+    ) -> RemovalRequests<'a> {
         if !self.scope.may_be_removed(&self.scope.candidates[index]) {
             return RemovalRequests::default();
         }
@@ -212,7 +221,9 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         let by_eviction =
             !self.scope.candidates[index].is_victim && !self.scope.flags.disable_eviction;
         let mut eviction = match by_eviction {
-            true => self.api_call([evict].into_iter().chain(self.budget_status_update(index))),
+            true => {
+                self.api_call([evict].into_iter().chain(self.budget_status_update(index, budgets)))
+            }
             // The scheduler writes the reason to the victim's status and then deletes it
             // (`pkg/scheduler/framework/preemption/executor.go`).
             false if self.scope.candidates[index].is_victim => self.api_call([status, delete]),
@@ -272,10 +283,13 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
     }
 
     /// Returns the PDB status update that an eviction makes if it consumes an allowed disruption.
-    fn budget_status_update(&self, index: CandidateId) -> Option<AdmissionRequest<'a>> {
+    fn budget_status_update(
+        &self,
+        index: CandidateId,
+        budgets: &[BudgetId],
+    ) -> Option<AdmissionRequest<'a>> {
         let candidate = &self.scope.candidates[index];
-        let [budget] = self.budgets.ids_where(|budget| budget.candidates.contains(&index))[..]
-        else {
+        let [budget] = *budgets else {
             return None;
         };
         let uses_budget = candidate.pod.is_ready() && !self.scope.ignores_budgets(candidate);

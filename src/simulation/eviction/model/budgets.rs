@@ -1,6 +1,6 @@
 //! Collects the PodDisruptionBudgets that select the pods to be removed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::catalog::operators;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
@@ -8,13 +8,21 @@ use crate::cluster::snapshot::{NotRead, Scope};
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::disruption::{self, BudgetPod};
 use crate::kubernetes::eviction::{self, Allowance};
-use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::SYNCS_ALL_MATCHING_PDBS;
 
-use super::super::ids::{BudgetId, CandidateId, WorkloadId};
+use super::super::ids::{BudgetId, CandidateId, ControllerId, WorkloadId};
 use super::pod_templates::PodTemplates;
 use super::{Budget, DrainScope, Gaps, IdVec, OwnerPass};
+
+/// The removable candidates of a namespace, and their controllers.
+#[derive(Default)]
+struct Residents {
+    candidates: Vec<CandidateId>,
+    controllers: Vec<ControllerId>,
+    /// Whether the drain sends an eviction that PDBs can reject.
+    needs_budgets: bool,
+}
 
 /// The model pass that collects PDBs.
 pub(super) struct BudgetPass<'p, 'a> {
@@ -36,20 +44,24 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
     }
 
     fn gather_budgets(&mut self, pod_templates: &'a PodTemplates) {
-        let namespaces: BTreeSet<&'a str> = self
-            .scope
-            .candidates
-            .iter()
-            .filter(|candidate| {
-                self.scope.is_removal_requested(candidate) && !self.scope.ignores_budgets(candidate)
-            })
-            .map(|candidate| candidate.pod.metadata.namespace.as_str())
-            .collect();
-        for namespace in namespaces {
+        let mut namespaces: BTreeMap<&'a str, Residents> = BTreeMap::new();
+        for (id, candidate) in self.scope.candidates.with_ids() {
+            if self.scope.may_be_removed(candidate) {
+                let residents = namespaces.entry(&candidate.pod.metadata.namespace).or_default();
+                residents.candidates.push(id);
+                residents.needs_budgets |= self.scope.is_removal_requested(candidate)
+                    && !self.scope.ignores_budgets(candidate);
+            }
+        }
+        for (id, controller) in self.owners.controllers.with_ids() {
+            let residents = controller.template.and_then(|it| namespaces.get_mut(it.namespace));
+            residents.into_iter().for_each(|residents| residents.controllers.push(id));
+        }
+        for (namespace, residents) in namespaces.iter().filter(|(_, it)| it.needs_budgets) {
             match self.scope.snapshot.budgets.in_namespace(namespace) {
                 Ok(budgets) => {
                     for budget in budgets {
-                        self.add_budget(budget);
+                        self.add_budget(budget, residents);
                     }
                 }
                 Err(missing) => {
@@ -62,22 +74,25 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
                     self.gaps.insert(if decisive { gap.decisive() } else { gap });
                     // A PDB that was read blocks the drain whatever else is missing.
                     for budget in self.scope.snapshot.budgets.loaded_in_namespace(namespace) {
-                        self.add_budget(budget);
+                        self.add_budget(budget, residents);
                     }
-                    self.add_unread_budgets(pod_templates, namespace);
+                    self.add_unread_budgets(pod_templates, namespace, residents);
                 }
             }
         }
     }
 
-    fn candidates_matching(&self, select: &dyn Fn(&Pod) -> bool) -> Vec<CandidateId> {
-        self.scope
-            .candidates
-            .ids_where(|candidate| self.scope.may_be_removed(candidate) && select(candidate.pod))
+    fn candidates_matching(
+        &self,
+        residents: &Residents,
+        select: impl Fn(&Pod) -> bool,
+    ) -> Vec<CandidateId> {
+        let candidates = residents.candidates.iter().copied();
+        candidates.filter(|id| select(self.scope.candidates[*id].pod)).collect()
     }
 
-    fn add_budget(&mut self, budget: &'a PodDisruptionBudget) {
-        let candidates = self.candidates_matching(&|pod| eviction::selects(budget, pod));
+    fn add_budget(&mut self, budget: &'a PodDisruptionBudget, residents: &Residents) {
+        let candidates = self.candidates_matching(residents, |pod| eviction::selects(budget, pod));
         if candidates.is_empty() {
             return;
         }
@@ -91,15 +106,10 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
             others: Vec::new(),
             starting: Vec::new(),
             candidates,
-            controllers: self.owners.controllers.ids_where(|controller| {
-                let selector = budget.spec.selector.as_ref();
-                let selects = |template: IncomingPod<'_>| {
-                    selector.is_some_and(|selector| selectors::matches(selector, template.labels))
-                };
-                let in_namespace =
-                    |template: &IncomingPod<'_>| template.namespace == budget.metadata.namespace;
-                controller.template.filter(in_namespace).is_some_and(selects)
-            }),
+            controllers: Vec::from_iter(residents.controllers.iter().copied().filter(|id| {
+                let pair = budget.spec.selector.as_ref().zip(self.owners.controllers[*id].template);
+                pair.is_some_and(|(selector, it)| selectors::matches(selector, it.labels))
+            })),
             initial: Allowance {
                 allowed: status.disruptions_allowed,
                 healthy: status.current_healthy,
@@ -162,7 +172,12 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
     }
 
     /// Adds one placeholder PDB per workload for a namespace whose PDBs were not read.
-    fn add_unread_budgets(&mut self, pod_templates: &'a PodTemplates, namespace: &'a str) {
+    fn add_unread_budgets(
+        &mut self,
+        pod_templates: &'a PodTemplates,
+        namespace: &'a str,
+        residents: &Residents,
+    ) {
         if !self.scope.assumptions.one_at_a_time()
             && !self.scope.assumptions.is_worst(GapClass::Budgets)
         {
@@ -170,9 +185,8 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
         }
         let mut groups: BTreeMap<Option<WorkloadId>, Vec<CandidateId>> = BTreeMap::new();
         let seen = self.scope.snapshot.budgets.loaded_in_namespace(namespace);
-        for index in self.candidates_matching(&|pod| {
-            pod.metadata.namespace == namespace
-                && !eviction::ignores_budgets(pod)
+        for index in self.candidates_matching(residents, |pod| {
+            !eviction::ignores_budgets(pod)
                 && !seen.iter().any(|budget| eviction::selects(budget, pod))
         }) {
             let controller = self.owners.owned[index].map(|id| &self.owners.controllers[id]);
@@ -185,10 +199,9 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
                 others: Vec::new(),
                 starting: Vec::new(),
                 candidates,
-                controllers: self
-                    .owners
-                    .controllers
-                    .ids_where(|controller| Some(controller.workload) == workload),
+                controllers: workload
+                    .map(|id| self.owners.workloads[id].controllers.clone())
+                    .unwrap_or_default(),
                 initial: Allowance::default(),
                 operator_unblocks: false,
                 missing_for_status: None,

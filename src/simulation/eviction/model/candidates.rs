@@ -1,11 +1,13 @@
 //! Collects the candidates: pods on the drained nodes, and pods that replacements may preempt.
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::cache::address_of;
 use crate::kubernetes::drain::{self, DrainFlags, DrainRefusal, FilterResult, KeepReason};
 use crate::kubernetes::eviction;
 use crate::kubernetes::scheduling::Placement;
@@ -56,6 +58,8 @@ pub struct DrainScope<'a> {
     /// The assumptions made about unknown facts.
     pub assumptions: Assumptions,
     pub candidates: IdVec<CandidateId, Candidate<'a>>,
+    /// The candidates by the address of their pod.
+    by_pod: HashMap<usize, CandidateId>,
 }
 
 impl<'a> DrainScope<'a> {
@@ -68,7 +72,7 @@ impl<'a> DrainScope<'a> {
     ) -> (Self, Gaps) {
         let (snapshot, mut placement) = (baseline.snapshot(), baseline.placement.clone());
         let nodes: Vec<NodeId> = nodes.iter().filter_map(|node| placement.node_id(node)).collect();
-        let (mut candidates, mut gaps) = (IdVec::default(), Gaps::new());
+        let (mut candidates, mut gaps) = (IdVec::<CandidateId, _>::default(), Gaps::new());
         for (position, node) in nodes.iter().enumerate() {
             placement.cordon(*node);
             let name = placement.node(*node).name();
@@ -98,7 +102,11 @@ impl<'a> DrainScope<'a> {
             }
         }
         let (baseline, flags) = (baseline.clone(), flags.clone());
-        (Self { baseline, snapshot, flags, nodes, placement, assumptions, candidates }, gaps)
+        let by_pod =
+            candidates.ids().rev().map(|id| (address_of(candidates[id].pod), id)).collect();
+        let scope =
+            Self { baseline, snapshot, flags, nodes, placement, assumptions, candidates, by_pod };
+        (scope, gaps)
     }
 
     /// Returns the pod's candidate id if the pod may be evicted or preempted.
@@ -153,15 +161,23 @@ impl<'a> DrainScope<'a> {
 
     /// Returns whether kubectl's filters refuse to drain the node at `position`.
     pub(crate) fn is_node_refused(&self, position: usize) -> bool {
-        self.candidates.iter().any(|candidate| {
-            candidate.drain_position == position
-                && matches!(candidate.filter_result, FilterResult::Refuse(_))
-        })
+        let mut on_node = self.candidates_at(position).map(|id| &self.candidates[id]);
+        on_node.any(|candidate| matches!(candidate.filter_result, FilterResult::Refuse(_)))
+    }
+
+    /// Returns the candidates on the node at `position`. They are sorted by that position.
+    pub(crate) fn candidates_at(
+        &self,
+        position: usize,
+    ) -> impl Iterator<Item = CandidateId> + use<> {
+        let start = self.candidates.partition_point(|it| it.drain_position < position);
+        let end = self.candidates.partition_point(|it| it.drain_position <= position);
+        (start..end).map(CandidateId::from)
     }
 
     /// Returns the pod's candidate id, if it is a candidate.
     pub(crate) fn candidate_of(&self, pod: &Pod) -> Option<CandidateId> {
-        self.candidates.find(|candidate| std::ptr::eq(candidate.pod, pod))
+        self.by_pod.get(&address_of(pod)).copied()
     }
 
     /// Returns the name of the node at `position` in the drain order.

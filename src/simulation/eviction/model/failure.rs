@@ -4,7 +4,8 @@
 //! the pods stop serving at the start, that no kubelet confirms a deletion, and that the control
 //! plane's timers decide when a pod is deleted.
 
-use std::rc::Rc;
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -92,7 +93,7 @@ impl<'a> Model<'a> {
         pod_templates: &'a PodTemplates,
         nodes: &[String],
         assumptions: Assumptions,
-    ) -> (Self, Rc<FailureModel<'a>>) {
+    ) -> (Self, Arc<FailureModel<'a>>) {
         // With these flags kubectl's filters select every pod except static and DaemonSet pods.
         let flags = DrainFlags {
             force: true,
@@ -104,8 +105,8 @@ impl<'a> Model<'a> {
             DrainScope::collect(baseline, pod_templates, nodes, &flags, assumptions);
         fail_nodes(&mut scope);
         let mut model = Self::from_candidates(scope, gaps, pod_templates);
-        let failure = Rc::new(model.apply_failure());
-        model.failure = Some(Rc::clone(&failure));
+        let failure = Arc::new(model.apply_failure());
+        model.failure = Some(Arc::clone(&failure));
         (model, failure)
     }
 
@@ -157,10 +158,11 @@ impl<'a> Model<'a> {
             component.candidates.retain(|id| candidates[*id].is_victim);
         }
         let mut lost = IdVec::default();
+        let failed = BTreeSet::from_iter(failed.iter().map(|node| node.metadata.name.as_str()));
         for backend in self.backends.iter_mut() {
             let before = backend.candidates.len() + backend.others.len();
             let pods = backend.candidates.extract_if(.., |id| !candidates[*id].is_victim).collect();
-            backend.others.retain(|name| !failed.iter().any(|node| node.metadata.name == *name));
+            backend.others.retain(|name| !failed.contains(name));
             let count = before - backend.candidates.len() - backend.others.len();
             lost.add(LostEndpoints { count, pods });
         }

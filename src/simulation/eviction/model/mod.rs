@@ -31,7 +31,7 @@ pub use pod_templates::{Effort, PodTemplates, next_spec};
 
 use std::collections::BTreeSet;
 use std::ops::Deref;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
@@ -160,6 +160,8 @@ pub struct Workload<'a> {
     pub pods_before: i64,
     /// Whether all of the workload's pods were read, so that the counts are complete.
     pub fully_read: bool,
+    /// The workload's controllers. A Deployment has several during a rollout.
+    pub controllers: Vec<ControllerId>,
     /// The candidates that belong to the workload.
     pub members: Vec<CandidateId>,
 }
@@ -302,6 +304,8 @@ pub struct Model<'a> {
 
     /// The controllers that recreate candidates.
     pub controllers: IdVec<ControllerId, Controller<'a>>,
+    /// The controllers that are Jobs.
+    pub jobs: Vec<ControllerId>,
     pub workloads: IdVec<WorkloadId, Workload<'a>>,
     /// The PDBs that select candidates.
     pub budgets: IdVec<BudgetId, Budget<'a>>,
@@ -329,7 +333,7 @@ pub struct Model<'a> {
     /// Facts that were not read or are not modelled.
     pub gaps: Gaps,
     /// Set if the nodes fail instead of being drained.
-    pub failure: Option<Rc<FailureModel<'a>>>,
+    pub failure: Option<Arc<FailureModel<'a>>>,
 }
 
 type Gaps = BTreeSet<Gap>;
@@ -412,6 +416,7 @@ impl<'a> Model<'a> {
             scope,
             later_nodes,
             effort: pod_templates.effort,
+            jobs: controllers.ids_where(|it| matches!(it.owner, Owner::Job(_))),
             controllers,
             workloads,
             budgets,
@@ -441,7 +446,7 @@ impl<'a> Model<'a> {
         &self,
         workload: WorkloadId,
     ) -> impl Iterator<Item = &Controller<'a>> + Clone {
-        self.controllers.iter().filter(move |controller| controller.workload == workload)
+        self.workloads[workload].controllers.iter().map(|id| &self.controllers[*id])
     }
 
     /// Returns the controller's name if it is a ReplicaSet whose workload has Ready pods, which may
@@ -461,8 +466,7 @@ impl<'a> Model<'a> {
     /// Returns whether the node has more pods to remove than kubectl's request burst, so that
     /// seconds pass between the first and the last request.
     pub(crate) fn is_throttled(&self, position: usize) -> bool {
-        let on_node =
-            self.candidates.iter().filter(|candidate| candidate.drain_position == position);
+        let on_node = self.candidates_at(position).map(|id| &self.candidates[id]);
         on_node.filter(|candidate| self.is_removal_requested(candidate)).count()
             > drain::REQUEST_BURST
     }

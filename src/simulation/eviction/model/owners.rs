@@ -1,6 +1,8 @@
 //! Collects the controllers and workloads that replace the removed pods.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+
+use foldhash::HashMap;
 
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
@@ -75,6 +77,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             ready_before: i64::from(is_bare_pod && candidate.pod.is_ready()),
             pods_before: i64::from(is_bare_pod),
             fully_read: true,
+            controllers: Vec::new(),
             members: Vec::new(),
         };
         self.workloads.add(workload)
@@ -99,11 +102,14 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         if !self.scope.candidates[index].is_victim {
             self.record_volume_gaps(&controller);
         }
-        self.controllers.add(controller)
+        let id = self.controllers.add(controller);
+        self.workloads[workload].controllers.push(id);
+        id
     }
 
     fn gather_controllers(&mut self, pod_templates: &'a PodTemplates) {
-        let mut known: BTreeMap<(String, String, String), ControllerId> = BTreeMap::new();
+        let mut known: HashMap<(String, String, String), ControllerId> = HashMap::default();
+        let mut workloads = HashMap::default();
         for index in self.scope.candidates.ids() {
             let candidate = &self.scope.candidates[index];
             let pod = candidate.pod;
@@ -116,9 +122,9 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 continue;
             }
             let role = self.distinct_role(&key, pod);
-            let workload =
-                self.workloads.find(|workload| workload.key == key && workload.role == role);
-            let workload = workload.unwrap_or_else(|| self.add_workload(index, key, role));
+            let workload = *workloads
+                .entry((key.clone(), role))
+                .or_insert_with(|| self.add_workload(index, key, role));
             // A DaemonSet's pod is tied to its node, so each is modelled separately.
             let is_daemon_pod = matches!(self.scope.candidates[index].owner, Owner::DaemonSet(_));
             let namespace = pod.metadata.namespace.to_string();
@@ -209,7 +215,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             pods.others += usize::from(workload.ready_staying > 0 || id == gated);
             pods.may_be_incomplete |= !workload.fully_read;
             pods.candidates.extend(&workload.members);
-            pods.controllers.extend(self.controllers.ids_where(|it| it.workload == id));
+            pods.controllers.extend(&workload.controllers);
         }
         let name = deployments.first()?.metadata.name.clone();
         (pods.others == 0 && !pods.candidates.is_empty()).then_some(GateController { name, pods })
@@ -528,20 +534,21 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
 
     /// Finds the workload's controller with this name, if it has a desired replica count.
     fn scaled_controller(&self, workload: WorkloadId, name: &str) -> Option<ControllerId> {
-        self.controllers.find(|controller| {
-            controller.workload == workload
-                && controller.desired.is_some()
-                && owner_name(&controller.owner) == name
+        self.workloads[workload].controllers.iter().copied().find(|id| {
+            let controller = &self.controllers[*id];
+            controller.desired.is_some() && owner_name(&controller.owner) == name
         })
     }
 
     /// Counts each workload's pods, and collects those that stay or are waiting for a node.
     fn gather_workloads(&mut self) {
-        let with_controller =
-            self.workloads.iter().filter(|workload| workload.key.kind != WorkloadKind::Pod);
-        let namespaces: BTreeSet<String> =
-            with_controller.map(|workload| workload.key.namespace.clone()).collect();
-        for namespace in namespaces {
+        let mut namespaces: BTreeMap<String, Vec<WorkloadId>> = BTreeMap::new();
+        for (id, workload) in self.workloads.with_ids() {
+            if workload.key.kind != WorkloadKind::Pod {
+                namespaces.entry(workload.key.namespace.clone()).or_default().push(id);
+            }
+        }
+        for (namespace, workloads) in namespaces {
             if let Err(missing) =
                 self.scope.snapshot.pods.covered(&Scope::Namespace(namespace.clone()))
             {
@@ -549,19 +556,12 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                     Gap::unread(format!("the other pods of namespace {namespace}"), &missing)
                         .decisive(),
                 );
-                let in_namespace = |workload: &&mut Workload<'_>| {
-                    workload.key.namespace == namespace && workload.key.kind != WorkloadKind::Pod
-                };
-                for workload in self.workloads.iter_mut().filter(in_namespace) {
-                    workload.fully_read = false;
-                }
+                workloads.iter().for_each(|id| self.workloads[*id].fully_read = false);
                 continue;
             }
             let mut members: Vec<(WorkloadPod, WorkloadId, Option<ControllerId>)> = Vec::new();
-            for (index, workload) in self.workloads.with_ids() {
-                if workload.key.namespace != namespace {
-                    continue;
-                }
+            for index in workloads {
+                let workload = &self.workloads[index];
                 for group in self.scope.baseline.workload_pods(&workload.key).iter() {
                     let controller = self.scaled_controller(index, &group.controller);
                     let pods = group.pods.iter().filter(|member| {
@@ -573,7 +573,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             members.sort_unstable_by_key(|(member, ..)| member.index);
             for (WorkloadPod { index, ready, bound }, workload, controller) in members {
                 let pod = self.scope.baseline.pod(index);
-                let candidate = self.scope.candidates.find(|candidate| candidate.index == index);
+                let candidate = self.scope.candidate_of(pod);
                 let controller =
                     candidate.and_then(|candidate| self.owned[candidate]).or(controller);
                 if let Some(controller) = controller {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use foldhash::HashMap;
+
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod};
 use crate::cluster::snapshot::Scope;
@@ -244,16 +246,13 @@ impl<'p, 'a> BackendPass<'p, 'a> {
             .filter(|candidate| self.scope.may_be_removed(candidate))
             .map(|candidate| candidate.pod.metadata.namespace.as_str())
             .collect();
+        let mut by_namespace: HashMap<&str, Vec<&Pod>> = HashMap::default();
+        for Candidate { pod, .. } in self.scope.candidates.iter() {
+            by_namespace.entry(&pod.metadata.namespace).or_default().push(pod);
+        }
         let mut wanted = Vec::new();
         for namespace in namespaces {
-            let in_namespace = |pod: &&Pod| pod.metadata.namespace == namespace;
-            let pods: Vec<&Pod> = self
-                .scope
-                .candidates
-                .iter()
-                .map(|candidate| candidate.pod)
-                .filter(in_namespace)
-                .collect();
+            let pods = by_namespace.remove(namespace).unwrap_or_default();
             // Ordinary Services only produce informational findings, so unread ones are no gap.
             let Ok(services) = self.scope.snapshot.services.in_namespace(namespace) else {
                 continue;

@@ -6,7 +6,7 @@
 //! delays of whatever had blocked it.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::scheduler::MANY_PODS;
 use crate::cluster::ids::NodeId;
@@ -72,7 +72,9 @@ impl<'a> Run<'_, 'a, '_> {
         if state.replacements.iter().any(|replacement| replacement.retry == RetryState::Periodic) {
             self.advance(failure, &mut state, &mut blocked, now, &[]);
         }
-        self.run_emergency_steps(failure, &mut state);
+        if !self.chooser.is_abandoned() {
+            self.run_emergency_steps(failure, &mut state);
+        }
         state
     }
 
@@ -166,6 +168,9 @@ impl<'a> Run<'_, 'a, '_> {
         now: DurationRange,
         events: &[Event],
     ) {
+        if self.chooser.is_abandoned() {
+            return;
+        }
         let mut deleted = Vec::new();
         for event in events {
             match *event {
@@ -335,9 +340,9 @@ impl<'a> Run<'_, 'a, '_> {
         if !self.all_replaced(&tainted) && !failure.hits_control_plane {
             let mut deleted = tainted.clone();
             self.release_nodes(failure, &mut deleted, NodeHealth::Deleted);
-            state.timeline.after_deletion = Some(Rc::new(deleted));
+            state.timeline.after_deletion = Some(Arc::new(deleted));
         }
-        state.timeline.after_taint = Some(Rc::new(tainted));
+        state.timeline.after_taint = Some(Arc::new(tainted));
     }
 
     /// Returns whether every lost pod that a controller would replace has a Ready replacement.

@@ -4,7 +4,7 @@ use crate::cluster::ids::NodeId;
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, PreparedPod};
 use crate::simulation::eviction::chooser::Chooser;
-use crate::simulation::eviction::ids::{ControllerId, ReplacementId};
+use crate::simulation::eviction::ids::{ControllerId, IdVec, ReplacementId};
 use crate::simulation::eviction::pending;
 use crate::simulation::eviction::sampling::{PlacementStrategy, Sampler, run_seed};
 use crate::simulation::eviction::state::{ReplacementStage, RetryState, RunState};
@@ -12,11 +12,14 @@ use crate::simulation::eviction::state::{ReplacementStage, RetryState, RunState}
 use super::Run;
 
 /// With more pods than one node can hold, only some of their orders are simulated.
-pub(super) const MANY_PODS: usize = 250;
+pub(crate) const MANY_PODS: usize = 250;
 
 impl<'a> Run<'_, 'a, '_> {
     /// Tries to schedule each Pending pod. Returns whether any was placed or started a preemption.
     pub(super) fn schedule(&mut self, state: &mut RunState<'a>) -> bool {
+        if self.chooser.is_abandoned() {
+            return false;
+        }
         let mut waiting: Vec<ReplacementId> =
             state.replacements.ids().filter(|index| self.is_schedulable(state, *index)).collect();
         if waiting.len() > MANY_PODS {
@@ -48,6 +51,9 @@ impl<'a> Run<'_, 'a, '_> {
         }
         let (mut any, mut refused) = (false, self.model.controllers.map(|_| false));
         for index in waiting {
+            if self.chooser.is_abandoned() {
+                break;
+            }
             let replacement = &state.replacements[index];
             // A pod that was already Pending has its own spec.
             let controller = replacement.waiting.is_none().then_some(replacement.controller);
@@ -77,7 +83,7 @@ impl<'a> Run<'_, 'a, '_> {
         }
         // Pods of one controller are interchangeable, except for those that were already Pending,
         // which have their own spec.
-        let mut seen = self.model.controllers.map(|_| false);
+        let mut seen = IdVec::filled(false, self.model.controllers.len());
         let mut choices: Vec<usize> = (0..waiting.len())
             .filter(|at| {
                 let replacement = &state.replacements[waiting[*at]];
@@ -130,9 +136,8 @@ impl<'a> Run<'_, 'a, '_> {
             let initially_feasible =
                 self.sampler.initially_feasible(state.replacements[index].controller, &incoming);
             equivalent.union_with(&self.equivalent_nodes(state, index, initially_feasible, node));
-            for replacement in state.replacements.iter().filter(|replacement| {
-                replacement.controller == state.replacements[index].controller
-            }) {
+            let controller = state.replacements[index].controller;
+            for replacement in state.replacements_by(self.model, controller) {
                 equivalent.union_with(&replacement.nodes);
             }
         }
@@ -232,14 +237,14 @@ impl<'a> Run<'_, 'a, '_> {
             }
             PlacementStrategy::WorstTieBreak(target) => {
                 let best = self.best_scoring_nodes(state, controller, incoming, nodes, 0);
-                let (load, target_load) = (
-                    &self.model.controllers[controller].load,
-                    &self.model.controllers[target].load,
-                );
-                let crowds_out = |node: &&NodeId| {
-                    target != controller && state.placement.crowds_out(**node, load, target_load)
+                let crowding = match target == controller {
+                    true => Vec::new(),
+                    false => state.placement.crowding_nodes(
+                        &best,
+                        self.sampler.prepared(controller, incoming),
+                        &self.model.controllers[target].load,
+                    ),
                 };
-                let crowding: Vec<NodeId> = best.iter().filter(crowds_out).copied().collect();
                 let choices = if crowding.is_empty() { best } else { crowding };
                 choices[self.chooser.pick(choices.len())]
             }
@@ -260,12 +265,12 @@ impl<'a> Run<'_, 'a, '_> {
                         )
                     },
                 );
-                let common: Vec<NodeId> =
-                    nodes.iter().filter(|node| wanted.contains(*node)).collect();
-                let choices = if common.is_empty() { nodes.iter().collect() } else { common };
-                let scores = self.score_nodes(state, controller, incoming, &choices);
-                let least = scores.iter().copied().min().unwrap_or(0);
-                let worst = nodes_with_score(&choices, &scores, |score| score == least);
+                let (_, common) = nodes.split(&wanted);
+                let choices = if common.is_empty() { nodes } else { &common };
+                let choices = choices.window(0, choices.len());
+                let mut scores = self.score_nodes(state, controller, incoming, &choices);
+                scores.iter_mut().for_each(|score| *score = -*score);
+                let worst = scheduling::best_nodes(&choices, &scores, 0);
                 worst[self.chooser.pick(worst.len())]
             }
         }
@@ -283,8 +288,7 @@ impl<'a> Run<'_, 'a, '_> {
         let all = self.choose_drained_or_other(nodes);
         let sampled = self.sample_nodes(&all, state.placement.node_count());
         let scores = self.score_nodes(state, controller, incoming, &sampled);
-        let best = scores.iter().copied().max().unwrap_or(0);
-        nodes_with_score(&sampled, &scores, |score| score + leeway >= best)
+        scheduling::best_nodes(&sampled, &scores, leeway)
     }
 
     /// Chooses between the drained and the other feasible nodes. Scores cannot decide this, because
@@ -298,12 +302,9 @@ impl<'a> Run<'_, 'a, '_> {
     /// Returns the feasible nodes that the scheduler scores. In a large cluster it takes a window
     /// that starts where its last search ended, which is unknown here.
     fn sample_nodes(&mut self, nodes: &NodeSet, size: usize) -> Vec<NodeId> {
-        let limit = scheduling::nodes_to_score(size);
-        if nodes.len() <= limit {
-            return nodes.iter().collect();
-        }
-        let first = self.chooser.pick(nodes.len());
-        nodes.iter().skip(first).chain(nodes.iter()).take(limit).collect()
+        let (count, limit) = (nodes.len(), scheduling::nodes_to_score(size));
+        let first = if count > limit { self.chooser.pick(count) } else { 0 };
+        nodes.window(first, limit.min(count))
     }
 
     fn score_nodes(
@@ -315,10 +316,8 @@ impl<'a> Run<'_, 'a, '_> {
     ) -> Vec<i64> {
         let workload = self.model.controllers[controller].workload;
         let mut placed_siblings = Vec::new();
-        for replacement in &state.replacements {
-            if let ReplacementStage::Placed { node, .. } = replacement.progress
-                && self.model.controllers[replacement.controller].workload == workload
-            {
+        for (_, replacement) in state.replacements.of_workload(workload) {
+            if let ReplacementStage::Placed { node, .. } = replacement.progress {
                 placed_siblings.push(node);
             }
         }
@@ -456,10 +455,4 @@ impl<'a> Run<'_, 'a, '_> {
         self.sampler.gaps.borrow_mut().insert(gap.with_class(GapClass::Nodes));
         true
     }
-}
-
-/// Returns the nodes whose score satisfies the predicate.
-fn nodes_with_score(nodes: &[NodeId], scores: &[i64], keep: impl Fn(i64) -> bool) -> Vec<NodeId> {
-    let scored = nodes.iter().zip(scores);
-    scored.filter(|(_, score)| keep(**score)).map(|(node, _)| *node).collect()
 }

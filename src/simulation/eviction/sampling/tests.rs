@@ -12,6 +12,7 @@ use super::super::model::PodTemplates;
 use super::PlacementStrategy;
 use super::facts::RunFact;
 use super::*;
+use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
 
@@ -187,5 +188,37 @@ proptest! {
         pending in prop_oneof![3 => Just(Vec::new()), 1 => prop::collection::vec(1..4_u32, 1..3)],
     ) {
         compare_with_enumeration(&nodes, &workloads, &pending)?;
+    }
+}
+
+/// Returns a cluster of two zones that has little room for the many pods of `n0` and `n2`.
+fn crowded_cluster() -> Snapshot {
+    let workload = |number: usize| TestWorkload {
+        nodes: vec![0, 2, 1 + number % 2 * 2],
+        cpu: [1, 2, 3][number % 3],
+        separation: [Separation::No, Separation::Spread(ZONE)]
+            [usize::from(number.is_multiple_of(9))],
+        has_pdb: number.is_multiple_of(5),
+    };
+    let workloads = Vec::from_iter((0..=MANY_PODS / 2).map(workload));
+    snapshot(&cluster_yaml(&[0, 9, 0, 9, 99, 99, 99], &workloads, &[2]))
+}
+
+#[test]
+fn a_large_event_has_the_same_runs_for_any_number_of_threads() {
+    let (cluster, nodes) = (crowded_cluster(), ["n0".to_owned(), "n2".to_owned()]);
+    let templates = PodTemplates::new(&cluster, &nodes, &BTreeSet::new());
+    let baseline = Baseline::new(&cluster);
+    let flags = DrainFlags::default();
+    let drain = Model::new(&baseline, &templates, &nodes, &flags, Assumptions::default());
+    let (failure, _) = Model::for_failure(&baseline, &templates, &nodes, Assumptions::default());
+    for model in [drain, failure] {
+        assert!(Sampler::new(&model).is_large());
+        let [one, many] = [1, 5].map(|threads| {
+            let runs = parallel::with_threads(threads, || simulate_runs(&model));
+            (facts_per_run(&model, &runs.final_states), runs.gaps, runs.victims)
+        });
+        assert!(one.0.iter().any(|facts| *facts != one.0[0]), "the runs must differ");
+        assert!(one == many);
     }
 }

@@ -4,9 +4,18 @@ use crate::document::gap::GapClass;
 use crate::kubernetes::disruption::BudgetPod;
 use crate::kubernetes::eviction::{self, Allowance};
 
-use super::super::ids::{BackendId, BudgetId, CandidateId, ControllerId, IdVec, WorkloadId};
+use super::super::ids::{BackendId, BudgetId, CandidateId, IdVec, WorkloadId};
 use super::super::model::{Budget, Model, saturating_i64, to_budget_pod};
 use super::{MinCount, PodFate, ReplacementStage, RunState, SimulatedPod};
+
+/// The numbers of a PDB's pods in each stage. Its status changes only together with them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct BudgetProgress {
+    terminating: usize,
+    gone: usize,
+    created: usize,
+    ready: usize,
+}
 
 impl<'a> RunState<'a> {
     pub(super) fn count_ready_replacements(
@@ -98,32 +107,39 @@ impl<'a> RunState<'a> {
 
     /// Recomputes the status of each PDB, as the disruption controller does.
     pub(crate) fn recompute_budgets(&mut self, model: &Model<'a>) {
-        let mut by_controller: IdVec<ControllerId, Vec<&SimulatedPod>> =
-            model.controllers.map(|_| Vec::new());
-        self.replacements
-            .iter()
-            .for_each(|replacement| by_controller[replacement.controller].push(replacement));
+        let replacements = |budget: &'_ Budget<'a>| {
+            let controllers = budget.controllers.iter();
+            Vec::from_iter(controllers.flat_map(|it| self.replacements_by(model, *it)))
+        };
+        let progress = model.budgets.map(|budget| self.progress_of(model, budget));
         let allowances = model.budgets.with_ids().map(|(index, budget)| {
-            let replacements: Vec<&SimulatedPod> = budget
-                .controllers
-                .iter()
-                .flat_map(|controller| &by_controller[*controller])
-                .copied()
-                .collect();
-            match self.allowances.get(index) {
-                Some(known) if replacements.is_empty() && self.selects_same_pods(model, budget) => {
-                    *known
-                }
-                _ => self.compute_allowance(model, index, &replacements),
+            // Otherwise it also matters which pods are Ready, and not only how many.
+            let counts_suffice = model.waiting.is_empty()
+                && budget.starting.is_empty()
+                && budget.budget.status.disrupted_pods.is_empty();
+            match counts_suffice && self.budget_progress.get(index) == Some(&progress[index]) {
+                true => self.allowances[index],
+                false => self.compute_allowance(model, index, &replacements(budget)),
             }
         });
         self.allowances = allowances.collect();
+        self.budget_progress = progress;
     }
 
-    /// Returns whether a PDB without replacements still counts the same pods as before the drain.
-    fn selects_same_pods(&self, model: &Model<'a>, budget: &Budget<'a>) -> bool {
-        model.waiting.is_empty()
-            && budget.candidates.iter().all(|candidate| self.is_in_place(*candidate))
+    fn progress_of(&self, model: &Model<'a>, budget: &Budget<'a>) -> BudgetProgress {
+        let mut progress = BudgetProgress::default();
+        for candidate in &budget.candidates {
+            progress.terminating += usize::from(self.fates[*candidate].is_terminating());
+            progress.gone += usize::from(matches!(self.fates[*candidate], PodFate::Gone(_)));
+        }
+        for controller in &budget.controllers {
+            for replacement in self.replacements_by(model, *controller) {
+                progress.created +=
+                    usize::from(replacement.progress != ReplacementStage::NotCreated);
+                progress.ready += usize::from(self.is_ready(model, replacement));
+            }
+        }
+        progress
     }
 
     /// Returns whether a pod that only this PDB selects has been evicted.
@@ -219,21 +235,16 @@ impl<'a> RunState<'a> {
         for (low, (all, certain)) in self.workload_lows.iter_mut().zip(ready.iter()) {
             update_minimum(low, at_best(*all, *certain), *certain);
         }
-        let mut recovered = model.controllers.map(|_| (0, 0));
-        for replacement in self
-            .replacements
-            .iter()
-            .filter(|replacement| replacement.in_endpoints && self.is_ready(model, replacement))
-        {
-            recovered[replacement.controller].0 += 1;
-            recovered[replacement.controller].1 += i64::from(replacement.certainly_ready);
-        }
         for (index, entry) in model.backends.with_ids() {
             let in_place =
                 entry.candidates.iter().filter(|candidate| self.is_in_place(**candidate)).count();
-            let recovered = entry.controllers.iter().map(|controller| recovered[*controller]);
-            let (all, certain) =
-                recovered.fold((0, 0), |sum, recovered| (sum.0 + recovered.0, sum.1 + recovered.1));
+            let (mut all, mut certain) = (0, 0);
+            for new in entry.controllers.iter().flat_map(|it| self.replacements_by(model, *it)) {
+                if new.in_endpoints && self.is_ready(model, new) {
+                    all += 1;
+                    certain += i64::from(new.certainly_ready);
+                }
+            }
             let stay = saturating_i64(entry.others.len() + in_place);
             update_minimum(
                 &mut self.backend_lows[index],

@@ -6,10 +6,13 @@
 
 mod counts;
 mod owners;
+mod replacements;
 mod serving;
 
 use std::collections::BTreeSet;
 
+use counts::BudgetProgress;
+pub(crate) use replacements::Replacements;
 use serving::webhook_candidates;
 
 use crate::cluster::ids::NodeId;
@@ -176,8 +179,12 @@ pub struct RunState<'a> {
     /// The number of eviction rounds on the current node so far.
     pub round: u32,
     pub fates: IdVec<CandidateId, PodFate>,
-    pub replacements: IdVec<ReplacementId, SimulatedPod>,
+    pub replacements: Replacements,
     pub allowances: IdVec<BudgetId, Allowance>,
+    /// The progress from which each of `allowances` was computed.
+    budget_progress: IdVec<BudgetId, BudgetProgress>,
+    /// Whether any pod has had a retry state other than [`RetryState::OnNextChange`].
+    has_deferred_retries: bool,
     /// The minimum number of Ready pods of each workload.
     pub workload_lows: IdVec<WorkloadId, MinCount>,
     /// The minimum number of endpoints of each backend.
@@ -208,7 +215,7 @@ pub struct RunState<'a> {
     pub timeline: Timeline<'a>,
 }
 
-/// Ignores the placement, which is derived from the other fields, and the failure timeline.
+/// Ignores the failure timeline, and the fields that are derived from the others.
 impl PartialEq for RunState<'_> {
     fn eq(&self, other: &Self) -> bool {
         let Self {
@@ -218,6 +225,8 @@ impl PartialEq for RunState<'_> {
             fates,
             replacements,
             allowances,
+            budget_progress: _,
+            has_deferred_retries: _,
             workload_lows,
             backend_lows,
             node_outcomes,
@@ -273,10 +282,9 @@ impl<'a> RunState<'a> {
             drain_position: 0,
             round: 0,
             fates: model.candidates.map(|_| PodFate::InPlace),
-            replacements: model
-                .waiting
-                .with_ids()
-                .map(|(id, waiting)| SimulatedPod {
+            replacements: Replacements::new(
+                model,
+                model.waiting.with_ids().map(|(id, waiting)| SimulatedPod {
                     controller: waiting.controller,
                     replaces: None,
                     waiting: Some(id),
@@ -289,9 +297,11 @@ impl<'a> RunState<'a> {
                     status_updated: false,
                     in_endpoints: false,
                     retry: RetryState::OnNextChange,
-                })
-                .collect(),
+                }),
+            ),
             allowances: IdVec::default(),
+            budget_progress: IdVec::default(),
+            has_deferred_retries: false,
             workload_lows: model.workloads.map(|workload| low(workload.ready_before)),
             backend_lows: model.backends.map(|backend| low(backend.initial_endpoints())),
             node_outcomes: Vec::new(),
@@ -316,6 +326,11 @@ impl<'a> RunState<'a> {
         state
     }
 
+    /// Marks the state as the result of a run that ignored the scheduler's scores.
+    pub(crate) fn into_adversarial(self) -> Self {
+        Self { adversarial: true, ..self }
+    }
+
     /// Returns whether a controller's new pods become Ready once they run.
     pub(crate) fn becomes_ready(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let controller = &model.controllers[controller];
@@ -327,7 +342,7 @@ impl<'a> RunState<'a> {
         match replacement.progress {
             ReplacementStage::Placed { node, crashes: false } => {
                 // Nothing starts on a node whose kubelet is unreachable.
-                self.placement.node(node).node().is_ready()
+                self.placement.ready_nodes().contains(node)
                     && replacement.status_updated
                     && self.becomes_ready(model, replacement.controller)
                     && !self.waits_for_volume(model, replacement.controller, node)
@@ -547,6 +562,9 @@ impl<'a> RunState<'a> {
         self.replacements[index].progress = ReplacementStage::Placed { node, crashes };
         self.replacements[index].nodes = nodes;
         self.replacements[index].retry = RetryState::OnNextChange;
+        if !self.has_deferred_retries {
+            return;
+        }
         // Binding a pod requeues the pods that have affinity to it.
         for other in self.replacements.ids_where(|other| other.retry != RetryState::OnNextChange) {
             if let (Some(placed), Some(waits)) =
@@ -583,6 +601,7 @@ impl<'a> RunState<'a> {
             let lasting = |decision: &Decision| matches!(decision, Decision::Refused(refusal) if !refusal.is_retried_on_pod_deletion());
             if decisions.keys().all(lasting) {
                 self.replacements[index].retry = RetryState::Tried;
+                self.has_deferred_retries = true;
             }
         }
     }

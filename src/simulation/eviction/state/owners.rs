@@ -8,38 +8,44 @@ use crate::kubernetes::workloads::{Owner, ReplacementTiming, job, replica_set, s
 
 use super::super::ids::{CandidateId, ControllerId, IdVec};
 use super::super::model::{AppliedQuota, Model, saturating_i64};
-use super::{PodFate, ReplacementStage, RetryState, RunState, SimulatedPod};
+use super::{PodFate, ReplacementStage, Replacements, RetryState, RunState, SimulatedPod};
 
 impl<'a> RunState<'a> {
     /// Creates the replacements that are due in this state. Returns whether anything changed.
     pub(crate) fn create_replacements(&mut self, model: &Model<'a>) -> bool {
         self.remove_failed_job_pods(model);
         let mut any = false;
-        let mut replaced = model.candidates.map(|_| false);
-        let mut created = model.controllers.map(|_| 0);
-        for replacement in &self.replacements {
-            if let Some(candidate) = replacement.replaces {
-                replaced[candidate] = true;
-                created[replacement.controller] += 1;
-            }
+        let mut replaced = IdVec::filled(false, model.candidates.len());
+        for candidate in self.replacements.iter().filter_map(|it| it.replaces) {
+            replaced[candidate] = true;
         }
-        for (controller, created) in created.with_ids() {
-            let mut created = *created;
+        let unreplaced = self.fates.iter().zip(&replaced).zip(&model.candidates);
+        let unreplaced =
+            unreplaced.filter(|((fate, replaced), _)| !**replaced && !fate.is_in_place());
+        let mut controllers = Vec::from_iter(unreplaced.filter_map(|(_, it)| it.controller));
+        controllers.sort_unstable();
+        controllers.dedup();
+        for controller in controllers {
+            let own = self.replacements_by(model, controller).filter(|it| it.replaces.is_some());
+            let mut created = saturating_i64(own.count());
             while let Some(candidate) = self.next_to_replace(model, controller, &replaced, created)
             {
                 replaced[candidate] = true;
                 created += 1;
-                self.replacements.add(SimulatedPod {
-                    controller,
-                    replaces: Some(candidate),
-                    waiting: None,
-                    progress: ReplacementStage::NotCreated,
-                    nodes: NodeSet::default(),
-                    certainly_ready: false,
-                    status_updated: false,
-                    in_endpoints: false,
-                    retry: RetryState::OnNextChange,
-                });
+                self.replacements.add(
+                    model,
+                    SimulatedPod {
+                        controller,
+                        replaces: Some(candidate),
+                        waiting: None,
+                        progress: ReplacementStage::NotCreated,
+                        nodes: NodeSet::default(),
+                        certainly_ready: false,
+                        status_updated: false,
+                        in_endpoints: false,
+                        retry: RetryState::OnNextChange,
+                    },
+                );
                 any = true;
             }
         }
@@ -74,6 +80,16 @@ impl<'a> RunState<'a> {
             any = true;
         }
         any
+    }
+
+    /// Returns the simulated pods of a controller.
+    pub(crate) fn replacements_by(
+        &self,
+        model: &Model<'a>,
+        controller: ControllerId,
+    ) -> impl Iterator<Item = &SimulatedPod> + Clone {
+        let pods = self.replacements.of_workload(model.controllers[controller].workload);
+        pods.map(|(_, pod)| pod).filter(move |pod| pod.controller == controller)
     }
 
     /// Returns whether admission or a quota currently rejects a controller's new pod.
@@ -145,12 +161,14 @@ impl<'a> RunState<'a> {
 
     /// Removes the replacements of failed Jobs.
     pub(super) fn remove_failed_job_pods(&mut self, model: &Model<'a>) {
-        let failed: IdVec<ControllerId, bool> =
-            model.controllers.ids().map(|controller| self.job_failed(model, controller)).collect();
-        for index in self.replacements.ids().rev() {
-            if !failed[self.replacements[index].controller] {
-                continue;
-            }
+        let mut failed = model.jobs.clone();
+        failed.retain(|job| {
+            self.replacements_by(model, *job).next().is_some() && self.job_failed(model, *job)
+        });
+        if failed.is_empty() {
+            return;
+        }
+        for index in self.replacements.ids_where(|it| failed.contains(&it.controller)) {
             if let (
                 ReplacementStage::Placed { node, .. } | ReplacementStage::Nominated { node },
                 Some(occupant),
@@ -158,8 +176,10 @@ impl<'a> RunState<'a> {
             {
                 self.placement.remove(node, occupant.namespace, occupant.name);
             }
-            self.replacements.remove(index);
         }
+        let kept = self.replacements.iter().filter(|it| !failed.contains(&it.controller));
+        self.replacements = Replacements::new(model, kept.cloned());
+        self.budget_progress = IdVec::default();
     }
 
     /// Returns the next lost pod that a controller replaces. `created` is the number of
@@ -249,13 +269,11 @@ impl<'a> RunState<'a> {
             stateful_set::wants_pod(stateful, &pod.metadata.name) && lower(&pod.metadata.name)
         };
         let staying = workload.staying.iter().filter(|pod| below(pod) && pod.is_ready()).count();
-        let candidates = self
-            .fates
-            .ids()
-            .filter(|other| {
-                model.candidates[*other].workload == Some(index)
-                    && below(model.candidates[*other].pod)
-            })
+        let replacements = self.replacements.of_workload(index).map(|(_, pod)| pod);
+        let candidates = model
+            .controllers_of(index)
+            .flat_map(|controller| controller.members.iter().copied())
+            .filter(|other| below(model.candidates[*other].pod))
             .filter(|other| match self.fates[*other] {
                 PodFate::InPlace | PodFate::Failed(_) => {
                     let pod = model.candidates[*other].pod;
@@ -264,19 +282,15 @@ impl<'a> RunState<'a> {
                         && pod.is_ready()
                         && !pod.metadata.is_terminating()
                 }
-                _ => self.replacements.iter().any(|replacement| {
+                _ => replacements.clone().any(|replacement| {
                     replacement.replaces == Some(*other) && self.is_ready(model, replacement)
                 }),
             })
             .count();
-        let waiting = self
-            .replacements
-            .iter()
+        let waiting = replacements
             .filter(|replacement| {
-                replacement.waiting.is_some_and(|waiting| {
-                    model.controllers[replacement.controller].workload == index
-                        && below(model.waiting[waiting].pod)
-                }) && self.is_ready(model, replacement)
+                replacement.waiting.is_some_and(|waiting| below(model.waiting[waiting].pod))
+                    && self.is_ready(model, replacement)
             })
             .count();
         saturating_i64(staying + candidates + waiting)
