@@ -40,7 +40,7 @@ pub struct AuditArgs {
     #[arg(value_name = "KIND/NAME")]
     pub workloads: Vec<String>,
 
-    /// Exit 1 on at-risk, unsafe, blocked, new or never
+    /// Threshold: at-risk, unsafe, blocked, new, never
     #[arg(long, value_parser = flags::fail_on_except(&[]), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 

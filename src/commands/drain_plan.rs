@@ -65,7 +65,7 @@ pub struct DrainPlanArgs {
     #[command(flatten)]
     pub drain: KubectlDrainFlags,
 
-    /// Exit 1 on at-risk, unsafe, blocked or never
+    /// Threshold: at-risk, unsafe, blocked or never
     #[arg(long, value_parser = drain_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 

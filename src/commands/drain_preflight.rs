@@ -83,7 +83,7 @@ pub struct DrainPreflightArgs {
     #[command(flatten)]
     pub drain: KubectlDrainFlags,
 
-    /// Exit 1 on at-risk, unsafe, blocked, new or never
+    /// Threshold: at-risk, unsafe, blocked, new, never
     ///
     /// With `blocked`, only a drain that hangs, fails or is refused exits 1, even if that is only
     /// possible. With `unsafe`, a drain that may hang exits 0.

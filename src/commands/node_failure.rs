@@ -60,7 +60,7 @@ pub struct NodeFailureArgs {
     #[arg(long, group = "several")]
     pub each_zone: bool,
 
-    /// Exit 1 on at-risk, unsafe, new or never
+    /// Threshold: at-risk, unsafe, new or never
     #[arg(long, value_parser = fail_on_except(&[FailOn::Blocked]), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 

@@ -47,7 +47,7 @@ pub struct RolloutPreflightArgs {
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
 
-    /// Exit 1 on at-risk, unsafe, blocked or never
+    /// Threshold: at-risk, unsafe, blocked or never
     #[arg(long, value_parser = flags::drain_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 

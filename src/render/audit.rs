@@ -110,7 +110,7 @@ impl Audit {
         let mut table = Table::new(&["RISK", "CURE", "WORKLOADS"], 2).limited("risk", wide);
         for (index, risk) in self.risks.iter().enumerate() {
             let grade = if risk.severity == Severity::Info { " (info)" } else { "" };
-            let name = Cell::new(format!("{} {}{grade}", index + 1, risk.cause.title()));
+            let name = Cell::new(format!("{}. {}{grade}", index + 1, risk.cause.title()));
             let first = risk.workloads.first().map(|it| it.name.as_str());
             let workloads = match (first, risk.workloads.len()) {
                 (Some(first), count @ 2..) => format!("{first} +{}", count - 1),

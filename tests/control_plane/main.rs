@@ -182,10 +182,10 @@ fn state_files(is_filtered: bool) -> Vec<PathBuf> {
     files
 }
 
-/// Returns the core set: for each source file in `docs/rules.md`, the first state that shows one of
+/// Returns the core set: for each source file in `tests/rules.md`, the first state that shows one of
 /// its rules.
 fn core_states(root: &Path) -> BTreeSet<String> {
-    let table = fs::read_to_string(root.join("docs/rules.md")).expect("the table of rules");
+    let table = fs::read_to_string(root.join("tests/rules.md")).expect("the table of rules");
     let mut shown: BTreeMap<String, String> = BTreeMap::new();
     for line in table.lines() {
         let cells: Vec<&str> = line.split('|').map(str::trim).collect();

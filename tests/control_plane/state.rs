@@ -20,7 +20,7 @@ pub struct State {
     /// The rule that the state demonstrates.
     #[allow(dead_code, reason = "for the reader of the file")]
     rule: String,
-    /// Public reports of the problem, as linked in `docs/reports.md`.
+    /// Public reports of the problem, as linked in `tests/reports.md`.
     #[serde(default)]
     #[allow(dead_code, reason = "the table of reports is held against the files")]
     reports: Vec<String>,

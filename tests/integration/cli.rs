@@ -1154,7 +1154,8 @@ fn assert_output_is_current(path: &str) {
     let page = read_repo_file(path);
     let (before, block) = page.split_once(OUTPUT_START_MARKER).unwrap();
     let (words, _) = block.split_once(" -->").unwrap();
-    let output = isolated_binary().args(words.split(' ')).env("COLUMNS", "100").output().unwrap();
+    let arguments = shlex::split(words).unwrap();
+    let output = isolated_binary().args(arguments).env("COLUMNS", "100").output().unwrap();
     assert!(!output.stdout.is_empty(), "{words}");
     let shown = String::from_utf8(output.stdout).unwrap();
     let after = block.split_once(OUTPUT_END_MARKER).unwrap().1;

@@ -1,8 +1,11 @@
-//! Checks that the picture in the README shows what its example commands print. `BLESS=1`
-//! regenerates it.
+//! Checks the links of all pages, and that the picture in the README shows what its example prints.
+//! `BLESS=1` regenerates the picture.
 
 use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use serde_json::Value;
 
 const PICTURE: &str = "docs/answers.svg";
 const EXAMPLE: &str = "cargo run -q -- ";
@@ -17,20 +20,16 @@ const STYLE: &str = "text{font:13px ui-monospace,SFMono-Regular,Menlo,Consolas,m
     .sgr2{fill:#8b949e}.sgr31{fill:#ff7b72}.sgr32{fill:#56d364}.sgr33{fill:#e3b341}\
     .sgr35{fill:#d2a8ff}.sgr36{fill:#76e3ea}";
 
-/// Returns the first paragraph of the command's output, in color.
-fn first_paragraph(arguments: &str) -> String {
+fn run(arguments: &str, more: &[&str]) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(arguments.split(' '))
-        .args(["--color", "always"])
+        .args(more)
         .env("COLUMNS", COLUMNS.to_string())
         .env("KUBERC", "off")
         .output()
         .unwrap();
     assert!(matches!(output.status.code(), Some(0 | 1)), "{arguments}: {output:?}");
-    // The ranked fixes are the second paragraph of an audit.
-    let count = if arguments.starts_with("audit") { 2 } else { 1 };
-    let text = String::from_utf8(output.stdout).unwrap();
-    Vec::from_iter(text.split("\n\n").take(count)).join("\n\n")
+    String::from_utf8(output.stdout).unwrap()
 }
 
 fn escaped(text: &str) -> String {
@@ -56,17 +55,24 @@ fn spans(line: &str) -> String {
     svg
 }
 
-fn render_svg(examples: &[&str]) -> String {
+/// Draws the answer up to its cure, and then the opening and the table with that cure.
+fn render_svg(arguments: &str, cure: &str) -> String {
+    // On a cluster, the command needs no file.
+    let (command, _) = arguments.split_once(" -f ").unwrap();
     let mut lines = Vec::new();
-    for arguments in examples {
-        // On a cluster, the command needs no file.
-        let (command, _) = arguments.split_once(" -f ").unwrap();
+    for (command, with, paragraphs) in [
+        (command.to_owned(), &[][..], 3),
+        (format!("{command} --with '{cure}'"), &["--with", cure], 2),
+    ] {
         lines.push(format!(
             "<tspan class=\"sgr2\">$ kubectl gpustack-ha </tspan><tspan class=\"command\">{}</tspan>",
-            escaped(command)
+            escaped(&command)
         ));
-        lines.extend(first_paragraph(arguments).lines().map(spans));
-        lines.push(String::new());
+        let text = run(arguments, &[with, &["--color", "always"]].concat());
+        for paragraph in text.split("\n\n").take(paragraphs) {
+            lines.extend(paragraph.lines().map(spans));
+            lines.push(String::new());
+        }
     }
     let (width, height) = (COLUMNS * CHARACTER + 2 * MARGIN, (lines.len() - 1) * LINE + 2 * MARGIN);
     let texts = lines.iter().enumerate().filter(|(_, line)| !line.is_empty()).map(|(row, line)| {
@@ -81,12 +87,16 @@ fn render_svg(examples: &[&str]) -> String {
 }
 
 #[test]
-fn the_picture_shows_what_the_examples_print() {
+fn the_picture_shows_that_the_first_cure_helps() {
     let readme = fs::read_to_string("README.md").unwrap();
     assert!(readme.contains(&format!("]({PICTURE})")));
-    let examples = Vec::from_iter(readme.lines().filter_map(|line| line.strip_prefix(EXAMPLE)));
-    assert_eq!(examples.len(), 3, "one example for each question");
-    let picture = render_svg(&examples);
+    let example = readme.lines().find_map(|line| line.strip_prefix(EXAMPLE)).unwrap();
+    let document = |more: &[&str]| serde_json::from_str::<Value>(&run(example, more)).unwrap();
+    let before = document(&["-ojson"]);
+    let cure = before["risks"][0]["cure"]["commands"][0].as_str().unwrap();
+    let after = document(&["-ojson", "--with", cure]);
+    assert_eq!([&before["verdict"], &after["verdict"]], ["unsafe", "at-risk"]);
+    let picture = render_svg(example, cure);
     if std::env::var_os("BLESS").is_some() {
         fs::write(PICTURE, &picture).unwrap();
     }
@@ -94,11 +104,39 @@ fn the_picture_shows_what_the_examples_print() {
     assert_eq!(stored, picture, "`BLESS=1 cargo test --test integration readme` draws it again");
 }
 
+/// Returns the anchors that GitHub gives to the headings of a page.
+fn anchors(page: &str) -> Vec<String> {
+    let headings = page.lines().filter(|line| line.starts_with('#'));
+    let anchor = |heading: &str| {
+        let mut text = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        text.retain(|it| it.is_alphanumeric() || it == '-');
+        text
+    };
+    headings.map(anchor).collect()
+}
+
 #[test]
-fn every_link_leads_to_a_file_of_the_repository() {
-    let readme = fs::read_to_string("README.md").unwrap();
-    for link in readme.split("](").skip(1) {
-        let path = link.split([')', '#']).next().unwrap();
-        assert!(path.is_empty() || fs::exists(path).unwrap(), "{path}");
+fn every_link_leads_to_a_file_and_a_heading() {
+    let folders = [".", "docs", "tests", "tests/control_plane", "tests/values"];
+    let files = folders.into_iter().flat_map(|folder| fs::read_dir(folder).unwrap());
+    let paths = files.map(|file| file.unwrap().path());
+    let mut broken = Vec::new();
+    for page in paths.filter(|path| path.extension().is_some_and(|it| it == "md")) {
+        let text = fs::read_to_string(&page).unwrap();
+        let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        for link in links.filter(|link| !link.contains("://")) {
+            let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
+            let target: PathBuf = match path {
+                "" => page.clone(),
+                _ => page.parent().unwrap_or(Path::new(".")).join(path),
+            };
+            let has_anchor = |page: String| anchors(&page).iter().any(|it| it == anchor);
+            if !target.exists()
+                || !anchor.is_empty() && !fs::read_to_string(target).is_ok_and(has_anchor)
+            {
+                broken.push(format!("{}: {link}", page.display()));
+            }
+        }
     }
+    assert!(broken.is_empty(), "{}", broken.join("\n"));
 }

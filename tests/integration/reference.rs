@@ -102,20 +102,55 @@ fn assert_up_to_date(files: &BTreeMap<PathBuf, Vec<u8>>) {
     }
 }
 
+/// An argument in a table of the reference.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Row {
+    heading: String,
+    /// The flag without its short form and value.
+    name: String,
+    usage: String,
+    help: String,
+}
+
+/// Returns the flags that several commands have with the same help. If a flag has several such
+/// helps, the most common one counts.
+fn shared_rows(commands: &[(String, Command)]) -> Vec<Row> {
+    let all = Vec::from_iter(commands.iter().flat_map(|(_, command)| rows(command, false)));
+    let count = |row: &Row| all.iter().filter(|other| *other == row).count();
+    let mut shared: Vec<Row> = Vec::new();
+    for row in all.iter().filter(|row| row.name.starts_with('-') && count(row) > 1) {
+        match shared.iter_mut().find(|other| other.name == row.name) {
+            Some(other) if count(row) > count(other) => *other = row.clone(),
+            Some(_) => {}
+            None => shared.push(row.clone()),
+        }
+    }
+    shared
+}
+
 fn render_reference() -> String {
     let command = cli_definition();
     let mut text = String::from(
         "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Reference\n\n\
-         `kubectl gpustack-ha COMMAND`; the flags at the end belong to all commands and go after the command.\n",
+         `kubectl gpustack-ha COMMAND`. All flags go after the command. [Shared flags](#shared-flags) and those of \
+         [all commands](#all-commands) are described at the end.\n",
     );
-    for (name, mut subcommand) in leaf_commands(&command) {
+    let commands = leaf_commands(&command);
+    let shared = shared_rows(&commands);
+    for (name, mut subcommand) in commands {
         write!(text, "\n## {name}\n\n").unwrap();
         if let Some(about) = subcommand.get_long_about().or(subcommand.get_about()) {
             write!(text, "{about}.\n\n").unwrap();
         }
         let usage = subcommand.render_usage().to_string();
         write!(text, "```\n{}\n```\n", usage.trim_start_matches("Usage: ")).unwrap();
-        append_argument_tables(&mut text, &subcommand, false);
+        let (common, own): (Vec<Row>, Vec<Row>) =
+            rows(&subcommand, false).into_iter().partition(|row| shared.contains(row));
+        append_tables(&mut text, &own);
+        if !common.is_empty() {
+            let names = Vec::from_iter(common.iter().map(|row| format!("`{}`", row.name)));
+            write!(text, "\nShared flags: {}.\n", names.join(", ")).unwrap();
+        }
         if let Some(more) = subcommand.get_after_long_help().or(subcommand.get_after_help()) {
             let more = more.to_string();
             match more.contains('\n') {
@@ -124,8 +159,10 @@ fn render_reference() -> String {
             }
         }
     }
+    text.push_str("\n## Shared flags\n");
+    append_tables(&mut text, &shared);
     text.push_str("\n## All commands\n");
-    append_argument_tables(&mut text, &command, true);
+    append_tables(&mut text, &rows(&command, true));
     text
 }
 
@@ -134,7 +171,7 @@ fn render_drainers() -> String {
     let mut text = String::from(
         "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Who drains nodes\n\n\
          What `--by NAME` assumes: the defaults of each drainer, from the sources below. None without public source code was tried. \
-         [How to use it](manual.md#other-drainers).\n\n\
+         [How to use it](drains.md#other-drainers).\n\n\
          \"All\" excludes DaemonSet pods and static pods. The row for `kubectl` is for `--ignore-daemonsets --delete-emptydir-data`; \
          your own flags change it.\n\n\
          | `--by` | what | waits | then | pods | new node | old node | leaves alone a node with |\n|---|---|---|---|---|---|---|---|\n",
@@ -236,47 +273,50 @@ fn describe_pod_selection(drainer: &Drainer) -> String {
     parts.join("; ")
 }
 
-/// Appends one table of arguments for each help heading.
-fn append_argument_tables(text: &mut String, command: &Command, global: bool) {
-    let shown =
-        |arg: &&Arg| arg.is_global_set() == global && !arg.is_hide_set() && arg.get_id() != "help";
-    let mut headings: Vec<Option<&str>> = Vec::new();
-    for arg in command.get_arguments().filter(shown) {
-        if !headings.contains(&arg.get_help_heading()) {
-            headings.push(arg.get_help_heading());
+/// Appends one table for each help heading.
+fn append_tables(text: &mut String, rows: &[Row]) {
+    let mut headings: Vec<&str> = Vec::new();
+    for row in rows {
+        if !headings.contains(&row.heading.as_str()) {
+            headings.push(&row.heading);
         }
     }
     for heading in headings {
-        write!(text, "\n| {} | |\n|---|---|\n", heading.unwrap_or("Arguments")).unwrap();
-        for arg in
-            command.get_arguments().filter(shown).filter(|arg| arg.get_help_heading() == heading)
-        {
-            let long =
-                arg.get_long_help().or(arg.get_help()).map(ToString::to_string).unwrap_or_default();
-            // A table row has room only for the names of the values, not their descriptions.
-            let (help, listed) = long.split_once("\n\n- ").unwrap_or((&long, ""));
-            let mut help = help.replace("\n\n", ". ").trim_end_matches('.').to_owned();
-            let values = arg.get_possible_values().into_iter().filter(|it| !it.is_hide_set());
-            let values: Vec<String> = values.map(|value| value.get_name().to_owned()).collect();
-            if !listed.is_empty() || !values.is_empty() && !arg.is_hide_possible_values_set() {
-                write!(help, " ({})", values.join(", ")).unwrap();
-            }
-            let defaults = arg.get_default_values();
-            if !defaults.is_empty()
-                && arg.get_action().takes_values()
-                && !arg.is_hide_default_value_set()
-            {
-                write!(help, "; default {}", defaults[0].to_string_lossy()).unwrap();
-            }
-            writeln!(
-                text,
-                "| `{}` | {} |",
-                format_argument(arg),
-                help.replace('|', "\\|").replace('\n', " ")
-            )
-            .unwrap();
+        write!(text, "\n| {heading} | |\n|---|---|\n").unwrap();
+        for row in rows.iter().filter(|row| row.heading == heading) {
+            writeln!(text, "| `{}` | {} |", row.usage, row.help).unwrap();
         }
     }
+}
+
+/// Returns the visible arguments of a command: either the global ones, or the others.
+fn rows(command: &Command, global: bool) -> Vec<Row> {
+    let shown =
+        |arg: &&Arg| arg.is_global_set() == global && !arg.is_hide_set() && arg.get_id() != "help";
+    let row = |arg: &Arg| Row {
+        heading: arg.get_help_heading().unwrap_or("Arguments").to_owned(),
+        name: arg.get_long().map_or_else(|| arg.to_string(), |long| format!("--{long}")),
+        usage: format_argument(arg),
+        help: format_help(arg),
+    };
+    command.get_arguments().filter(shown).map(row).collect()
+}
+
+fn format_help(arg: &Arg) -> String {
+    let long = arg.get_long_help().or(arg.get_help()).map(ToString::to_string).unwrap_or_default();
+    // A table row has room only for the names of the values, not their descriptions.
+    let (help, listed) = long.split_once("\n\n- ").unwrap_or((&long, ""));
+    let mut help = help.replace("\n\n", ". ").trim_end_matches('.').to_owned();
+    let values = arg.get_possible_values().into_iter().filter(|it| !it.is_hide_set());
+    let values: Vec<String> = values.map(|value| value.get_name().to_owned()).collect();
+    if !listed.is_empty() || !values.is_empty() && !arg.is_hide_possible_values_set() {
+        write!(help, " ({})", values.join(", ")).unwrap();
+    }
+    let defaults = arg.get_default_values();
+    if !defaults.is_empty() && arg.get_action().takes_values() && !arg.is_hide_default_value_set() {
+        write!(help, "; default {}", defaults[0].to_string_lossy()).unwrap();
+    }
+    help.replace('|', "\\|").replace('\n', " ")
 }
 
 /// Formats an argument as the help does: `-o, --output <FORMAT>`.

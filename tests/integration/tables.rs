@@ -1,4 +1,4 @@
-//! Checks that the test states named in the tables of `docs/` exist and expect what the tables say.
+//! Checks that the test states named in `rules.md` and `reports.md` exist and expect what the tables say.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -105,7 +105,7 @@ fn link_targets(cell: &str) -> BTreeSet<String> {
 fn every_public_report_has_the_verdict_of_its_state() {
     let states = expectations_by_state();
     let mut documented: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-    let rows = table_rows("docs/reports.md");
+    let rows = table_rows("tests/reports.md");
     assert!(!rows.is_empty());
     let mut reports = BTreeSet::new();
     for row in &rows {
@@ -143,12 +143,15 @@ fn every_public_report_has_the_verdict_of_its_state() {
 }
 
 /// Files under `src/kubernetes` that hold no rule.
-const NO_RULES: [&str; 11] = [
+const NO_RULES: [&str; 14] = [
     "src/kubernetes/mod.rs",
+    "src/kubernetes/cache.rs",
     "src/kubernetes/label_index.rs",
     "src/kubernetes/testing.rs",
     "src/kubernetes/scheduling/incremental.rs",
+    "src/kubernetes/scheduling/newer_pods.rs",
     "src/kubernetes/scheduling/node_constraints.rs",
+    "src/kubernetes/scheduling/node_local.rs",
     "src/kubernetes/scheduling/node_set.rs",
     "src/kubernetes/scheduling/node_state.rs",
     "src/kubernetes/scheduling/prepared.rs",
@@ -175,7 +178,7 @@ fn every_rule_has_a_positive_and_a_negative_state() {
     let states = expectations_by_state();
     let mut files = BTreeSet::new();
     rust_files(&repo_path("src/kubernetes"), &mut files);
-    for row in &table_rows("docs/rules.md") {
+    for row in &table_rows("tests/rules.md") {
         let [_rule, file, finding, positive, negative] = &row[..] else { panic!("{row:?}") };
         let links = link_targets(file);
         let path = links

@@ -34,7 +34,7 @@ struct Header {
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Case {
-    /// Public reports of the problem, as linked in `docs/reports.md`.
+    /// Public reports of the problem, as linked in `tests/reports.md`.
     #[serde(default)]
     #[allow(dead_code, reason = "the table of reports is held against the files")]
     reports: Vec<String>,

@@ -332,7 +332,7 @@ pub fn check_nothing_hidden(document: &Value, page: &str) -> Vec<String> {
     for (index, risk) in risks.iter().enumerate().filter(|(_, it)| it["severity"] != "info") {
         let lead = &risk["problems"][0];
         let is_shown = match text(&document["kind"]) {
-            "Audit" => page.contains(&format!("\n{} ", index + 1)) || page.contains(" more risks"),
+            "Audit" => page.contains(&format!("\n{}. ", index + 1)) || page.contains(" more risks"),
             _ if risk["cause"] == "not-assessed" => page.contains("Not checked"),
             "DrainPreflights" | "NodeFailures" => {
                 page.contains("\nRisks: ") || is_named(&lead["node"]) || counts_rest

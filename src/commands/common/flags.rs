@@ -218,7 +218,7 @@ pub struct ViewFlags {
     #[arg(short, long)]
     pub watch: bool,
 
-    /// Exit 1 on at-risk, unsafe or never
+    /// Threshold: at-risk, unsafe or never
     #[arg(long, value_parser = view_fail_on_parser(), value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: Option<FailOn>,
 

@@ -83,7 +83,7 @@ pub struct LintArgs {
     #[arg(long, requires = "fix")]
     pub yes: bool,
 
-    /// Exit 1 on at-risk, unsafe or never
+    /// Threshold: at-risk, unsafe or never
     #[arg(long, value_parser = view_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
