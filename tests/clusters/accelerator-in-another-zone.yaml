@@ -12,6 +12,12 @@ cases:
     findings: [gpu-capacity-short: at-risk]
     document: {/findings/0/remedy/text: "add a node that it can use, or plan for the outage"}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: a, labels: {topology.kubernetes.io/zone: one}}, status: {allocatable: {cpu: "8", pods: "110", nvidia.com/gpu: "1"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: a, labels: {topology.kubernetes.io/zone: one}}
+status: {allocatable: {cpu: '8', pods: '110', nvidia.com/gpu: '1'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: b, labels: {topology.kubernetes.io/zone: two}}, status: {allocatable: {cpu: "8", pods: "110", nvidia.com/gpu: "1"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: b, labels: {topology.kubernetes.io/zone: two}}
+status: {allocatable: {cpu: '8', pods: '110', nvidia.com/gpu: '1'}, conditions: [{type: Ready, status: 'True'}]}

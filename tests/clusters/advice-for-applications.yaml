@@ -40,14 +40,54 @@ cases:
     findings: [stuck-terminating]
     absent: [gpu-capacity-short, replacement-pending]
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: worker-0, namespace: ray, labels: {ray.io/node-type: worker}, ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: serve, controller: true}]}, spec: {nodeName: ray, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: worker-0
+  namespace: ray
+  labels: {ray.io/node-type: worker}
+  ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: serve, controller: true}]
+spec: {nodeName: ray, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: worker-1, namespace: ray, labels: {ray.io/node-type: worker}, ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: serve, controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: worker-1
+  namespace: ray
+  labels: {ray.io/node-type: worker}
+  ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: serve, controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: workers, namespace: ray, generation: 1}, spec: {maxUnavailable: 1, selector: {matchLabels: {ray.io/node-type: worker}}}, status: {disruptionsAllowed: 0, conditions: [{type: DisruptionAllowed, status: "False", reason: SyncFailed}]}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: workers, namespace: ray, generation: 1}
+spec: {maxUnavailable: 1, selector: {matchLabels: {ray.io/node-type: worker}}}
+status: {disruptionsAllowed: 0, conditions: [{type: DisruptionAllowed, status: 'False', reason: SyncFailed}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: arena-1, namespace: games, labels: {agones.dev/safe-to-evict: "false"}, ownerReferences: [{apiVersion: agones.dev/v1, kind: GameServer, name: arena-1, controller: true}]}, spec: {nodeName: games, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: arena-1
+  namespace: games
+  labels: {agones.dev/safe-to-evict: 'false'}
+  ownerReferences: [{apiVersion: agones.dev/v1, kind: GameServer, name: arena-1, controller: true}]
+spec: {nodeName: games, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: games, namespace: games}, spec: {maxUnavailable: 0%, selector: {matchLabels: {agones.dev/safe-to-evict: "false"}}}, status: {disruptionsAllowed: 0, conditions: [{type: DisruptionAllowed, status: "False", reason: SyncFailed}]}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: games, namespace: games}
+spec: {maxUnavailable: 0%, selector: {matchLabels: {agones.dev/safe-to-evict: 'false'}}}
+status: {disruptionsAllowed: 0, conditions: [{type: DisruptionAllowed, status: 'False', reason: SyncFailed}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: train-0, namespace: training, deletionTimestamp: "2026-08-31T15:18:01Z", ownerReferences: [{apiVersion: batch/v1, kind: Job, name: train, controller: true}]}, spec: {nodeName: training, containers: [{name: main, resources: {requests: {nvidia.com/gpu: "8"}}}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: train-0
+  namespace: training
+  deletionTimestamp: '2026-08-31T15:18:01Z'
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: train, controller: true}]
+spec: {nodeName: training, containers: [{name: main, resources: {requests: {nvidia.com/gpu: '8'}}}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

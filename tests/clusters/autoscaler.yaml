@@ -18,4 +18,7 @@ cases:
     exit: 1
     findings: [failure-stays-down: unsafe]
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n4, labels: {kubernetes.io/hostname: n4, eks.amazonaws.com/nodegroup: large}}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n4, labels: {kubernetes.io/hostname: n4, eks.amazonaws.com/nodegroup: large}}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}

@@ -10,7 +10,12 @@ cases:
   with --disable-eviction, the drain finishes but the verdict is unknown without PDBs:
     {ask: [n1, --disable-eviction], without: [PodDisruptionBudget], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [poddisruptionbudgets]}
   with --timeout, both the custom scheduler and the unread PDBs are not assessed:
-    {ask: [n1, --timeout=30s], without: [PodDisruptionBudget], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [what scheduler another decides, the files hold no poddisruptionbudgets.policy]}
+    ask: [n1, --timeout=30s]
+    without: [PodDisruptionBudget]
+    verdict: unknown
+    outcome: unknown
+    exit: 3
+    notAssessed: [what scheduler another decides, the files hold no poddisruptionbudgets.policy]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -1,6 +1,45 @@
 # The operator owns the one-replica Deployment and its PDB, and never moves the pod. The drain hangs. Raise the replicas in the DatadogAgent, or delete the pod.
 # https://github.com/DataDog/datadog-operator/issues/401
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  datadog/datadog-operator:
+    on: [n2]
+    selector: {app.kubernetes.io/name: datadog-operator}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: operator
+      image: 'registry.example/operator:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 10
+  datadog/datadog-cluster-agent:
+    on: [n1]
+    selector: {app.kubernetes.io/name: datadog-cluster-agent}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: cluster-agent
+      image: 'registry.example/cluster-agent:1.0'
+      ports: [{name: main, containerPort: 5005}]
+      readinessProbe: {tcpSocket: {port: 5005}}
+    startup: 10
+    object: {metadata: {ownerReferences: [{apiVersion: datadoghq.com/v2alpha1, kind: DatadogAgent, name: datadog, controller: true}]}}
+  datadog/datadog-agent:
+    on: [n1, n2, n3]
+    kind: DaemonSet
+    selector: {app.kubernetes.io/name: datadog-agent}
+    requests: {cpu: 100m, memory: 128Mi}
+    container: {name: agent, image: 'registry.example/agent:1.0'}
+    startup: 10
+    object: {spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}}
+    pod:
+      metadata: {labels: {controller-revision-hash: cwlmjlt895}}
+      spec:
+        tolerations:
+          - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute}
+          - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute}
 cases:
   budget and pod of an operator:
     ask: [drain-preflight, n1]
@@ -10,50 +49,20 @@ cases:
     findings: [{pdb-blocks-drain: at-risk}, {single-replica: at-risk}]
     shows: [DatadogAgent, 2 replicas]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: datadog-cluster-agent
+  namespace: datadog
+  ownerReferences: [{apiVersion: datadoghq.com/v2alpha1, kind: DatadogAgent, name: datadog, controller: true}]
+spec: {selector: {app.kubernetes.io/name: datadog-cluster-agent}, ports: [{name: main, port: 5005, targetPort: 5005}]}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "datadog", "uid": "2ad6d529-b7ed-4284-9d2f-800818ba04b3", "labels": {"kubernetes.io/metadata.name": "datadog"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "datadog", "uid": "7f5703aa-1a8c-40d2-961c-179635811fd8"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "datadog-operator", "namespace": "datadog", "uid": "8dc3b304-8129-4506-b41f-841190d36d87", "generation": 1, "labels": {"app.kubernetes.io/name": "datadog-operator"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "datadog-operator"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "datadog-operator"}}, "spec": {"containers": [{"name": "operator", "image": "registry.example/operator:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "datadog-operator-8hkkx8h8gw", "namespace": "datadog", "uid": "2de58a5d-e4ca-43a2-9baf-afc568a74c4b", "generation": 1, "labels": {"app.kubernetes.io/name": "datadog-operator", "pod-template-hash": "8hkkx8h8gw"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "datadog-operator", "uid": "8dc3b304-8129-4506-b41f-841190d36d87", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "datadog-operator", "pod-template-hash": "8hkkx8h8gw"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "datadog-operator", "pod-template-hash": "8hkkx8h8gw"}}, "spec": {"containers": [{"name": "operator", "image": "registry.example/operator:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "datadog-operator-8hkkx8h8gw-rqdr9", "namespace": "datadog", "uid": "d4d7f55c-aa18-4e9b-a7cf-6f42704f400d", "labels": {"app.kubernetes.io/name": "datadog-operator", "pod-template-hash": "8hkkx8h8gw"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "datadog-operator-8hkkx8h8gw", "uid": "2de58a5d-e4ca-43a2-9baf-afc568a74c4b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "operator", "image": "registry.example/operator:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "operator", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "datadog-cluster-agent", "namespace": "datadog", "uid": "76a96aea-8cb9-4d8c-8036-9a516bd23576", "generation": 1, "labels": {"app.kubernetes.io/name": "datadog-cluster-agent"}, "ownerReferences": [{"apiVersion": "datadoghq.com/v2alpha1", "kind": "DatadogAgent", "name": "datadog", "uid": "02c502e3-8c94-43cf-9df7-8781129403fe", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "datadog-cluster-agent"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "datadog-cluster-agent"}}, "spec": {"containers": [{"name": "cluster-agent", "image": "registry.example/cluster-agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5005, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5005}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "datadog-cluster-agent-h5jhjm59cb", "namespace": "datadog", "uid": "d467b3ff-b688-48ab-b593-7c667144bf67", "generation": 1, "labels": {"app.kubernetes.io/name": "datadog-cluster-agent", "pod-template-hash": "h5jhjm59cb"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "datadog-cluster-agent", "uid": "76a96aea-8cb9-4d8c-8036-9a516bd23576", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "datadog-cluster-agent", "pod-template-hash": "h5jhjm59cb"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "datadog-cluster-agent", "pod-template-hash": "h5jhjm59cb"}}, "spec": {"containers": [{"name": "cluster-agent", "image": "registry.example/cluster-agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5005, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5005}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "datadog-cluster-agent-h5jhjm59cb-89xhm", "namespace": "datadog", "uid": "64b6c845-1bfa-4930-b1ba-934130b45d76", "labels": {"app.kubernetes.io/name": "datadog-cluster-agent", "pod-template-hash": "h5jhjm59cb"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "datadog-cluster-agent-h5jhjm59cb", "uid": "d467b3ff-b688-48ab-b593-7c667144bf67", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "cluster-agent", "image": "registry.example/cluster-agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5005, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5005}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "cluster-agent", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "datadog-cluster-agent", "namespace": "datadog", "uid": "8b604a12-f1a2-44d1-a9e5-4723880d7526", "ownerReferences": [{"apiVersion": "datadoghq.com/v2alpha1", "kind": "DatadogAgent", "name": "datadog", "uid": "02c502e3-8c94-43cf-9df7-8781129403fe", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.13", "selector": {"app.kubernetes.io/name": "datadog-cluster-agent"}, "ports": [{"name": "main", "port": 5005, "targetPort": 5005, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "datadog-cluster-agent-tgfv8", "namespace": "datadog", "uid": "c958264f-f7dc-4886-b8ca-9bac92ef9e41", "labels": {"kubernetes.io/service-name": "datadog-cluster-agent", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "datadog-cluster-agent", "uid": "8b604a12-f1a2-44d1-a9e5-4723880d7526", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 5005, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "datadog", "name": "datadog-cluster-agent-h5jhjm59cb-89xhm", "uid": "64b6c845-1bfa-4930-b1ba-934130b45d76"}}]}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "datadog-cluster-agent", "namespace": "datadog", "uid": "b78e481e-fafc-41f7-a9d5-763784d5a478", "generation": 1, "ownerReferences": [{"apiVersion": "datadoghq.com/v2alpha1", "kind": "DatadogAgent", "name": "datadog", "uid": "02c502e3-8c94-43cf-9df7-8781129403fe", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"selector": {"matchLabels": {"app.kubernetes.io/name": "datadog-cluster-agent"}}, "minAvailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 1, "currentHealthy": 1, "desiredHealthy": 1, "disruptionsAllowed": 0, "conditions": [{"type": "DisruptionAllowed", "status": "False", "reason": "InsufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "datadog-agent", "namespace": "datadog", "uid": "3fc35dde-b56c-4472-af91-3018ae154398", "generation": 1, "labels": {"app.kubernetes.io/name": "datadog-agent"}}, "spec": {"selector": {"matchLabels": {"app.kubernetes.io/name": "datadog-agent"}}, "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 1, "maxSurge": 0}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "datadog-agent"}}, "spec": {"containers": [{"name": "agent", "image": "registry.example/agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}]}}}, "status": {"desiredNumberScheduled": 3, "currentNumberScheduled": 3, "numberReady": 3, "numberAvailable": 3, "updatedNumberScheduled": 3, "numberMisscheduled": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "datadog-agent-5jm2b", "namespace": "datadog", "uid": "bcb5aad1-3b67-4752-b5cd-3f481268fa2e", "labels": {"app.kubernetes.io/name": "datadog-agent", "controller-revision-hash": "cwlmjlt895", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "datadog-agent", "uid": "3fc35dde-b56c-4472-af91-3018ae154398", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "agent", "image": "registry.example/agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.14", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "agent", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "datadog-agent-jghms", "namespace": "datadog", "uid": "dbbc3242-93c4-4e00-ac9d-55267453d1d6", "labels": {"app.kubernetes.io/name": "datadog-agent", "controller-revision-hash": "cwlmjlt895", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "datadog-agent", "uid": "3fc35dde-b56c-4472-af91-3018ae154398", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "agent", "image": "registry.example/agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.15", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "agent", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "datadog-agent-wlgc2", "namespace": "datadog", "uid": "f693b741-d198-478d-b7fa-2b6cdaeb5428", "labels": {"app.kubernetes.io/name": "datadog-agent", "controller-revision-hash": "cwlmjlt895", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "datadog-agent", "uid": "3fc35dde-b56c-4472-af91-3018ae154398", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "agent", "image": "registry.example/agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.16", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "agent", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: datadog-cluster-agent
+  namespace: datadog
+  generation: 1
+  ownerReferences: [{apiVersion: datadoghq.com/v2alpha1, kind: DatadogAgent, name: datadog, controller: true}]
+spec: {selector: {matchLabels: {app.kubernetes.io/name: datadog-cluster-agent}}, minAvailable: 1}
+status: {observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0}

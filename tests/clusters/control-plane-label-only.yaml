@@ -9,4 +9,7 @@ cases:
     document:
       /reboot/verdict: unknown
 ---
-{apiVersion: v1, kind: Node, metadata: {name: master, labels: {node-role.kubernetes.io/control-plane: "true"}}, status: {nodeInfo: {kubeletVersion: v1.34.4}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: master, labels: {node-role.kubernetes.io/control-plane: 'true'}}
+status: {nodeInfo: {kubeletVersion: v1.34.4}, conditions: [{type: Ready, status: 'True'}]}

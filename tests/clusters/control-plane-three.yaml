@@ -1,5 +1,10 @@
 # Three kubeadm control-plane nodes, each with an etcd member.
-nodes: []
+nodes: [cp-1, cp-2, cp-3]
+allNodes: {labels: {node-role.kubernetes.io/control-plane: ''}, allocatable: {cpu: '8', memory: 32Gi}}
+nodeFields:
+  cp-1: {object: {status: {addresses: [{type: InternalIP, address: 10.0.0.1}]}}}
+  cp-2: {object: {status: {addresses: [{type: InternalIP, address: 10.0.0.2}]}}}
+  cp-3: {object: {status: {addresses: [{type: InternalIP, address: 10.0.0.3}]}}}
 cases:
   any one control-plane node can be rebooted:
     {ask: [control-plane], verdict: safe, exit: 0, absent: [etcd-quorum-at-edge], document: {/store/voters: 3, /store/quorum: 2, /nodes/0/reboot/verdict: safe}}
@@ -14,22 +19,77 @@ cases:
   an unknown node is a usage error:
     {ask: [control-plane, cp-9], exit: 2, says: there is no node cp-9}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: cp-1, labels: {kubernetes.io/hostname: cp-1, node-role.kubernetes.io/control-plane: ""}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-cp-1
+  namespace: kube-system
+  labels: {component: etcd, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: x}
+  ownerReferences: [{apiVersion: v1, kind: Node, name: cp-1, controller: true}]
+spec: {nodeName: cp-1, hostNetwork: true, containers: [{name: etcd, command: [etcd]}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: etcd-cp-1, namespace: kube-system, labels: {component: etcd, tier: control-plane}, annotations: {kubernetes.io/config.mirror: x}, ownerReferences: [{apiVersion: v1, kind: Node, name: cp-1, controller: true}]}, spec: {nodeName: cp-1, hostNetwork: true, containers: [{name: etcd, command: [etcd]}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver-cp-1
+  namespace: kube-system
+  labels: {component: kube-apiserver, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: x}
+  ownerReferences: [{apiVersion: v1, kind: Node, name: cp-1, controller: true}]
+spec:
+  nodeName: cp-1
+  hostNetwork: true
+  containers: [{name: kube-apiserver, command: [kube-apiserver, '--etcd-servers=https://127.0.0.1:2379']}]
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: kube-apiserver-cp-1, namespace: kube-system, labels: {component: kube-apiserver, tier: control-plane}, annotations: {kubernetes.io/config.mirror: x}, ownerReferences: [{apiVersion: v1, kind: Node, name: cp-1, controller: true}]}, spec: {nodeName: cp-1, hostNetwork: true, containers: [{name: kube-apiserver, command: [kube-apiserver, --etcd-servers=https://127.0.0.1:2379]}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-cp-2
+  namespace: kube-system
+  labels: {component: etcd, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: x}
+  ownerReferences: [{apiVersion: v1, kind: Node, name: cp-2, controller: true}]
+spec: {nodeName: cp-2, hostNetwork: true, containers: [{name: etcd, command: [etcd]}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: cp-2, labels: {kubernetes.io/hostname: cp-2, node-role.kubernetes.io/control-plane: ""}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.2}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver-cp-2
+  namespace: kube-system
+  labels: {component: kube-apiserver, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: x}
+  ownerReferences: [{apiVersion: v1, kind: Node, name: cp-2, controller: true}]
+spec:
+  nodeName: cp-2
+  hostNetwork: true
+  containers: [{name: kube-apiserver, command: [kube-apiserver, '--etcd-servers=https://127.0.0.1:2379']}]
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: etcd-cp-2, namespace: kube-system, labels: {component: etcd, tier: control-plane}, annotations: {kubernetes.io/config.mirror: x}, ownerReferences: [{apiVersion: v1, kind: Node, name: cp-2, controller: true}]}, spec: {nodeName: cp-2, hostNetwork: true, containers: [{name: etcd, command: [etcd]}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-cp-3
+  namespace: kube-system
+  labels: {component: etcd, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: x}
+  ownerReferences: [{apiVersion: v1, kind: Node, name: cp-3, controller: true}]
+spec: {nodeName: cp-3, hostNetwork: true, containers: [{name: etcd, command: [etcd]}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: kube-apiserver-cp-2, namespace: kube-system, labels: {component: kube-apiserver, tier: control-plane}, annotations: {kubernetes.io/config.mirror: x}, ownerReferences: [{apiVersion: v1, kind: Node, name: cp-2, controller: true}]}, spec: {nodeName: cp-2, hostNetwork: true, containers: [{name: kube-apiserver, command: [kube-apiserver, --etcd-servers=https://127.0.0.1:2379]}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
----
-{apiVersion: v1, kind: Node, metadata: {name: cp-3, labels: {kubernetes.io/hostname: cp-3, node-role.kubernetes.io/control-plane: ""}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.3}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
----
-{apiVersion: v1, kind: Pod, metadata: {name: etcd-cp-3, namespace: kube-system, labels: {component: etcd, tier: control-plane}, annotations: {kubernetes.io/config.mirror: x}, ownerReferences: [{apiVersion: v1, kind: Node, name: cp-3, controller: true}]}, spec: {nodeName: cp-3, hostNetwork: true, containers: [{name: etcd, command: [etcd]}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
----
-{apiVersion: v1, kind: Pod, metadata: {name: kube-apiserver-cp-3, namespace: kube-system, labels: {component: kube-apiserver, tier: control-plane}, annotations: {kubernetes.io/config.mirror: x}, ownerReferences: [{apiVersion: v1, kind: Node, name: cp-3, controller: true}]}, spec: {nodeName: cp-3, hostNetwork: true, containers: [{name: kube-apiserver, command: [kube-apiserver, --etcd-servers=https://127.0.0.1:2379]}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
----
-{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: kubernetes, namespace: default, labels: {kubernetes.io/service-name: kubernetes}}, endpoints: [{addresses: [10.0.0.1, 10.0.0.2, 10.0.0.3]}]}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver-cp-3
+  namespace: kube-system
+  labels: {component: kube-apiserver, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: x}
+  ownerReferences: [{apiVersion: v1, kind: Node, name: cp-3, controller: true}]
+spec:
+  nodeName: cp-3
+  hostNetwork: true
+  containers: [{name: kube-apiserver, command: [kube-apiserver, '--etcd-servers=https://127.0.0.1:2379']}]
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

@@ -16,6 +16,9 @@ cases:
     document:
       /reboot/verdict: safe
 ---
-{apiVersion: v1, kind: Node, metadata: {name: server, labels: {node-role.kubernetes.io/control-plane: "true"}}, status: {nodeInfo: {kubeletVersion: v1.34.4+k3s1}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: server, labels: {node-role.kubernetes.io/control-plane: 'true'}}
+status: {nodeInfo: {kubeletVersion: v1.34.4+k3s1}, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: agent, labels: {}}, status: {nodeInfo: {kubeletVersion: v1.34.4+k3s1}, conditions: [{type: Ready, status: "True"}]}}

@@ -14,4 +14,11 @@ cases:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: guard}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: hook}, webhooks: [{name: hook.example.com, failurePolicy: Fail, clientConfig: {service: {namespace: guard, name: hook}}, rules: [{operations: [UPDATE], apiGroups: [""], apiVersions: [v1], resources: [nodes]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: hook}
+webhooks:
+  - name: hook.example.com
+    failurePolicy: Fail
+    clientConfig: {service: {namespace: guard, name: hook}}
+    rules: [{operations: [UPDATE], apiGroups: [''], apiVersions: [v1], resources: [nodes]}]

@@ -1,5 +1,13 @@
 # kubectl get all has no nodes. The DaemonSet has 2 Ready pods on 2 nodes, and its status says so.
 nodes: []
+run:
+  kube-system/agent:
+    on: [n1, n2]
+    kind: DaemonSet
+    requests: {cpu: 100m}
+    container: {name: agent, image: 'example.com/agent:1'}
+    startup: 20
+  shop/web: {on: [n1, n2], hashed: true, requests: {cpu: 500m}, container: {name: web, image: 'example.com/web:1'}, startup: 20}
 cases:
   without Nodes, a DaemonSet has as many replicas as it has pods:
     ask: [rollout-preflight, -A]
@@ -9,17 +17,3 @@ cases:
     findings: [{not-assessed: unknown}]
     hides: [2/3, 3 nodes]
     document: {/rollouts/1/name: agent, /rollouts/1/replicas: 2}
----
-{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "agent", "namespace": "kube-system", "uid": "DaemonSet-kube-system-agent", "generation": 1}, "spec": {"selector": {"matchLabels": {"app": "agent"}}, "template": {"metadata": {"labels": {"app": "agent"}}, "spec": {"containers": [{"name": "agent", "image": "example.com/agent:1", "resources": {"requests": {"cpu": "100m"}}}]}}}, "status": {"observedGeneration": 1, "desiredNumberScheduled": 2, "numberReady": 2, "currentNumberScheduled": 2, "updatedNumberScheduled": 2, "numberAvailable": 2}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "agent-0", "namespace": "kube-system", "uid": "pod-kube-system-agent-0", "labels": {"app": "agent"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "DaemonSet-kube-system-agent", "controller": true}]}, "spec": {"containers": [{"name": "agent", "image": "example.com/agent:1", "resources": {"requests": {"cpu": "100m"}}}], "nodeName": "n1"}, "status": {"phase": "Running", "startTime": "2026-01-01T00:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-01-01T00:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-01-01T00:00:20Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "agent-1", "namespace": "kube-system", "uid": "pod-kube-system-agent-1", "labels": {"app": "agent"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "DaemonSet-kube-system-agent", "controller": true}]}, "spec": {"containers": [{"name": "agent", "image": "example.com/agent:1", "resources": {"requests": {"cpu": "100m"}}}], "nodeName": "n2"}, "status": {"phase": "Running", "startTime": "2026-01-01T00:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-01-01T00:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-01-01T00:00:20Z"}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "Deployment-shop-web", "generation": 1}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "web", "image": "example.com/web:1", "resources": {"requests": {"cpu": "500m"}}}]}}}, "status": {"observedGeneration": 1, "replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-abc", "namespace": "shop", "uid": "ReplicaSet-shop-web-abc", "generation": 1, "labels": {"app": "web", "pod-template-hash": "abc"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "Deployment-shop-web", "controller": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "abc"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "abc"}}, "spec": {"containers": [{"name": "web", "image": "example.com/web:1", "resources": {"requests": {"cpu": "500m"}}}]}}}, "status": {"observedGeneration": 1, "replicas": 2, "readyReplicas": 2, "availableReplicas": 2}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-abc-0", "namespace": "shop", "uid": "pod-shop-web-abc-0", "labels": {"app": "web", "pod-template-hash": "abc"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-abc", "uid": "ReplicaSet-shop-web-abc", "controller": true}]}, "spec": {"containers": [{"name": "web", "image": "example.com/web:1", "resources": {"requests": {"cpu": "500m"}}}], "nodeName": "n1"}, "status": {"phase": "Running", "startTime": "2026-01-01T00:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-01-01T00:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-01-01T00:00:20Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-abc-1", "namespace": "shop", "uid": "pod-shop-web-abc-1", "labels": {"app": "web", "pod-template-hash": "abc"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-abc", "uid": "ReplicaSet-shop-web-abc", "controller": true}]}, "spec": {"containers": [{"name": "web", "image": "example.com/web:1", "resources": {"requests": {"cpu": "500m"}}}], "nodeName": "n2"}, "status": {"phase": "Running", "startTime": "2026-01-01T00:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-01-01T00:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-01-01T00:00:20Z"}]}}

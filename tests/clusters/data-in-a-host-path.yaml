@@ -40,7 +40,11 @@ spec:
   replicas: 2
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: clock}}
-  template: {metadata: {labels: {app: clock}}, spec: {containers: [{name: main}], volumes: [{name: time, hostPath: {path: /etc/localtime}}, {name: agent, hostPath: {path: /opt/agent.sock, type: Socket}}]}}
+  template:
+    metadata: {labels: {app: clock}}
+    spec:
+      containers: [{name: main}]
+      volumes: [{name: time, hostPath: {path: /etc/localtime}}, {name: agent, hostPath: {path: /opt/agent.sock, type: Socket}}]
 ---
 apiVersion: v1
 kind: Pod

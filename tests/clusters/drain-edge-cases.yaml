@@ -17,8 +17,32 @@ cases:
 ---
 {apiVersion: v1, kind: Node, metadata: {name: n3, labels: {only: job}}, status: {allocatable: {cpu: "1", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: j, namespace: app}, spec: {parallelism: 2, completions: 5, template: {metadata: {labels: {app: j}}, spec: {nodeSelector: {only: job}, restartPolicy: Never, containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: j, namespace: app}
+spec:
+  parallelism: 2
+  completions: 5
+  template:
+    metadata: {labels: {app: j}}
+    spec: {nodeSelector: {only: job}, restartPolicy: Never, containers: [{name: main, resources: {requests: {cpu: '1'}}}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: j-a, namespace: app, labels: {app: j}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, uid: "", controller: true}]}, spec: {nodeName: n2, nodeSelector: {only: job}, containers: [{name: main, resources: {requests: {cpu: "1"}}}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: j-a
+  namespace: app
+  labels: {app: j}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, uid: '', controller: true}]
+spec: {nodeName: n2, nodeSelector: {only: job}, containers: [{name: main, resources: {requests: {cpu: '1'}}}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: j-b, namespace: app, labels: {app: j}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, uid: "", controller: true}]}, spec: {nodeSelector: {only: job}, containers: [{name: main, resources: {requests: {cpu: "1"}}}]}, status: {phase: Pending}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: j-b
+  namespace: app
+  labels: {app: j}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, uid: '', controller: true}]
+spec: {nodeSelector: {only: job}, containers: [{name: main, resources: {requests: {cpu: '1'}}}]}
+status: {phase: Pending}

@@ -1,58 +1,88 @@
 # Rook runs each OSD and monitor as a Deployment of one pod that is tied to its node. Two of three of each remain, so the storage serves.
 # rook/rook pkg/operator/ceph/cluster/osd/spec.go
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {nvidia.com/gpu: '2'}}
+run:
+  rook-ceph/rook-ceph-osd-0:
+    on: [n1]
+    labels: {app: rook-ceph-osd, ceph_daemon_id: '0', rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}}
+    spec: {nodeSelector: {kubernetes.io/hostname: n1}}
+    startup: 20
+    object:
+      metadata:
+        labels: {app: rook-ceph-osd, rook_cluster: rook-ceph}
+        ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-mon-a:
+    on: [n1]
+    labels: {app: rook-ceph-mon, ceph_daemon_id: a, rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}}
+    spec: {nodeSelector: {kubernetes.io/hostname: n1}}
+    startup: 20
+    object:
+      metadata:
+        labels: {app: rook-ceph-mon, rook_cluster: rook-ceph}
+        ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-osd-1:
+    on: [n2]
+    labels: {app: rook-ceph-osd, ceph_daemon_id: '1', rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}}
+    spec: {nodeSelector: {kubernetes.io/hostname: n2}}
+    startup: 20
+    object:
+      metadata:
+        labels: {app: rook-ceph-osd, rook_cluster: rook-ceph}
+        ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-mon-b:
+    on: [n2]
+    labels: {app: rook-ceph-mon, ceph_daemon_id: b, rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}}
+    spec: {nodeSelector: {kubernetes.io/hostname: n2}}
+    startup: 20
+    object:
+      metadata:
+        labels: {app: rook-ceph-mon, rook_cluster: rook-ceph}
+        ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-osd-2:
+    on: [n3]
+    labels: {app: rook-ceph-osd, ceph_daemon_id: '2', rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}}
+    spec: {nodeSelector: {kubernetes.io/hostname: n3}}
+    startup: 20
+    object:
+      metadata:
+        labels: {app: rook-ceph-osd, rook_cluster: rook-ceph}
+        ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-mon-c:
+    on: [n3]
+    labels: {app: rook-ceph-mon, ceph_daemon_id: c, rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}}
+    spec: {nodeSelector: {kubernetes.io/hostname: n3}}
+    startup: 20
+    object:
+      metadata:
+        labels: {app: rook-ceph-mon, rook_cluster: rook-ceph}
+        ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+      spec: {strategy: {type: Recreate}}
 cases:
   failure of one ceph node:
     ask: [node-failure, n1]
     verdict: safe
     exit: 0
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}}, "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110", "nvidia.com/gpu": "2"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}}, "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110", "nvidia.com/gpu": "2"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}}, "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110", "nvidia.com/gpu": "2"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.3"}}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "app", "labels": {"kubernetes.io/metadata.name": "app"}}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "rook-ceph", "labels": {"kubernetes.io/metadata.name": "rook-ceph"}}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "rook-ceph"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-osd-0", "labels": {"app": "rook-ceph-osd", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "cc", "controller": true}], "namespace": "rook-ceph", "uid": "deployment-rook-ceph-osd-0"}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "rook_cluster": "rook-ceph"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n1"}}}, "strategy": {"type": "Recreate"}, "replicas": 1}, "status": {"replicas": 1, "readyReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-osd-0-5d8f7c9b6", "namespace": "rook-ceph", "uid": "rs-rook-ceph-osd-0-5d8f7c9b6", "labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-osd-0", "uid": "deployment-rook-ceph-osd-0", "controller": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n1"}}}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-osd-0-5d8f7c9b6-bbbbb", "namespace": "rook-ceph", "labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-osd-0-5d8f7c9b6", "uid": "rs-rook-ceph-osd-0-5d8f7c9b6", "controller": true}]}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "nodeName": "n1"}, "status": {"phase": "Running", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "app", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:02Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-mon-a", "labels": {"app": "rook-ceph-mon", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "cc", "controller": true}], "namespace": "rook-ceph", "uid": "deployment-rook-ceph-mon-a"}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "rook_cluster": "rook-ceph"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n1"}}}, "strategy": {"type": "Recreate"}, "replicas": 1}, "status": {"replicas": 1, "readyReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-mon-a-5d8f7c9b6", "namespace": "rook-ceph", "uid": "rs-rook-ceph-mon-a-5d8f7c9b6", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-mon-a", "uid": "deployment-rook-ceph-mon-a", "controller": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n1"}}}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-mon-a-5d8f7c9b6-bbbbb", "namespace": "rook-ceph", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-mon-a-5d8f7c9b6", "uid": "rs-rook-ceph-mon-a-5d8f7c9b6", "controller": true}]}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "nodeName": "n1"}, "status": {"phase": "Running", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "app", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:02Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-osd-1", "labels": {"app": "rook-ceph-osd", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "cc", "controller": true}], "namespace": "rook-ceph", "uid": "deployment-rook-ceph-osd-1"}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph_daemon_id": "1", "rook_cluster": "rook-ceph"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "1", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n2"}}}, "strategy": {"type": "Recreate"}, "replicas": 1}, "status": {"replicas": 1, "readyReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-osd-1-5d8f7c9b6", "namespace": "rook-ceph", "uid": "rs-rook-ceph-osd-1-5d8f7c9b6", "labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "1", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-osd-1", "uid": "deployment-rook-ceph-osd-1", "controller": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph_daemon_id": "1", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "1", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n2"}}}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-osd-1-5d8f7c9b6-bbbbb", "namespace": "rook-ceph", "labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "1", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-osd-1-5d8f7c9b6", "uid": "rs-rook-ceph-osd-1-5d8f7c9b6", "controller": true}]}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "nodeName": "n2"}, "status": {"phase": "Running", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "app", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:02Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-mon-b", "labels": {"app": "rook-ceph-mon", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "cc", "controller": true}], "namespace": "rook-ceph", "uid": "deployment-rook-ceph-mon-b"}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "rook_cluster": "rook-ceph"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n2"}}}, "strategy": {"type": "Recreate"}, "replicas": 1}, "status": {"replicas": 1, "readyReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-mon-b-5d8f7c9b6", "namespace": "rook-ceph", "uid": "rs-rook-ceph-mon-b-5d8f7c9b6", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-mon-b", "uid": "deployment-rook-ceph-mon-b", "controller": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n2"}}}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-mon-b-5d8f7c9b6-bbbbb", "namespace": "rook-ceph", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-mon-b-5d8f7c9b6", "uid": "rs-rook-ceph-mon-b-5d8f7c9b6", "controller": true}]}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "nodeName": "n2"}, "status": {"phase": "Running", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "app", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:02Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-osd-2", "labels": {"app": "rook-ceph-osd", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "cc", "controller": true}], "namespace": "rook-ceph", "uid": "deployment-rook-ceph-osd-2"}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph_daemon_id": "2", "rook_cluster": "rook-ceph"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "2", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n3"}}}, "strategy": {"type": "Recreate"}, "replicas": 1}, "status": {"replicas": 1, "readyReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-osd-2-5d8f7c9b6", "namespace": "rook-ceph", "uid": "rs-rook-ceph-osd-2-5d8f7c9b6", "labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "2", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-osd-2", "uid": "deployment-rook-ceph-osd-2", "controller": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph_daemon_id": "2", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "2", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n3"}}}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-osd-2-5d8f7c9b6-bbbbb", "namespace": "rook-ceph", "labels": {"app": "rook-ceph-osd", "ceph_daemon_id": "2", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-osd-2-5d8f7c9b6", "uid": "rs-rook-ceph-osd-2-5d8f7c9b6", "controller": true}]}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "nodeName": "n3"}, "status": {"phase": "Running", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "app", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:02Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-mon-c", "labels": {"app": "rook-ceph-mon", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "cc", "controller": true}], "namespace": "rook-ceph", "uid": "deployment-rook-ceph-mon-c"}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "rook_cluster": "rook-ceph"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n3"}}}, "strategy": {"type": "Recreate"}, "replicas": 1}, "status": {"replicas": 1, "readyReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-mon-c-5d8f7c9b6", "namespace": "rook-ceph", "uid": "rs-rook-ceph-mon-c-5d8f7c9b6", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-mon-c", "uid": "deployment-rook-ceph-mon-c", "controller": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n3"}}}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-mon-c-5d8f7c9b6-bbbbb", "namespace": "rook-ceph", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "rook_cluster": "rook-ceph", "pod-template-hash": "5d8f7c9b6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-mon-c-5d8f7c9b6", "uid": "rs-rook-ceph-mon-c-5d8f7c9b6", "controller": true}]}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "periodSeconds": 5, "failureThreshold": 3}}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "nodeName": "n3"}, "status": {"phase": "Running", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "app", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:02Z"}}}]}}

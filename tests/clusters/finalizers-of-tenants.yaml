@@ -14,10 +14,34 @@ cases:
   unread Services do not matter for a webhook that the drain does not call:
     {ask: [n1, --force], without: [Service], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: present, namespace: team, finalizers: [kueue.x-k8s.io/managed], labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: "0", modeldeployment.gpustack.ai/member-index: "0"}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]}, spec: {nodeName: present, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: present
+  namespace: team
+  finalizers: [kueue.x-k8s.io/managed]
+  labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: '0', modeldeployment.gpustack.ai/member-index: '0'}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]
+spec: {nodeName: present, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: job, namespace: team, finalizers: [batch.kubernetes.io/job-tracking], ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, controller: true}]}, spec: {nodeName: gone, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: job
+  namespace: team
+  finalizers: [batch.kubernetes.io/job-tracking]
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: j, controller: true}]
+spec: {nodeName: gone, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: w}, webhooks: [{name: w.example.com, failurePolicy: Fail, clientConfig: {service: {namespace: sys, name: w}}, rules: [{operations: [CREATE], apiGroups: [apps], apiVersions: [v1], resources: [deployments]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: w}
+webhooks:
+  - name: w.example.com
+    failurePolicy: Fail
+    clientConfig: {service: {namespace: sys, name: w}}
+    rules: [{operations: [CREATE], apiGroups: [apps], apiVersions: [v1], resources: [deployments]}]
 ---
 {apiVersion: batch/v1, kind: Job, metadata: {name: other, namespace: far}}

@@ -1,6 +1,8 @@
 # The rollout has stalled: the old pod holds all GPUs. The patch changes no template, but lets the controller stop the old pod. The Ready pods went 1, 0, 1.
 # pkg/controller/deployment/rolling.go. Seen on a real 1.34.3 control plane.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+namespaces: [app]
 cases:
   a new strategy resumes a stalled rollout:
     ask: [rollout-preflight, -n, app, --with, 'kubectl patch deployment llm --type=merge -p ''{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}''']
@@ -9,22 +11,135 @@ cases:
     findings: [{single-replica: at-risk}]
     hides: [No workload restarts]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:28:03Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: llm
+  namespace: app
+  annotations:
+    kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"llm","namespace":"app"},"spec":{"replicas":1,"selector":{"matchLabels":{"app":"llm"}},"template":{"metadata":{"labels":{"app":"llm"}},"spec":{"containers":[{"image":"registry.example/app:1","name":"app","readinessProbe":{"tcpSocket":{"port":8000}},"resources":{"limits":{"nvidia.com/gpu":8},"requests":{"nvidia.com/gpu":8}}}],"nodeSelector":{"kubernetes.io/hostname":"n3"}}}}}
+
+    '
+  managedFields:
+    - manager: kubectl-client-side-apply
+      operation: Update
+      apiVersion: apps/v1
+      time: '2026-12-26T15:27:49Z'
+      fieldsType: FieldsV1
+      fieldsV1:
+        'f:spec':
+          'f:replicas': {}
+          'f:selector': {}
+          'f:strategy': {'f:rollingUpdate': {'f:maxSurge': {}, 'f:maxUnavailable': {}}, 'f:type': {}}
+          'f:template':
+            'f:metadata': {'f:labels': {'f:app': {}}}
+            'f:spec':
+              'f:containers':
+                'k:{"name":"app"}':
+                  'f:name': {}
+                  'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                  'f:resources': {'f:limits': {'f:nvidia.com/gpu': {}}, 'f:requests': {'f:nvidia.com/gpu': {}}}
+              'f:nodeSelector': {}
+    - manager: kubectl-set
+      operation: Update
+      apiVersion: apps/v1
+      time: '2026-12-26T15:28:00Z'
+      fieldsType: FieldsV1
+      fieldsV1: {'f:spec': {'f:template': {'f:spec': {'f:containers': {'k:{"name":"app"}': {'f:image': {}}}}}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: llm}}
+  template:
+    metadata: {labels: {app: llm}}
+    spec:
+      containers:
+        - name: app
+          image: 'registry.example/app:2'
+          resources: {limits: {nvidia.com/gpu: '8'}, requests: {nvidia.com/gpu: '8'}}
+          readinessProbe: {tcpSocket: {port: 8000}}
+      nodeSelector: {kubernetes.io/hostname: n3}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:28:03Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: llm-65745f57d8
+  namespace: app
+  labels: {app: llm, pod-template-hash: 65745f57d8}
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: llm, controller: true}]
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: llm, pod-template-hash: 65745f57d8}}
+  template:
+    metadata: {labels: {app: llm, pod-template-hash: 65745f57d8}}
+    spec:
+      containers:
+        - name: app
+          image: 'registry.example/app:1'
+          resources: {limits: {nvidia.com/gpu: '8'}, requests: {nvidia.com/gpu: '8'}}
+          readinessProbe: {tcpSocket: {port: 8000}}
+      nodeSelector: {kubernetes.io/hostname: n3}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:28:03Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: llm-c4c4d8ff
+  namespace: app
+  labels: {app: llm, pod-template-hash: c4c4d8ff}
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: llm, controller: true}]
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: llm, pod-template-hash: c4c4d8ff}}
+  template:
+    metadata: {labels: {app: llm, pod-template-hash: c4c4d8ff}}
+    spec:
+      containers:
+        - name: app
+          image: 'registry.example/app:2'
+          resources: {limits: {nvidia.com/gpu: '8'}, requests: {nvidia.com/gpu: '8'}}
+          readinessProbe: {tcpSocket: {port: 8000}}
+      nodeSelector: {kubernetes.io/hostname: n3}
 ---
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "60ddc00d-683f-4c35-822a-0729bbf0e4a8", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: llm-65745f57d8-n2jmc
+  namespace: app
+  labels: {app: llm, pod-template-hash: 65745f57d8}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: llm-65745f57d8, controller: true}]
+spec:
+  containers:
+    - name: app
+      image: 'registry.example/app:1'
+      resources: {limits: {nvidia.com/gpu: '8'}, requests: {nvidia.com/gpu: '8'}}
+      readinessProbe: {tcpSocket: {port: 8000}}
+  nodeSelector: {kubernetes.io/hostname: n3}
+  nodeName: n3
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:27:52Z'}
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:27:49Z'}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "e530c65d-972d-4181-b9ce-1a2520fdbfce"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "llm", "namespace": "app", "uid": "7dd40c5b-c044-436c-82ad-5fd88b2ca5e4", "generation": 2, "annotations": {"deployment.kubernetes.io/revision": "2", "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"metadata\":{\"annotations\":{},\"name\":\"llm\",\"namespace\":\"app\"},\"spec\":{\"replicas\":1,\"selector\":{\"matchLabels\":{\"app\":\"llm\"}},\"template\":{\"metadata\":{\"labels\":{\"app\":\"llm\"}},\"spec\":{\"containers\":[{\"image\":\"registry.example/app:1\",\"name\":\"app\",\"readinessProbe\":{\"tcpSocket\":{\"port\":8000}},\"resources\":{\"limits\":{\"nvidia.com/gpu\":8},\"requests\":{\"nvidia.com/gpu\":8}}}],\"nodeSelector\":{\"kubernetes.io/hostname\":\"n3\"}}}}}\n"}, "managedFields": [{"manager": "kubectl-client-side-apply", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:27:49Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:kubectl.kubernetes.io/last-applied-configuration": {}}}, "f:spec": {"f:progressDeadlineSeconds": {}, "f:replicas": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}, "f:maxUnavailable": {}}, "f:type": {}}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:readinessProbe": {".": {}, "f:failureThreshold": {}, "f:periodSeconds": {}, "f:successThreshold": {}, "f:tcpSocket": {".": {}, "f:port": {}}, "f:timeoutSeconds": {}}, "f:resources": {".": {}, "f:limits": {".": {}, "f:nvidia.com/gpu": {}}, "f:requests": {".": {}, "f:nvidia.com/gpu": {}}}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:nodeSelector": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}}}}, {"manager": "kubectl-set", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:28:00Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": {"f:template": {"f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {"f:image": {}}}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "llm"}}, "template": {"metadata": {"labels": {"app": "llm"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:2", "resources": {"limits": {"nvidia.com/gpu": "8"}, "requests": {"nvidia.com/gpu": "8"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n3"}, "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 2, "replicas": 2, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "unavailableReplicas": 1, "conditions": [{"type": "Available", "status": "True", "lastUpdateTime": "2026-12-26T15:27:52Z", "lastTransitionTime": "2026-12-26T15:27:52Z", "reason": "MinimumReplicasAvailable", "message": "Deployment has minimum availability."}, {"type": "Progressing", "status": "True", "lastUpdateTime": "2026-12-26T15:28:01Z", "lastTransitionTime": "2026-12-26T15:27:49Z", "reason": "ReplicaSetUpdated", "message": "ReplicaSet \"llm-c4c4d8ff\" is progressing."}]}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "llm-65745f57d8", "namespace": "app", "uid": "eba2d1d7-4f95-477c-a157-837186b82cf8", "generation": 1, "labels": {"app": "llm", "pod-template-hash": "65745f57d8"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "2", "deployment.kubernetes.io/revision": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "llm", "uid": "7dd40c5b-c044-436c-82ad-5fd88b2ca5e4", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "llm", "pod-template-hash": "65745f57d8"}}, "template": {"metadata": {"labels": {"app": "llm", "pod-template-hash": "65745f57d8"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"limits": {"nvidia.com/gpu": "8"}, "requests": {"nvidia.com/gpu": "8"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n3"}, "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "llm-c4c4d8ff", "namespace": "app", "uid": "0d5eaa57-db26-40e7-80b7-c1b80e6bcab3", "generation": 1, "labels": {"app": "llm", "pod-template-hash": "c4c4d8ff"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "2", "deployment.kubernetes.io/revision": "2"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "llm", "uid": "7dd40c5b-c044-436c-82ad-5fd88b2ca5e4", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "llm", "pod-template-hash": "c4c4d8ff"}}, "template": {"metadata": {"labels": {"app": "llm", "pod-template-hash": "c4c4d8ff"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:2", "resources": {"limits": {"nvidia.com/gpu": "8"}, "requests": {"nvidia.com/gpu": "8"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n3"}, "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "llm-65745f57d8-n2jmc", "namespace": "app", "uid": "923944c7-64c9-4905-881d-d3a8f12a9007", "generation": 1, "labels": {"app": "llm", "pod-template-hash": "65745f57d8"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "llm-65745f57d8", "uid": "eba2d1d7-4f95-477c-a157-837186b82cf8", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"limits": {"nvidia.com/gpu": "8"}, "requests": {"nvidia.com/gpu": "8"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n3"}, "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:52Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:52Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:49Z"}], "podIP": "10.10.0.47", "podIPs": [{"ip": "10.10.0.47"}], "startTime": "2026-12-26T15:27:49Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:52Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "BestEffort"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "llm-c4c4d8ff-l4k5p", "namespace": "app", "uid": "cc762f07-ddbf-4864-8db1-b7d8d4a2daab", "generation": 1, "labels": {"app": "llm", "pod-template-hash": "c4c4d8ff"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "llm-c4c4d8ff", "uid": "0d5eaa57-db26-40e7-80b7-c1b80e6bcab3", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:2", "resources": {"limits": {"nvidia.com/gpu": "8"}, "requests": {"nvidia.com/gpu": "8"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n3"}, "serviceAccountName": "default", "serviceAccount": "default", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Pending", "conditions": [{"type": "PodScheduled", "observedGeneration": 1, "status": "False", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:01Z", "reason": "Unschedulable", "message": "0/3 nodes are available: 1 Insufficient nvidia.com/gpu, 2 node(s) didn't match Pod's node affinity/selector. no new claims to deallocate, preemption: 0/3 nodes are available: 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling."}], "qosClass": "BestEffort"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: llm-c4c4d8ff-l4k5p
+  namespace: app
+  labels: {app: llm, pod-template-hash: c4c4d8ff}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: llm-c4c4d8ff, controller: true}]
+spec:
+  containers:
+    - name: app
+      image: 'registry.example/app:2'
+      resources: {limits: {nvidia.com/gpu: '8'}, requests: {nvidia.com/gpu: '8'}}
+      readinessProbe: {tcpSocket: {port: 8000}}
+  nodeSelector: {kubernetes.io/hostname: n3}
+status:
+  phase: Pending
+  conditions:
+    - type: PodScheduled
+      observedGeneration: 1
+      status: 'False'
+      lastTransitionTime: '2026-12-26T15:28:01Z'
+      reason: Unschedulable
+      message: '0/3 nodes are available: 1 Insufficient nvidia.com/gpu, 2 node(s) didn''t match Pod''s node affinity/selector. no new claims to deallocate, preemption: 0/3 nodes are available: 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling.'

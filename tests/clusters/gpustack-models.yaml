@@ -83,22 +83,77 @@ cases:
 ---
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: gpustack-worker, namespace: gpustack-system}, spec: {selector: {matchLabels: {app: gpustack-worker}}}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: worker-1, namespace: gpustack-system, labels: {app: gpustack-worker}, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: "", controller: true}]}, spec: {nodeName: gpu-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: worker-1
+  namespace: gpustack-system
+  labels: {app: gpustack-worker}
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: '', controller: true}]
+spec: {nodeName: gpu-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: worker-2, namespace: gpustack-system, labels: {app: gpustack-worker}, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: "", controller: true}]}, spec: {nodeName: gpu-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: worker-2
+  namespace: gpustack-system
+  labels: {app: gpustack-worker}
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: '', controller: true}]
+spec: {nodeName: gpu-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: worker-3, namespace: gpustack-system, labels: {app: gpustack-worker}, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: "", controller: true}]}, spec: {nodeName: gpu-3, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: worker-3
+  namespace: gpustack-system
+  labels: {app: gpustack-worker}
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: '', controller: true}]
+spec: {nodeName: gpu-3, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: worker-5, namespace: gpustack-system, labels: {app: gpustack-worker}, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: "", controller: true}]}, spec: {nodeName: gpu-5, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: worker-5
+  namespace: gpustack-system
+  labels: {app: gpustack-worker}
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: gpustack-worker, uid: '', controller: true}]
+spec: {nodeName: gpu-5, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: qwen3-32b-x7k2p, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: qwen3-32b-x7k2p, kueue.x-k8s.io/queue-name: gpustack-nvidia}}, spec: {nodeName: gpu-1, volumes: [{name: dshm, emptyDir: {medium: Memory}}], containers: [{name: default}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: qwen3-32b-x7k2p
+  namespace: gpustack-system
+  labels: {runtime.gpustack.ai/workload: qwen3-32b-x7k2p, kueue.x-k8s.io/queue-name: gpustack-nvidia}
+spec: {nodeName: gpu-1, volumes: [{name: dshm, emptyDir: {medium: Memory}}], containers: [{name: default}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: llama-aaaaa, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: llama-aaaaa}}, spec: {nodeName: gpu-2, containers: [{name: default}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: llama-aaaaa, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: llama-aaaaa}}
+spec: {nodeName: gpu-2, containers: [{name: default}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: llama-bbbbb, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: llama-bbbbb}}, spec: {nodeName: gpu-3, containers: [{name: default}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: llama-bbbbb, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: llama-bbbbb}}
+spec: {nodeName: gpu-3, containers: [{name: default}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: mistral-ccccc, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: mistral-ccccc}}, spec: {nodeName: gpu-4, containers: [{name: default}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: mistral-ccccc, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: mistral-ccccc}}
+spec: {nodeName: gpu-4, containers: [{name: default}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: gemma-ddddd, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: gemma-ddddd}}, spec: {nodeName: gpu-5, containers: [{name: default}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: gemma-ddddd, namespace: gpustack-system, labels: {runtime.gpustack.ai/workload: gemma-ddddd}}
+spec: {nodeName: gpu-5, containers: [{name: default}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: debug, namespace: shop}, spec: {nodeName: gpu-5, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}

@@ -33,4 +33,12 @@ kind: StatefulSet
 metadata: {name: gpustack-server, namespace: gpustack-system, labels: {helm.sh/chart: gpustack-chart-2.2.3, app.kubernetes.io/instance: gpustack}}
 spec: {replicas: 1, selector: {matchLabels: {app: gpustack-server}}, template: {metadata: {labels: {app: gpustack-server}}, spec: {containers: [{name: gpustack-server}]}}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: gpustack-server-0, namespace: gpustack-system, labels: {app: gpustack-server}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: gpustack-server, uid: "", controller: true}]}, spec: {nodeName: n1, containers: [{name: gpustack-server}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: gpustack-server-0
+  namespace: gpustack-system
+  labels: {app: gpustack-server}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: gpustack-server, uid: '', controller: true}]
+spec: {nodeName: n1, containers: [{name: gpustack-server}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

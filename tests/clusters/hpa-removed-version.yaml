@@ -9,6 +9,22 @@ cases:
   verify fails for an HPA written in a removed API version:
     {ask: [verify], verdict: at-risk, exit: 1, findings: [hpa-version-removed: at-risk], document: {/checks/6/component: autoscalers, /checks/6/state: fail}}
 ---
-{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: charted, namespace: app, managedFields: [{manager: helm, operation: Update, apiVersion: autoscaling/v2beta2, fieldsV1: {"f:spec": {}}}, {manager: kube-controller-manager, operation: Update, apiVersion: autoscaling/v2, subresource: status}]}, spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 2, maxReplicas: 4}}
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: charted
+  namespace: app
+  managedFields:
+    - {manager: helm, operation: Update, apiVersion: autoscaling/v2beta2, fieldsV1: {'f:spec': {}}}
+    - {manager: kube-controller-manager, operation: Update, apiVersion: autoscaling/v2, subresource: status}
+spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 2, maxReplicas: 4}
 ---
-{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: renewed, namespace: new, managedFields: [{manager: helm, operation: Update, apiVersion: autoscaling/v2beta2}, {manager: helm, operation: Update, apiVersion: autoscaling/v2}]}, spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 2, maxReplicas: 4}}
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: renewed
+  namespace: new
+  managedFields:
+    - {manager: helm, operation: Update, apiVersion: autoscaling/v2beta2}
+    - {manager: helm, operation: Update, apiVersion: autoscaling/v2}
+spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 2, maxReplicas: 4}

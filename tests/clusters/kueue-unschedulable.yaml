@@ -13,6 +13,24 @@ cases:
   the drain hangs on Kueue's finalizer if the worker stays Pending:
     {ask: [n2], verdict: unsafe, outcome: hangs, exit: 1, findings: [finalizer-holds-pod]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: model, namespace: app, finalizers: [kueue.x-k8s.io/managed], labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: "0", modeldeployment.gpustack.ai/member-index: "0"}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]}, spec: {nodeName: n2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: model
+  namespace: app
+  finalizers: [kueue.x-k8s.io/managed]
+  labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: '0', modeldeployment.gpustack.ai/member-index: '0'}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]
+spec: {nodeName: n2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: plain, namespace: app, finalizers: [kueue.x-k8s.io/managed], labels: {kueue.x-k8s.io/queue-name: q}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: Instance, name: i, controller: true}]}, spec: {nodeName: n1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: plain
+  namespace: app
+  finalizers: [kueue.x-k8s.io/managed]
+  labels: {kueue.x-k8s.io/queue-name: q}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: Instance, name: i, controller: true}]
+spec: {nodeName: n1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

@@ -4,7 +4,12 @@ run:
   app/web: {on: [n1, n1]}
 cases:
   the evicted pod may be the leader:
-    {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [leader-without-standby], document: {/leaders/0/holder: web-1-1, /evictions/0/action: evict, /evictions/0/round: 1, /evictions/1/action: stuck}}
+    ask: [n1]
+    verdict: unsafe
+    outcome: hangs
+    exit: 1
+    findings: [leader-without-standby]
+    document: {/leaders/0/holder: web-1-1, /evictions/0/action: evict, /evictions/0/round: 1, /evictions/1/action: stuck}
 ---
 apiVersion: coordination.k8s.io/v1
 kind: Lease

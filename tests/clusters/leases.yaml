@@ -150,7 +150,10 @@ cases:
     verdict: safe
     exit: 0
 ---
-{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: worker.gpustack.ai, namespace: led}, spec: {holderIdentity: worker-1-1_6f1a, leaseDurationSeconds: 15, leaseTransitions: 4, renewTime: "2026-01-01T00:00:00.000000Z"}}
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: worker.gpustack.ai, namespace: led}
+spec: {holderIdentity: worker-1-1_6f1a, leaseDurationSeconds: 15, leaseTransitions: 4, renewTime: '2026-01-01T00:00:00.000000Z'}
 ---
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: applications.worker.gpustack.ai, namespace: led}, spec: {holderIdentity: "", leaseDurationSeconds: 60}}
 ---

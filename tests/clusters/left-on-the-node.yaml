@@ -13,7 +13,13 @@ cases:
   an empty node is safe even if webhooks were not read:
     {ask: [n3], without: [ValidatingWebhookConfiguration, APIService, CustomResourceDefinition], verdict: safe, outcome: finishes, exit: 0}
   the fix is another node if the replacement stays Pending after the uncordon:
-    {ask: [n4], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/findings/0/remedy/text: "add or free a node that can run plain, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector"}}
+    ask: [n4]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [{replacement-pending: at-risk}]
+    document:
+      /findings/0/remedy/text: 'add or free a node that can run plain, then check again. The scheduler says: node(s) didn''t match Pod''s node affinity/selector'
   the fix is the uncordon if the replacement fits only on the drained node:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/findings/0/remedy/command: kubectl uncordon n5}}
   a gated replacement is unsafe if it fits on no node, and at-risk otherwise:
@@ -21,30 +27,97 @@ cases:
   each StatefulSet pod is pinned by its own claim:
     {ask: [n8], verdict: at-risk, outcome: finishes, exit: 1, findings: [volume-pinned: at-risk]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n3, labels: {kubernetes.io/hostname: n3}}, spec: {taints: [{key: other, effect: NoSchedule}]}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n3, labels: {kubernetes.io/hostname: n3}}
+spec: {taints: [{key: other, effect: NoSchedule}]}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n8, labels: {kubernetes.io/hostname: n8}}, spec: {taints: [{key: other, effect: NoSchedule}]}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n8, labels: {kubernetes.io/hostname: n8}}
+spec: {taints: [{key: other, effect: NoSchedule}]}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s, namespace: app}, spec: {replicas: 2, podManagementPolicy: Parallel, selector: {matchLabels: {app: s}}, volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}], template: {metadata: {labels: {app: s}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: s, namespace: app}
+spec:
+  replicas: 2
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: s}}
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}]
+  template: {metadata: {labels: {app: s}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: s-0, namespace: app, labels: {app: s}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: s, uid: "", controller: true}]}, spec: {nodeName: n8, containers: [{name: main}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-s-0}}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: s-0
+  namespace: app
+  labels: {app: s}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: s, uid: '', controller: true}]
+spec: {nodeName: n8, containers: [{name: main}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-s-0}}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: s-1, namespace: app, labels: {app: s}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: s, uid: "", controller: true}]}, spec: {nodeName: n8, containers: [{name: main}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-s-1}}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: s-1
+  namespace: app
+  labels: {app: s}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: s, uid: '', controller: true}]
+spec: {nodeName: n8, containers: [{name: main}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-s-1}}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-s-0, namespace: app}, spec: {accessModes: [ReadWriteOnce], volumeName: v0, storageClassName: local}, status: {phase: Bound}}
 ---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-s-1, namespace: app}, spec: {accessModes: [ReadWriteOnce], volumeName: v1, storageClassName: local}, status: {phase: Bound}}
 ---
-{apiVersion: v1, kind: PersistentVolume, metadata: {name: v0}, spec: {accessModes: [ReadWriteOnce], storageClassName: local, capacity: {storage: 1Gi}, local: {path: /d}, claimRef: {name: data-s-0, namespace: app}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n2]}]}]}}}, status: {phase: Bound}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: v0}
+spec:
+  accessModes: [ReadWriteOnce]
+  storageClassName: local
+  capacity: {storage: 1Gi}
+  local: {path: /d}
+  claimRef: {name: data-s-0, namespace: app}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n2]}]}]}}
+status: {phase: Bound}
 ---
-{apiVersion: v1, kind: PersistentVolume, metadata: {name: v1}, spec: {accessModes: [ReadWriteOnce], storageClassName: local, capacity: {storage: 1Gi}, local: {path: /d}, claimRef: {name: data-s-1, namespace: app}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n8]}]}]}}}, status: {phase: Bound}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: v1}
+spec:
+  accessModes: [ReadWriteOnce]
+  storageClassName: local
+  capacity: {storage: 1Gi}
+  local: {path: /d}
+  claimRef: {name: data-s-1, namespace: app}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n8]}]}]}}
+status: {phase: Bound}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: plain, namespace: app}, spec: {selector: {app: plain}, ports: [{port: 80}]}}
 ---
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: d, namespace: sys}, spec: {selector: {matchLabels: {app: d}}, template: {metadata: {labels: {app: d}}, spec: {containers: [{name: main}]}}}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: d-1, namespace: sys, labels: {app: d}, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: d, uid: "", controller: true}]}, spec: {nodeName: n1, containers: [{name: main}]}, status: {phase: Running, podIP: 10.9.9.9, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: d-1
+  namespace: sys
+  labels: {app: d}
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: d, uid: '', controller: true}]
+spec: {nodeName: n1, containers: [{name: main}]}
+status: {phase: Running, podIP: 10.9.9.9, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: d, namespace: sys}, spec: {selector: {app: d}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: d}, webhooks: [{name: d.example.com, failurePolicy: Fail, clientConfig: {service: {namespace: sys, name: d}}, rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: d}
+webhooks:
+  - name: d.example.com
+    failurePolicy: Fail
+    clientConfig: {service: {namespace: sys, name: d}}
+    rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]

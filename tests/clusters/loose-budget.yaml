@@ -8,4 +8,8 @@ cases:
   drain-plan puts the nodes of the two replicas in separate steps:
     {ask: [drain-plan, n1, n2, --max-unavailable, "2"], verdict: safe, exit: 0, document: {/steps/0/nodes: [n1], /steps/1/nodes: [n2]}}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: app}, spec: {maxUnavailable: 2, selector: {matchLabels: {app: web}}}, status: {disruptionsAllowed: 2, currentHealthy: 2, desiredHealthy: 0, expectedPods: 2}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: app}
+spec: {maxUnavailable: 2, selector: {matchLabels: {app: web}}}
+status: {disruptionsAllowed: 2, currentHealthy: 2, desiredHealthy: 0, expectedPods: 2}

@@ -1,6 +1,37 @@
 # The old pod holds both GPUs, so the rollout stalls. An operator owns the Deployment and may write its strategy back, so the answer must name the owner as the place of the fix.
 # https://github.com/defilantech/LLMKube/issues/192
-nodes: []
+nodes: [n1, n2, gpu-1]
+nodeFields:
+  n1: {allocatable: {cpu: '8', memory: 32Gi}}
+  n2: {allocatable: {cpu: '8', memory: 32Gi}}
+  gpu-1: {allocatable: {nvidia.com/gpu: '2'}}
+run:
+  llmkube-system/llmkube-controller-manager:
+    on: [n1]
+    selector: {app.kubernetes.io/name: llmkube-controller-manager}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: manager
+      image: 'registry.example/manager:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 10
+  models/chat:
+    on: [gpu-1]
+    selector: {app.kubernetes.io/name: chat}
+    hashed: true
+    requests: {cpu: '2', memory: 8Gi, nvidia.com/gpu: '2'}
+    container:
+      name: server
+      image: 'registry.example/server:1.0'
+      resources: {limits: {nvidia.com/gpu: '2'}}
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 180
+    object:
+      metadata: {ownerReferences: [{apiVersion: inference.llmkube.dev/v1alpha1, kind: InferenceService, name: chat, controller: true}]}
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
 cases:
   model of an operator on all gpus:
     ask: [rollout-preflight, deployment/chat, -n, models]
@@ -8,45 +39,3 @@ cases:
     exit: 1
     findings: [{rollout-stalls: unsafe}]
     shows: [InferenceService]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "gpu-1", "uid": "45df302c-ccaf-48ea-a895-9d4aca6f80d5", "labels": {"kubernetes.io/hostname": "gpu-1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110", "nvidia.com/gpu": "2"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "llmkube-system", "uid": "be9bd6e7-95ff-459c-9b9d-2f7d3d69fd0b", "labels": {"kubernetes.io/metadata.name": "llmkube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "llmkube-system", "uid": "f47c3336-24c5-4f89-a113-7beda350db2e"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "llmkube-controller-manager", "namespace": "llmkube-system", "uid": "33462962-4052-41b7-946a-9e3556255167", "generation": 1, "labels": {"app.kubernetes.io/name": "llmkube-controller-manager"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "llmkube-controller-manager"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "llmkube-controller-manager"}}, "spec": {"containers": [{"name": "manager", "image": "registry.example/manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "llmkube-controller-manager-wnbqpphlwf", "namespace": "llmkube-system", "uid": "a45dfe42-478b-43b9-861f-0e9fb0557435", "generation": 1, "labels": {"app.kubernetes.io/name": "llmkube-controller-manager", "pod-template-hash": "wnbqpphlwf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "llmkube-controller-manager", "uid": "33462962-4052-41b7-946a-9e3556255167", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "llmkube-controller-manager", "pod-template-hash": "wnbqpphlwf"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "llmkube-controller-manager", "pod-template-hash": "wnbqpphlwf"}}, "spec": {"containers": [{"name": "manager", "image": "registry.example/manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "llmkube-controller-manager-wnbqpphlwf-fmk7j", "namespace": "llmkube-system", "uid": "f0eff139-2ef7-4e67-bc8b-ea417c07d5bb", "labels": {"app.kubernetes.io/name": "llmkube-controller-manager", "pod-template-hash": "wnbqpphlwf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "llmkube-controller-manager-wnbqpphlwf", "uid": "a45dfe42-478b-43b9-861f-0e9fb0557435", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "manager", "image": "registry.example/manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "models", "uid": "d7fd1d69-8e4b-4244-8555-85b0ddbeff30", "labels": {"kubernetes.io/metadata.name": "models"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "models", "uid": "3ccc7f96-4502-4649-ab77-2a71fbccc6ee"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "chat", "namespace": "models", "uid": "fe878de0-e202-4e9a-a0e7-7b202f0c3429", "generation": 1, "labels": {"app.kubernetes.io/name": "chat"}, "ownerReferences": [{"apiVersion": "inference.llmkube.dev/v1alpha1", "kind": "InferenceService", "name": "chat", "uid": "754e1b06-039a-4f46-9e95-50002d163314", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "chat"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "chat"}}, "spec": {"containers": [{"name": "server", "image": "registry.example/server:1.0", "resources": {"requests": {"cpu": "2", "memory": "8Gi", "nvidia.com/gpu": "2"}, "limits": {"nvidia.com/gpu": "2"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "chat-jjh2dc4gvc", "namespace": "models", "uid": "44b0759d-f330-4ee5-83ad-1005883aaad6", "generation": 1, "labels": {"app.kubernetes.io/name": "chat", "pod-template-hash": "jjh2dc4gvc"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat", "uid": "fe878de0-e202-4e9a-a0e7-7b202f0c3429", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "chat", "pod-template-hash": "jjh2dc4gvc"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "chat", "pod-template-hash": "jjh2dc4gvc"}}, "spec": {"containers": [{"name": "server", "image": "registry.example/server:1.0", "resources": {"requests": {"cpu": "2", "memory": "8Gi", "nvidia.com/gpu": "2"}, "limits": {"nvidia.com/gpu": "2"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "chat-jjh2dc4gvc-8xjck", "namespace": "models", "uid": "b2be3ed1-e9f2-41e2-a0c1-ea7fb53f3508", "labels": {"app.kubernetes.io/name": "chat", "pod-template-hash": "jjh2dc4gvc"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "chat-jjh2dc4gvc", "uid": "44b0759d-f330-4ee5-83ad-1005883aaad6", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "server", "image": "registry.example/server:1.0", "resources": {"requests": {"cpu": "2", "memory": "8Gi", "nvidia.com/gpu": "2"}, "limits": {"nvidia.com/gpu": "2"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "gpu-1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:03:00Z"}], "containerStatuses": [{"name": "server", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "chat", "namespace": "models", "uid": "525a7a37-6a6f-437f-8aed-4a2ac1823fc3"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.13", "selector": {"app.kubernetes.io/name": "chat"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "chat-5lfwd", "namespace": "models", "uid": "f605f0b8-2295-442e-912b-af9d5d40c75d", "labels": {"kubernetes.io/service-name": "chat", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "chat", "uid": "525a7a37-6a6f-437f-8aed-4a2ac1823fc3", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "gpu-1", "targetRef": {"kind": "Pod", "namespace": "models", "name": "chat-jjh2dc4gvc-8xjck", "uid": "b2be3ed1-e9f2-41e2-a0c1-ea7fb53f3508"}}]}

@@ -5,8 +5,25 @@ run:
   app/a2: {on: [a2]}
   app/a3: {on: [a3]}
   app/two: {on: [a1, a2]}
-  app/spread: {on: [b1, c1], spec: {nodeSelector: {pool: one}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: spread}}}]}}
-  app/honoring: {on: [b2, c2], spec: {nodeSelector: {pool: two}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: honoring}}, nodeTaintsPolicy: Honor}]}}
+  app/spread:
+    on: [b1, c1]
+    spec:
+      nodeSelector: {pool: one}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {app: spread}}
+  app/honoring:
+    on: [b2, c2]
+    spec:
+      nodeSelector: {pool: two}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {app: honoring}}
+          nodeTaintsPolicy: Honor
   app/apart:
     on: [a4]
     spec:

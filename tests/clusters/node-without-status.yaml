@@ -7,8 +7,18 @@ cases:
   the verdict is unknown if the drained node has no status:
     {ask: [n1], verdict: unknown, exit: 3, outcome: finishes, absent: [node-not-responding], notAssessed: [whether the kubelet of n1 answers]}
   the fix for unknown node capacity is another capture:
-    {ask: [n2], verdict: unknown, exit: 3, outcome: finishes, notAssessed: [where the replacement of deployment/app/other fits], document: {/findings/0/remedy/text: "capture the missing objects, then check again"}}
+    ask: [n2]
+    verdict: unknown
+    exit: 3
+    outcome: finishes
+    notAssessed: [where the replacement of deployment/app/other fits]
+    document: {/findings/0/remedy/text: 'capture the missing objects, then check again'}
   "--each reports unknown effects for every node":
-    {ask: [--each], verdict: unknown, exit: 3, document: {/headline/text: "Both drains finish, but the effects on n1 and n2 are unknown.", /headline/todo: "capture the missing objects, then check again (command below)."}}
+    ask: [--each]
+    verdict: unknown
+    exit: 3
+    document:
+      /headline/text: 'Both drains finish, but the effects on n1 and n2 are unknown.'
+      /headline/todo: 'capture the missing objects, then check again (command below).'
 ---
 {apiVersion: v1, kind: Node, metadata: {name: n1, labels: {kubernetes.io/hostname: n1}}}

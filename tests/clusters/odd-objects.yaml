@@ -8,7 +8,12 @@ cases:
 apiVersion: apps/v1
 kind: ReplicaSet
 metadata: {name: web, namespace: nowhere, annotations: null, labels: null, ownerReferences: null}
-spec: {replicas: 1, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, resources: null, ports: null}], tolerations: null, affinity: null}}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: main, resources: null, ports: null}], tolerations: null, affinity: null}
 ---
 apiVersion: v1
 kind: Pod

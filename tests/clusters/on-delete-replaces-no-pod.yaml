@@ -1,6 +1,42 @@
 # No pod gets the new image until someone deletes it. Seen with Vault's chart, where it is the default.
 # Run with Helm 4.2.0 on Kubernetes 1.36.3: statefulset/store rolled, Ready 3, lowest 3, then 3, 0 old pods gone
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/store:
+    on: [n2, n1, n2]
+    kind: StatefulSet
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:02:16Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:serviceName': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec': {'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}}
+                'f:updateStrategy': {'f:type': {}}
+      spec: {serviceName: store, updateStrategy: {type: OnDelete}}
+    each:
+      - {metadata: {labels: {topology.kubernetes.io/zone: b}}}
+      - {metadata: {labels: {topology.kubernetes.io/zone: a}}}
+      - {metadata: {labels: {topology.kubernetes.io/zone: b}}}
 cases:
   OnDelete replaces no pod:
     ask: [rollout-preflight, --with, tests/clusters/with/on-delete-replaces-no-pod.yaml]
@@ -8,15 +44,3 @@ cases:
     exit: 0
     shows: [until you delete]
     hides: [The rollout of store finishes]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "store", "namespace": "shop", "uid": "59d22d66-4a50-472a-8ada-efbc2e472cb9", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:02:16Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:serviceName": {}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}}}, "f:updateStrategy": {"f:type": {}}}}}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "store"}}, "template": {"metadata": {"labels": {"app": "store"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "serviceName": "store", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "OnDelete"}, "revisionHistoryLimit": 10, "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"}}, "status": {"observedGeneration": 1, "replicas": 3, "readyReplicas": 3, "currentReplicas": 3, "updatedReplicas": 3, "currentRevision": "store-6cc7b4588f", "updateRevision": "store-6cc7b4588f", "collisionCount": 0, "availableReplicas": 3}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "store-0", "namespace": "shop", "uid": "da88a08c-c346-46e6-b3e8-add55f1f71e2", "generation": 1, "labels": {"app": "store", "apps.kubernetes.io/pod-index": "0", "controller-revision-hash": "store-6cc7b4588f", "statefulset.kubernetes.io/pod-name": "store-0", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "store", "uid": "59d22d66-4a50-472a-8ada-efbc2e472cb9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "hostname": "store-0", "subdomain": "store", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:19Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:19Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:19Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "store-1", "namespace": "shop", "uid": "e30835ee-ddcf-49c0-8103-9e0d643b75bc", "generation": 1, "labels": {"app": "store", "apps.kubernetes.io/pod-index": "1", "controller-revision-hash": "store-6cc7b4588f", "statefulset.kubernetes.io/pod-name": "store-1", "topology.kubernetes.io/zone": "a"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "store", "uid": "59d22d66-4a50-472a-8ada-efbc2e472cb9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n1", "hostname": "store-1", "subdomain": "store", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:21Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:21Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:21Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "store-2", "namespace": "shop", "uid": "e40b35c4-af6a-410a-b301-624afcb597c6", "generation": 1, "labels": {"app": "store", "apps.kubernetes.io/pod-index": "2", "controller-revision-hash": "store-6cc7b4588f", "statefulset.kubernetes.io/pod-name": "store-2", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "store", "uid": "59d22d66-4a50-472a-8ada-efbc2e472cb9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "hostname": "store-2", "subdomain": "store", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:23Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:23Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:23Z"}]}}

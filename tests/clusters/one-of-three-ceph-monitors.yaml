@@ -1,5 +1,124 @@
 # Two of three monitors and two of three hosts remain, so Ceph serves on, degraded. This is the layout that Rook recommends. No new node can run a pod that is pinned to n1.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  rook-ceph/rook-ceph-mon-a:
+    on: [n1]
+    labels: {app: rook-ceph-mon, ceph_daemon_id: a, ceph_daemon_type: mon, mon: a, mon_cluster: rook-ceph, rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: mon
+      image: 'registry.example/mon:1.0'
+      ports: [{name: main, containerPort: 3300}]
+      volumeMounts: [{name: data, mountPath: /var/lib/ceph/mon}]
+    spec: {nodeSelector: {kubernetes.io/hostname: n1}, volumes: [{name: data, hostPath: {path: /var/lib/rook/mon-a/data}}]}
+    startup: 10
+    object:
+      metadata: {ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]}
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-mon-b:
+    on: [n2]
+    labels: {app: rook-ceph-mon, ceph_daemon_id: b, ceph_daemon_type: mon, mon: b, mon_cluster: rook-ceph, rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: mon
+      image: 'registry.example/mon:1.0'
+      ports: [{name: main, containerPort: 3300}]
+      volumeMounts: [{name: data, mountPath: /var/lib/ceph/mon}]
+    spec: {nodeSelector: {kubernetes.io/hostname: n2}, volumes: [{name: data, hostPath: {path: /var/lib/rook/mon-b/data}}]}
+    startup: 10
+    object:
+      metadata: {ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]}
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-mon-c:
+    on: [n3]
+    labels: {app: rook-ceph-mon, ceph_daemon_id: c, ceph_daemon_type: mon, mon: c, mon_cluster: rook-ceph, rook_cluster: rook-ceph}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: mon
+      image: 'registry.example/mon:1.0'
+      ports: [{name: main, containerPort: 3300}]
+      volumeMounts: [{name: data, mountPath: /var/lib/ceph/mon}]
+    spec: {nodeSelector: {kubernetes.io/hostname: n3}, volumes: [{name: data, hostPath: {path: /var/lib/rook/mon-c/data}}]}
+    startup: 10
+    object:
+      metadata: {ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]}
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-osd-0:
+    on: [n1]
+    selector: {app: rook-ceph-osd, ceph-osd-id: '0', rook_cluster: rook-ceph}
+    labels: {ceph_daemon_type: osd, osd: '0', failure-domain: n1, topology-location-host: n1}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container: {name: osd, image: 'registry.example/osd:1.0', volumeMounts: [{name: data, mountPath: /var/lib/ceph/osd}]}
+    spec: {nodeSelector: {kubernetes.io/hostname: n1}, volumes: [{name: data, hostPath: {path: /var/lib/rook/osd-0}}]}
+    startup: 10
+    object:
+      metadata: {ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]}
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-osd-1:
+    on: [n2]
+    selector: {app: rook-ceph-osd, ceph-osd-id: '1', rook_cluster: rook-ceph}
+    labels: {ceph_daemon_type: osd, osd: '1', failure-domain: n2, topology-location-host: n2}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container: {name: osd, image: 'registry.example/osd:1.0', volumeMounts: [{name: data, mountPath: /var/lib/ceph/osd}]}
+    spec: {nodeSelector: {kubernetes.io/hostname: n2}, volumes: [{name: data, hostPath: {path: /var/lib/rook/osd-1}}]}
+    startup: 10
+    object:
+      metadata: {ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]}
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-osd-2:
+    on: [n3]
+    selector: {app: rook-ceph-osd, ceph-osd-id: '2', rook_cluster: rook-ceph}
+    labels: {ceph_daemon_type: osd, osd: '2', failure-domain: n3, topology-location-host: n3}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container: {name: osd, image: 'registry.example/osd:1.0', volumeMounts: [{name: data, mountPath: /var/lib/ceph/osd}]}
+    spec: {nodeSelector: {kubernetes.io/hostname: n3}, volumes: [{name: data, hostPath: {path: /var/lib/rook/osd-2}}]}
+    startup: 10
+    object:
+      metadata: {ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]}
+      spec: {strategy: {type: Recreate}}
+  rook-ceph/rook-ceph-operator:
+    on: [n3]
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container: {name: rook-ceph-operator, image: 'registry.example/rook-ceph-operator:1.0'}
+    startup: 10
+    object: {spec: {strategy: {type: Recreate}}}
+  shop/db:
+    on: [n3]
+    kind: StatefulSet
+    selector: {app.kubernetes.io/name: db}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: postgres
+      image: 'registry.example/postgres:1.0'
+      ports: [{name: main, containerPort: 5432}]
+      readinessProbe: {tcpSocket: {port: 5432}}
+      volumeMounts: [{name: data, mountPath: /data}]
+    startup: 20
+    object:
+      spec:
+        serviceName: db
+        volumeClaimTemplates:
+          - apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: data}
+            spec: {accessModes: [ReadWriteOnce], storageClassName: ceph-block, resources: {requests: {storage: 8Gi}}}
+    pod: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-0}}]}}
+    service: {ports: [{name: main, port: 5432, targetPort: 5432}]}
+claims:
+  shop/data-db-0:
+    capacity: {storage: 8Gi}
+    accessModes: [ReadWriteOnce]
+    storageClassName: ceph-block
+    csi: {driver: rook-ceph.rbd.csi.ceph.com, volumeHandle: shop-data-db-0, volumeAttributes: {clusterID: rook-ceph, pool: replicapool}}
 cases:
   one of three ceph monitors:
     ask: [node-failure, n1]
@@ -7,110 +126,75 @@ cases:
     exit: 0
     hides: [add a node that can run rook-ceph]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: rook-ceph-mon-a
+  namespace: rook-ceph
+  ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+spec:
+  selector: {app: rook-ceph-mon, ceph_daemon_id: a, ceph_daemon_type: mon, mon: a, mon_cluster: rook-ceph, rook_cluster: rook-ceph}
+  ports: [{name: main, port: 3300, targetPort: 3300}]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: rook-ceph-mon-b
+  namespace: rook-ceph
+  ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+spec:
+  selector: {app: rook-ceph-mon, ceph_daemon_id: b, ceph_daemon_type: mon, mon: b, mon_cluster: rook-ceph, rook_cluster: rook-ceph}
+  ports: [{name: main, port: 3300, targetPort: 3300}]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: rook-ceph-mon-c
+  namespace: rook-ceph
+  ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+spec:
+  selector: {app: rook-ceph-mon, ceph_daemon_id: c, ceph_daemon_type: mon, mon: c, mon_cluster: rook-ceph, rook_cluster: rook-ceph}
+  ports: [{name: main, port: 3300, targetPort: 3300}]
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rook-ceph-osd
+  namespace: rook-ceph
+  generation: 1
+  ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+spec: {selector: {matchLabels: {app: rook-ceph-osd}}, maxUnavailable: 1}
+status: {observedGeneration: 1, expectedPods: 3, currentHealthy: 3, desiredHealthy: 2, disruptionsAllowed: 1}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rook-ceph-mon-pdb
+  namespace: rook-ceph
+  generation: 1
+  ownerReferences: [{apiVersion: ceph.rook.io/v1, kind: CephCluster, name: rook-ceph, controller: true}]
+spec: {selector: {matchLabels: {app: rook-ceph-mon}}, maxUnavailable: 1}
+status: {observedGeneration: 1, expectedPods: 3, currentHealthy: 3, desiredHealthy: 2, disruptionsAllowed: 1}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: ceph-block}
+provisioner: rook-ceph.rbd.csi.ceph.com
+volumeBindingMode: Immediate
+allowVolumeExpansion: true
+reclaimPolicy: Delete
+parameters: {clusterID: rook-ceph, pool: replicapool}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
+{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: rook-ceph.rbd.csi.ceph.com}, spec: {attachRequired: true}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: rook-ceph.rbd.csi.ceph.com, nodeID: n1}]}}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n2}, spec: {drivers: [{name: rook-ceph.rbd.csi.ceph.com, nodeID: n2}]}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "rook-ceph", "uid": "72f3e049-d224-48d3-b376-d681fbda96a8", "labels": {"kubernetes.io/metadata.name": "rook-ceph"}}, "status": {"phase": "Active"}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n3}, spec: {drivers: [{name: rook-ceph.rbd.csi.ceph.com, nodeID: n3}]}}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "rook-ceph", "uid": "5a572cc1-a8fa-44c0-b098-06452fac43d5"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-mon-a", "namespace": "rook-ceph", "uid": "9f1938f4-dbe1-4a00-850a-065acbd0b1d4", "generation": 1, "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-a/data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-mon-a-8mbhbxfvqw", "namespace": "rook-ceph", "uid": "a2c5c3db-814b-4447-8f27-7bcde8a1bd03", "generation": 1, "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "8mbhbxfvqw"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-mon-a", "uid": "9f1938f4-dbe1-4a00-850a-065acbd0b1d4", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "8mbhbxfvqw"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "8mbhbxfvqw"}}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-a/data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-mon-a-8mbhbxfvqw-vphnl", "namespace": "rook-ceph", "uid": "56cd0c57-a873-44ad-aac8-d051963d93e5", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "8mbhbxfvqw"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-mon-a-8mbhbxfvqw", "uid": "a2c5c3db-814b-4447-8f27-7bcde8a1bd03", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-a/data"}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "mon", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "rook-ceph-mon-a", "namespace": "rook-ceph", "uid": "c8157bd9-2ac4-409e-8bde-632ba5c34104", "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.12", "selector": {"app": "rook-ceph-mon", "ceph_daemon_id": "a", "ceph_daemon_type": "mon", "mon": "a", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}, "ports": [{"name": "main", "port": 3300, "targetPort": 3300, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "rook-ceph-mon-a-7xsc6", "namespace": "rook-ceph", "uid": "21054a58-943c-458c-aa4c-a0b19797b196", "labels": {"kubernetes.io/service-name": "rook-ceph-mon-a", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "rook-ceph-mon-a", "uid": "c8157bd9-2ac4-409e-8bde-632ba5c34104", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 3300, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "rook-ceph", "name": "rook-ceph-mon-a-8mbhbxfvqw-vphnl", "uid": "56cd0c57-a873-44ad-aac8-d051963d93e5"}}]}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-mon-b", "namespace": "rook-ceph", "uid": "62c2a326-7bc0-4f4c-a643-8518a2e64e2d", "generation": 1, "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-b/data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-mon-b-sfbwr2l4dd", "namespace": "rook-ceph", "uid": "59cc61af-b384-4ba4-b2c6-60aa52008a11", "generation": 1, "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "sfbwr2l4dd"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-mon-b", "uid": "62c2a326-7bc0-4f4c-a643-8518a2e64e2d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "sfbwr2l4dd"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "sfbwr2l4dd"}}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-b/data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-mon-b-sfbwr2l4dd-gwvwb", "namespace": "rook-ceph", "uid": "afb3277d-89e7-4ec9-85d0-8b7893d9ab2d", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "sfbwr2l4dd"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-mon-b-sfbwr2l4dd", "uid": "59cc61af-b384-4ba4-b2c6-60aa52008a11", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-b/data"}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "mon", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "rook-ceph-mon-b", "namespace": "rook-ceph", "uid": "bbe58db6-943a-448f-ad7e-5cc2c4a22093", "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.14", "selector": {"app": "rook-ceph-mon", "ceph_daemon_id": "b", "ceph_daemon_type": "mon", "mon": "b", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}, "ports": [{"name": "main", "port": 3300, "targetPort": 3300, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "rook-ceph-mon-b-r2x6m", "namespace": "rook-ceph", "uid": "65474b8e-31b8-440e-8b9c-3da1bede23f6", "labels": {"kubernetes.io/service-name": "rook-ceph-mon-b", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "rook-ceph-mon-b", "uid": "bbe58db6-943a-448f-ad7e-5cc2c4a22093", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 3300, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "rook-ceph", "name": "rook-ceph-mon-b-sfbwr2l4dd-gwvwb", "uid": "afb3277d-89e7-4ec9-85d0-8b7893d9ab2d"}}]}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-mon-c", "namespace": "rook-ceph", "uid": "989189c0-3fad-466e-9956-7c7abcb268de", "generation": 1, "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-c/data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-mon-c-qrqkcn6x9d", "namespace": "rook-ceph", "uid": "78c5bdaa-86a5-40ee-9876-230faff21aeb", "generation": 1, "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "qrqkcn6x9d"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-mon-c", "uid": "989189c0-3fad-466e-9956-7c7abcb268de", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "qrqkcn6x9d"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "qrqkcn6x9d"}}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-c/data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-mon-c-qrqkcn6x9d-qrdbs", "namespace": "rook-ceph", "uid": "655aa907-4f91-4a06-90d0-5682c191d10e", "labels": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph", "pod-template-hash": "qrqkcn6x9d"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-mon-c-qrqkcn6x9d", "uid": "78c5bdaa-86a5-40ee-9876-230faff21aeb", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "mon", "image": "registry.example/mon:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 3300, "protocol": "TCP"}], "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/mon"}]}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/mon-c/data"}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.15", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "mon", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "rook-ceph-mon-c", "namespace": "rook-ceph", "uid": "866e586f-e46a-4171-bd1b-b33bdb834854", "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.16", "selector": {"app": "rook-ceph-mon", "ceph_daemon_id": "c", "ceph_daemon_type": "mon", "mon": "c", "mon_cluster": "rook-ceph", "rook_cluster": "rook-ceph"}, "ports": [{"name": "main", "port": 3300, "targetPort": 3300, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "rook-ceph-mon-c-nmj8t", "namespace": "rook-ceph", "uid": "5f15a176-1658-4ed7-99f4-406b4521f78d", "labels": {"kubernetes.io/service-name": "rook-ceph-mon-c", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "rook-ceph-mon-c", "uid": "866e586f-e46a-4171-bd1b-b33bdb834854", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 3300, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.15"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "rook-ceph", "name": "rook-ceph-mon-c-qrqkcn6x9d-qrdbs", "uid": "655aa907-4f91-4a06-90d0-5682c191d10e"}}]}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-osd-0", "namespace": "rook-ceph", "uid": "d3c1b168-2b4d-42c8-8483-c3e00c5464e1", "generation": 1, "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "0", "failure-domain": "n1", "topology-location-host": "n1"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "0", "failure-domain": "n1", "topology-location-host": "n1"}}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-0"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-osd-0-klk6v6gdct", "namespace": "rook-ceph", "uid": "08bc59d3-de4e-421a-96f0-d3f82e5157da", "generation": 1, "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "0", "failure-domain": "n1", "topology-location-host": "n1", "pod-template-hash": "klk6v6gdct"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-osd-0", "uid": "d3c1b168-2b4d-42c8-8483-c3e00c5464e1", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph", "pod-template-hash": "klk6v6gdct"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "0", "failure-domain": "n1", "topology-location-host": "n1", "pod-template-hash": "klk6v6gdct"}}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-0"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-osd-0-klk6v6gdct-dn4fd", "namespace": "rook-ceph", "uid": "755dc415-fcff-4f44-8a29-b323fef9d59a", "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "0", "failure-domain": "n1", "topology-location-host": "n1", "pod-template-hash": "klk6v6gdct"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-osd-0-klk6v6gdct", "uid": "08bc59d3-de4e-421a-96f0-d3f82e5157da", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n1"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-0"}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.17", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "osd", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-osd-1", "namespace": "rook-ceph", "uid": "e35a9cef-506a-412f-be12-f06c8605b8b3", "generation": 1, "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "1", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "1", "failure-domain": "n2", "topology-location-host": "n2"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph-osd-id": "1", "rook_cluster": "rook-ceph"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph-osd-id": "1", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "1", "failure-domain": "n2", "topology-location-host": "n2"}}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-1"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-osd-1-7d8cqqb64z", "namespace": "rook-ceph", "uid": "d5953774-0d86-4b7f-9d6b-a0f06d2712bd", "generation": 1, "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "1", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "1", "failure-domain": "n2", "topology-location-host": "n2", "pod-template-hash": "7d8cqqb64z"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-osd-1", "uid": "e35a9cef-506a-412f-be12-f06c8605b8b3", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph-osd-id": "1", "rook_cluster": "rook-ceph", "pod-template-hash": "7d8cqqb64z"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph-osd-id": "1", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "1", "failure-domain": "n2", "topology-location-host": "n2", "pod-template-hash": "7d8cqqb64z"}}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-1"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-osd-1-7d8cqqb64z-6sb2b", "namespace": "rook-ceph", "uid": "fb1b3c44-32c6-418c-9337-d8898f0537fb", "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "1", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "1", "failure-domain": "n2", "topology-location-host": "n2", "pod-template-hash": "7d8cqqb64z"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-osd-1-7d8cqqb64z", "uid": "d5953774-0d86-4b7f-9d6b-a0f06d2712bd", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n2"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-1"}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.18", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "osd", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-osd-2", "namespace": "rook-ceph", "uid": "20b848f8-a1fa-4988-8c40-35dac286f361", "generation": 1, "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "2", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "2", "failure-domain": "n3", "topology-location-host": "n3"}, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph-osd-id": "2", "rook_cluster": "rook-ceph"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph-osd-id": "2", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "2", "failure-domain": "n3", "topology-location-host": "n3"}}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-2"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-osd-2-blbhvndhwl", "namespace": "rook-ceph", "uid": "f0f28d0f-4071-4603-8667-920d12a8e25a", "generation": 1, "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "2", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "2", "failure-domain": "n3", "topology-location-host": "n3", "pod-template-hash": "blbhvndhwl"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-osd-2", "uid": "20b848f8-a1fa-4988-8c40-35dac286f361", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-osd", "ceph-osd-id": "2", "rook_cluster": "rook-ceph", "pod-template-hash": "blbhvndhwl"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-osd", "ceph-osd-id": "2", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "2", "failure-domain": "n3", "topology-location-host": "n3", "pod-template-hash": "blbhvndhwl"}}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-2"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-osd-2-blbhvndhwl-8hbnw", "namespace": "rook-ceph", "uid": "e5b9a001-7cca-421f-8cab-a4bf6ca61b4f", "labels": {"app": "rook-ceph-osd", "ceph-osd-id": "2", "rook_cluster": "rook-ceph", "ceph_daemon_type": "osd", "osd": "2", "failure-domain": "n3", "topology-location-host": "n3", "pod-template-hash": "blbhvndhwl"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-osd-2-blbhvndhwl", "uid": "f0f28d0f-4071-4603-8667-920d12a8e25a", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "osd", "image": "registry.example/osd:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/ceph/osd"}]}], "nodeSelector": {"kubernetes.io/hostname": "n3"}, "volumes": [{"name": "data", "hostPath": {"path": "/var/lib/rook/osd-2"}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.19", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "osd", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "rook-ceph-osd", "namespace": "rook-ceph", "uid": "ec08be59-b8bc-4d4d-8bd3-53a8f5617a5d", "generation": 1, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-osd"}}, "maxUnavailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 3, "currentHealthy": 3, "desiredHealthy": 2, "disruptionsAllowed": 1, "conditions": [{"type": "DisruptionAllowed", "status": "True", "reason": "SufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "rook-ceph-mon-pdb", "namespace": "rook-ceph", "uid": "5e3496d6-727f-4b9e-b71c-98608583be80", "generation": 1, "ownerReferences": [{"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "name": "rook-ceph", "uid": "9fafadd8-43a6-44f1-9bff-8e97b7c6b839", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"selector": {"matchLabels": {"app": "rook-ceph-mon"}}, "maxUnavailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 3, "currentHealthy": 3, "desiredHealthy": 2, "disruptionsAllowed": 1, "conditions": [{"type": "DisruptionAllowed", "status": "True", "reason": "SufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "rook-ceph-operator", "namespace": "rook-ceph", "uid": "0ff15ee0-8667-4710-b4cb-5a95e9a891d7", "generation": 1, "labels": {"app": "rook-ceph-operator"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-operator"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app": "rook-ceph-operator"}}, "spec": {"containers": [{"name": "rook-ceph-operator", "image": "registry.example/rook-ceph-operator:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "rook-ceph-operator-lg2mfsr4tg", "namespace": "rook-ceph", "uid": "b1f51b91-5264-4117-8639-fd669469bb7e", "generation": 1, "labels": {"app": "rook-ceph-operator", "pod-template-hash": "lg2mfsr4tg"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "rook-ceph-operator", "uid": "0ff15ee0-8667-4710-b4cb-5a95e9a891d7", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "rook-ceph-operator", "pod-template-hash": "lg2mfsr4tg"}}, "template": {"metadata": {"labels": {"app": "rook-ceph-operator", "pod-template-hash": "lg2mfsr4tg"}}, "spec": {"containers": [{"name": "rook-ceph-operator", "image": "registry.example/rook-ceph-operator:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "rook-ceph-operator-lg2mfsr4tg-bvx4d", "namespace": "rook-ceph", "uid": "ac2ad338-6ac0-40d9-9ee6-4f6f546b21ac", "labels": {"app": "rook-ceph-operator", "pod-template-hash": "lg2mfsr4tg"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "rook-ceph-operator-lg2mfsr4tg", "uid": "b1f51b91-5264-4117-8639-fd669469bb7e", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "rook-ceph-operator", "image": "registry.example/rook-ceph-operator:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.20", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "rook-ceph-operator", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "ceph-block", "uid": "5ec7e201-d560-43b4-adc1-1ee3141ade3c"}, "provisioner": "rook-ceph.rbd.csi.ceph.com", "volumeBindingMode": "Immediate", "allowVolumeExpansion": true, "reclaimPolicy": "Delete", "parameters": {"clusterID": "rook-ceph", "pool": "replicapool"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "rook-ceph.rbd.csi.ceph.com", "uid": "815cd8f7-c4b9-4408-af24-ba5da5825c95"}, "spec": {"attachRequired": true}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n1", "uid": "a03f974e-d615-4289-9772-576afd5bc5c7"}, "spec": {"drivers": [{"name": "rook-ceph.rbd.csi.ceph.com", "nodeID": "n1"}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n2", "uid": "f531765a-d4d3-4be8-b913-49e158e04803"}, "spec": {"drivers": [{"name": "rook-ceph.rbd.csi.ceph.com", "nodeID": "n2"}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n3", "uid": "e45745d6-5112-4442-b1bd-8fd88fa1c45a"}, "spec": {"drivers": [{"name": "rook-ceph.rbd.csi.ceph.com", "nodeID": "n3"}]}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "7f78e5b4-2d01-47b7-8157-b228d602b7ba", "labels": {"kubernetes.io/metadata.name": "shop"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "shop", "uid": "d7a30cdb-51de-4685-b243-fd7459c0715b"}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "shop", "uid": "82debce3-7539-464c-9197-d472d2e2d320", "generation": 1, "labels": {"app.kubernetes.io/name": "db"}}, "spec": {"replicas": 1, "serviceName": "db", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "selector": {"matchLabels": {"app.kubernetes.io/name": "db"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "db"}}, "spec": {"containers": [{"name": "postgres", "image": "registry.example/postgres:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}]}}, "volumeClaimTemplates": [{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "ceph-block", "volumeMode": "Filesystem", "resources": {"requests": {"storage": "8Gi"}}}}]}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "currentReplicas": 1, "updatedReplicas": 1, "currentRevision": "db-tgn277j7qt", "updateRevision": "db-tgn277j7qt", "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-dd71e134-745b-4b05-a602-c1d4e770cad6", "uid": "2f69e2dc-373b-46a4-92ce-d5bd4430afaa", "annotations": {"pv.kubernetes.io/provisioned-by": "rook-ceph.rbd.csi.ceph.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "ceph-block", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "data-db-0", "uid": "dd71e134-745b-4b05-a602-c1d4e770cad6"}, "csi": {"driver": "rook-ceph.rbd.csi.ceph.com", "volumeHandle": "pvc-dd71e134-745b-4b05-a602-c1d4e770cad6", "volumeAttributes": {"clusterID": "rook-ceph", "pool": "replicapool"}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-db-0", "namespace": "shop", "uid": "dd71e134-745b-4b05-a602-c1d4e770cad6", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "ceph-block", "volumeMode": "Filesystem", "volumeName": "pvc-dd71e134-745b-4b05-a602-c1d4e770cad6", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-5zjkdjdcsfs29qg2", "uid": "91d94456-56ea-4365-b53a-4528e71a4da0"}, "spec": {"attacher": "rook-ceph.rbd.csi.ceph.com", "nodeName": "n3", "source": {"persistentVolumeName": "pvc-dd71e134-745b-4b05-a602-c1d4e770cad6"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "namespace": "shop", "uid": "c67b29b6-fdf8-458f-a299-ccd7cf496246", "labels": {"app.kubernetes.io/name": "db", "controller-revision-hash": "db-tgn277j7qt", "statefulset.kubernetes.io/pod-name": "db-0", "apps.kubernetes.io/pod-index": "0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "82debce3-7539-464c-9197-d472d2e2d320", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "postgres", "image": "registry.example/postgres:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "hostname": "db-0", "subdomain": "db", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.21", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "postgres", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "db", "namespace": "shop", "uid": "1925bc9a-e646-4db0-a6ef-c8465271aaba"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.22", "selector": {"app.kubernetes.io/name": "db"}, "ports": [{"name": "main", "port": 5432, "targetPort": 5432, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "db-tgn27", "namespace": "shop", "uid": "32feea7f-bda8-48c5-a995-93ce2037d4c0", "labels": {"kubernetes.io/service-name": "db", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "db", "uid": "1925bc9a-e646-4db0-a6ef-c8465271aaba", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 5432, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.21"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "db-0", "uid": "c67b29b6-fdf8-458f-a299-ccd7cf496246"}}]}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-5zjkdjdcsfs29qg2}
+spec: {attacher: rook-ceph.rbd.csi.ceph.com, nodeName: n3, source: {persistentVolumeName: shop-data-db-0}}
+status: {attached: true}

@@ -1,6 +1,58 @@
 # The only CoreDNS pod is replaced after about 6 minutes. Until then no pod of the cluster can resolve a name, which the answer should say. Run two, on different nodes.
 # https://github.com/k3s-io/k3s/issues/3092
-nodes: []
+nodes: [s1, s2, s3, a1, a2]
+allNodes: {labels: {node.kubernetes.io/instance-type: k3s}, allocatable: {cpu: '8', memory: 32Gi}}
+nodeFields:
+  s1:
+    labels: {node-role.kubernetes.io/control-plane: 'true', node-role.kubernetes.io/etcd: 'true'}
+    object: {spec: {providerID: 'k3s://s1'}}
+  s2:
+    labels: {node-role.kubernetes.io/control-plane: 'true', node-role.kubernetes.io/etcd: 'true'}
+    object: {spec: {providerID: 'k3s://s2'}}
+  s3:
+    labels: {node-role.kubernetes.io/control-plane: 'true', node-role.kubernetes.io/etcd: 'true'}
+    object: {spec: {providerID: 'k3s://s3'}}
+  a1: {object: {spec: {providerID: 'k3s://a1'}}}
+  a2: {object: {spec: {providerID: 'k3s://a2'}}}
+run:
+  kube-system/coredns:
+    on: [s1]
+    selector: {k8s-app: kube-dns}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: coredns
+      image: 'registry.example/coredns:1.0'
+      ports: [{name: main, containerPort: 53}]
+      readinessProbe: {tcpSocket: {port: 53}}
+    spec:
+      priorityClassName: system-cluster-critical
+      dnsPolicy: Default
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {k8s-app: kube-dns}}
+    startup: 5
+    object:
+      metadata:
+        annotations:
+          objectset.rio.cattle.io/owner-gvk: 'k3s.cattle.io/v1, Kind=Addon'
+          objectset.rio.cattle.io/owner-name: coredns
+          objectset.rio.cattle.io/owner-namespace: kube-system
+      spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 25%, maxUnavailable: 1}}}
+  shop/web:
+    on: [a2, a1]
+    selector: {app.kubernetes.io/name: web}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: web
+      image: 'registry.example/web:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 10
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
 cases:
   only dns pod of k3s:
     ask: [node-failure, s1]
@@ -9,50 +61,7 @@ cases:
     findings: [{failure-outage: at-risk}]
     shows: [6 min, cluster DNS]
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "s1", "uid": "86391c97-11f7-4796-893c-d7716f8b5b9b", "labels": {"kubernetes.io/hostname": "s1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "node-role.kubernetes.io/control-plane": "true", "node-role.kubernetes.io/etcd": "true", "node.kubernetes.io/instance-type": "k3s"}}, "spec": {"providerID": "k3s://s1"}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2+k3s1"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "s2", "uid": "5bcb9280-e3e3-4072-a6b6-8b9a6df407a0", "labels": {"kubernetes.io/hostname": "s2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "node-role.kubernetes.io/control-plane": "true", "node-role.kubernetes.io/etcd": "true", "node.kubernetes.io/instance-type": "k3s"}}, "spec": {"providerID": "k3s://s2"}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2+k3s1"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "s3", "uid": "78f39561-3e37-4990-95c1-e1db1b1169b6", "labels": {"kubernetes.io/hostname": "s3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "node-role.kubernetes.io/control-plane": "true", "node-role.kubernetes.io/etcd": "true", "node.kubernetes.io/instance-type": "k3s"}}, "spec": {"providerID": "k3s://s3"}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2+k3s1"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a1", "uid": "269378f2-b7e5-4414-89f4-52d2e6d4b9c6", "labels": {"kubernetes.io/hostname": "a1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "node.kubernetes.io/instance-type": "k3s"}}, "spec": {"providerID": "k3s://a1"}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2+k3s1"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a2", "uid": "d8265129-142d-44a6-9fd5-c14ee3170b39", "labels": {"kubernetes.io/hostname": "a2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "node.kubernetes.io/instance-type": "k3s"}}, "spec": {"providerID": "k3s://a2"}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2+k3s1"}}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "coredns", "namespace": "kube-system", "uid": "22982046-9cc4-419e-ad73-029738c2f09d", "generation": 1, "labels": {"k8s-app": "kube-dns"}, "annotations": {"objectset.rio.cattle.io/owner-gvk": "k3s.cattle.io/v1, Kind=Addon", "objectset.rio.cattle.io/owner-name": "coredns", "objectset.rio.cattle.io/owner-namespace": "kube-system"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"k8s-app": "kube-dns"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": 1}}, "template": {"metadata": {"labels": {"k8s-app": "kube-dns"}}, "spec": {"containers": [{"name": "coredns", "image": "registry.example/coredns:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 53, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 53}}}], "priorityClassName": "system-cluster-critical", "dnsPolicy": "Default", "topologySpreadConstraints": [{"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "coredns-chlvv97vt5", "namespace": "kube-system", "uid": "3d16d7bb-cfa1-44b8-835f-5c31c2f064ed", "generation": 1, "labels": {"k8s-app": "kube-dns", "pod-template-hash": "chlvv97vt5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "coredns", "uid": "22982046-9cc4-419e-ad73-029738c2f09d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"k8s-app": "kube-dns", "pod-template-hash": "chlvv97vt5"}}, "template": {"metadata": {"labels": {"k8s-app": "kube-dns", "pod-template-hash": "chlvv97vt5"}}, "spec": {"containers": [{"name": "coredns", "image": "registry.example/coredns:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 53, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 53}}}], "priorityClassName": "system-cluster-critical", "dnsPolicy": "Default", "topologySpreadConstraints": [{"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "coredns-chlvv97vt5-p5sxm", "namespace": "kube-system", "uid": "7b32e72d-aafc-41a2-b681-8df2808addde", "labels": {"k8s-app": "kube-dns", "pod-template-hash": "chlvv97vt5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "coredns-chlvv97vt5", "uid": "3d16d7bb-cfa1-44b8-835f-5c31c2f064ed", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "coredns", "image": "registry.example/coredns:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 53, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 53}}}], "priorityClassName": "system-cluster-critical", "dnsPolicy": "Default", "topologySpreadConstraints": [{"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}], "nodeName": "s1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 2000000000}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:05Z"}], "containerStatuses": [{"name": "coredns", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "kube-dns", "namespace": "kube-system", "uid": "79bea164-6b22-40ed-8880-b86d5e0a9e9c", "labels": {"k8s-app": "kube-dns", "kubernetes.io/cluster-service": "true"}}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.12", "selector": {"k8s-app": "kube-dns"}, "ports": [{"name": "main", "port": 53, "targetPort": 53, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "kube-dns-2ktph", "namespace": "kube-system", "uid": "b41ba952-8371-4b13-98ae-edf6a715fe0d", "labels": {"kubernetes.io/service-name": "kube-dns", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "kube-dns", "uid": "79bea164-6b22-40ed-8880-b86d5e0a9e9c", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 53, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "s1", "targetRef": {"kind": "Pod", "namespace": "kube-system", "name": "coredns-chlvv97vt5-p5sxm", "uid": "7b32e72d-aafc-41a2-b681-8df2808addde"}}]}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "7f78e5b4-2d01-47b7-8157-b228d602b7ba", "labels": {"kubernetes.io/metadata.name": "shop"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "shop", "uid": "d7a30cdb-51de-4685-b243-fd7459c0715b"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "16d9f8e0-2faf-47a4-8d3b-c3fc7efb0e83", "generation": 1, "labels": {"app.kubernetes.io/name": "web"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "web"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "web"}}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-t7gsxmgths", "namespace": "shop", "uid": "62fe013f-1d83-46f1-aea9-5930c1239906", "generation": 1, "labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "t7gsxmgths"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "16d9f8e0-2faf-47a4-8d3b-c3fc7efb0e83", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "web", "pod-template-hash": "t7gsxmgths"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "t7gsxmgths"}}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-t7gsxmgths-s9bkx", "namespace": "shop", "uid": "785dfff3-416f-467f-83ee-20438ab3ac7c", "labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "t7gsxmgths"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-t7gsxmgths", "uid": "62fe013f-1d83-46f1-aea9-5930c1239906", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "a1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "web", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-t7gsxmgths-2zzvr", "namespace": "shop", "uid": "f256e5d4-9118-40cf-96bb-d82d3064ae53", "labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "t7gsxmgths"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-t7gsxmgths", "uid": "62fe013f-1d83-46f1-aea9-5930c1239906", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "a2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.14", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "web", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web", "namespace": "shop", "uid": "400b57fe-a331-4158-8da0-00db46ceed58"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.15", "selector": {"app.kubernetes.io/name": "web"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "web-4rjfz", "namespace": "shop", "uid": "ffa2c002-9051-42ae-a832-90395ef0b6ee", "labels": {"kubernetes.io/service-name": "web", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "web", "uid": "400b57fe-a331-4158-8da0-00db46ceed58", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "a1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "web-t7gsxmgths-s9bkx", "uid": "785dfff3-416f-467f-83ee-20438ab3ac7c"}}, {"addresses": ["10.42.0.14"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "a2", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "web-t7gsxmgths-2zzvr", "uid": "f256e5d4-9118-40cf-96bb-d82d3064ae53"}}]}
+apiVersion: v1
+kind: Service
+metadata: {name: kube-dns, namespace: kube-system, labels: {k8s-app: kube-dns, kubernetes.io/cluster-service: 'true'}}
+spec: {selector: {k8s-app: kube-dns}, ports: [{name: main, port: 53, targetPort: 53}]}

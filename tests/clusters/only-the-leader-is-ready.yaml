@@ -1,6 +1,32 @@
-# Of two pods, only the holder of the Lease is Ready. The other has run for weeks without a restart. New pods wait for the Lease too, and the Deployment never stops its only Ready pod, so the rollout stalls.
+# Of two pods, only the holder of the Lease is Ready. The other has run for weeks without a restart. New pods wait for the Lease too,
+# and the Deployment never stops its only Ready pod, so the rollout stalls.
 # https://github.com/jumpstarter-dev/jumpstarter/pull/1012 https://github.com/cloudnative-pg/plugin-barman-cloud/issues/419
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  lab/controller:
+    on: [n2, n1]
+    selector: {app.kubernetes.io/name: controller}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: controller
+      image: 'registry.example/controller:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+      args: [--leader-elect]
+    object: {spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1, maxUnavailable: 1}}}}
+    each:
+      - status:
+          conditions:
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+            - {type: Ready, status: 'False', lastTransitionTime: '2026-12-01T08:00:10Z'}
+          containerStatuses: [{name: controller, ready: false, restartCount: 0, state: {running: {startedAt: '2026-12-01T08:00:03Z'}}}]
+      - status:
+          conditions:
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+            - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
 cases:
   a rollout may stall if only the leader is Ready:
     ask: [rollout-preflight, deployment/controller, -n, lab]
@@ -9,38 +35,12 @@ cases:
     findings: [{rollout-stalls: at-risk}]
     shows: [only the leader]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "lab", "uid": "2a588153-3b5c-43c0-bac4-56b4153291f1", "labels": {"kubernetes.io/metadata.name": "lab"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "lab", "uid": "e8ca99f1-79eb-43b2-983c-e3e129e1302e"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "controller", "namespace": "lab", "uid": "9ad9b98a-f7b8-494a-9c9a-dd0c7e1e5a47", "generation": 1, "labels": {"app.kubernetes.io/name": "controller"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "controller"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1, "maxUnavailable": 1}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "controller"}}, "spec": {"containers": [{"name": "controller", "image": "registry.example/controller:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "args": ["--leader-elect"]}]}}}, "status": {"replicas": 2, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "controller-q7ffghdlmf", "namespace": "lab", "uid": "eb60ed56-9b49-4e8d-bfda-4df317a049fd", "generation": 1, "labels": {"app.kubernetes.io/name": "controller", "pod-template-hash": "q7ffghdlmf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "controller", "uid": "9ad9b98a-f7b8-494a-9c9a-dd0c7e1e5a47", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "controller", "pod-template-hash": "q7ffghdlmf"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "controller", "pod-template-hash": "q7ffghdlmf"}}, "spec": {"containers": [{"name": "controller", "image": "registry.example/controller:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "args": ["--leader-elect"]}]}}}, "status": {"replicas": 2, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "controller-q7ffghdlmf-hlc7q", "namespace": "lab", "uid": "ab84fbc7-dac8-4516-b998-9a80407542bd", "labels": {"app.kubernetes.io/name": "controller", "pod-template-hash": "q7ffghdlmf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "controller-q7ffghdlmf", "uid": "eb60ed56-9b49-4e8d-bfda-4df317a049fd", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "controller", "image": "registry.example/controller:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "args": ["--leader-elect"]}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "controller", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "controller-q7ffghdlmf-hgbg5", "namespace": "lab", "uid": "d3b0c954-1673-4723-9691-ba3ad89c81ff", "labels": {"app.kubernetes.io/name": "controller", "pod-template-hash": "q7ffghdlmf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "controller-q7ffghdlmf", "uid": "eb60ed56-9b49-4e8d-bfda-4df317a049fd", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "controller", "image": "registry.example/controller:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "args": ["--leader-elect"]}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "False", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "controller", "ready": false, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "controller-leader", "namespace": "lab", "uid": "80bf190e-f545-4065-bb28-953009d41591"}, "spec": {"holderIdentity": "controller-q7ffghdlmf-hlc7q_d4c292ad-1610-48cc-a9d1-72b98167b74a", "leaseDurationSeconds": 15, "acquireTime": "2026-12-01T08:00:08.000000Z", "renewTime": "2026-12-20T10:00:00.000000Z", "leaseTransitions": 1}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "controller", "namespace": "lab", "uid": "8d584b1b-c737-4085-b110-89041d6b25b4"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.13", "selector": {"app.kubernetes.io/name": "controller"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "controller-gwj9t", "namespace": "lab", "uid": "5c93d027-b057-4384-bfe8-2e099361adb4", "labels": {"kubernetes.io/service-name": "controller", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "controller", "uid": "8d584b1b-c737-4085-b110-89041d6b25b4", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "lab", "name": "controller-q7ffghdlmf-hlc7q", "uid": "ab84fbc7-dac8-4516-b998-9a80407542bd"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": false, "serving": false, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "lab", "name": "controller-q7ffghdlmf-hgbg5", "uid": "d3b0c954-1673-4723-9691-ba3ad89c81ff"}}]}
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: controller-leader, namespace: lab}
+spec:
+  holderIdentity: controller-1-1_d4c292ad-1610-48cc-a9d1-72b98167b74a
+  leaseDurationSeconds: 15
+  acquireTime: '2026-12-01T08:00:08.000000Z'
+  renewTime: '2026-12-20T10:00:00.000000Z'
+  leaseTransitions: 1

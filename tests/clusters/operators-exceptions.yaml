@@ -61,26 +61,112 @@ webhooks:
     clientConfig: {service: {namespace: hooks, name: hooks, port: 443}}
     rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods/eviction]}]
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: events-exporter-0, namespace: kafka, labels: {strimzi.io/cluster: events, strimzi.io/kind: Kafka, strimzi.io/name: events-kafka-exporter}, ownerReferences: [{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, name: events, controller: true}]}, spec: {nodeName: topic, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: events-exporter-0
+  namespace: kafka
+  labels: {strimzi.io/cluster: events, strimzi.io/kind: Kafka, strimzi.io/name: events-kafka-exporter}
+  ownerReferences: [{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, name: events, controller: true}]
+spec: {nodeName: topic, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: events-0, namespace: kafka, labels: {strimzi.io/cluster: events, strimzi.io/kind: Kafka, strimzi.io/name: events-kafka}, ownerReferences: [{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, name: events, controller: true}]}, spec: {nodeName: broker, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: events-0
+  namespace: kafka
+  labels: {strimzi.io/cluster: events, strimzi.io/kind: Kafka, strimzi.io/name: events-kafka}
+  ownerReferences: [{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, name: events, controller: true}]
+spec: {nodeName: broker, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: events-1, namespace: kafka, labels: {strimzi.io/cluster: events, strimzi.io/kind: Kafka, strimzi.io/name: events-kafka}, ownerReferences: [{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, name: events, controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: events-1
+  namespace: kafka
+  labels: {strimzi.io/cluster: events, strimzi.io/kind: Kafka, strimzi.io/name: events-kafka}
+  ownerReferences: [{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, name: events, controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: share-manager-pvc-1, namespace: storage, labels: {longhorn.io/component: share-manager}, ownerReferences: [{apiVersion: longhorn.io/v1beta2, kind: ShareManager, name: pvc-1, controller: true}]}, spec: {nodeName: share, restartPolicy: Never, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: share-manager-pvc-1
+  namespace: storage
+  labels: {longhorn.io/component: share-manager}
+  ownerReferences: [{apiVersion: longhorn.io/v1beta2, kind: ShareManager, name: pvc-1, controller: true}]
+spec: {nodeName: share, restartPolicy: Never, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: virt-launcher-files-x7k2m, namespace: vms, uid: machine, labels: {kubevirt.io: virt-launcher}, ownerReferences: [{apiVersion: kubevirt.io/v1, kind: VirtualMachineInstance, name: files, controller: true}]}, spec: {nodeName: spare, restartPolicy: Never, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: virt-launcher-files-x7k2m
+  namespace: vms
+  uid: machine
+  labels: {kubevirt.io: virt-launcher}
+  ownerReferences: [{apiVersion: kubevirt.io/v1, kind: VirtualMachineInstance, name: files, controller: true}]
+spec: {nodeName: spare, restartPolicy: Never, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: hp-volume-4vq8d, namespace: vms, labels: {kubevirt.io: hotplug-disk}, ownerReferences: [{apiVersion: v1, kind: Pod, name: virt-launcher-files-x7k2m, uid: machine, controller: true}]}, spec: {nodeName: disk, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: hp-volume-4vq8d
+  namespace: vms
+  labels: {kubevirt.io: hotplug-disk}
+  ownerReferences: [{apiVersion: v1, kind: Pod, name: virt-launcher-files-x7k2m, uid: machine, controller: true}]
+spec: {nodeName: disk, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: train-head, namespace: ray, labels: {ray.io/node-type: head}, ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: train, controller: true}]}, spec: {nodeName: head, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: train-head
+  namespace: ray
+  labels: {ray.io/node-type: head}
+  ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: train, controller: true}]
+spec: {nodeName: head, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: train-worker, namespace: ray, labels: {ray.io/node-type: worker}, ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: train, controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: train-worker
+  namespace: ray
+  labels: {ray.io/node-type: worker}
+  ownerReferences: [{apiVersion: ray.io/v1, kind: RayCluster, name: train, controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: affinity-assistant-3f1c, namespace: ci, ownerReferences: [{apiVersion: tekton.dev/v1, kind: PipelineRun, name: build, controller: true}]}, spec: {replicas: 1, selector: {matchLabels: {app: assistant}}, template: {metadata: {labels: {app: assistant, app.kubernetes.io/component: affinity-assistant}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: affinity-assistant-3f1c
+  namespace: ci
+  ownerReferences: [{apiVersion: tekton.dev/v1, kind: PipelineRun, name: build, controller: true}]
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: assistant}}
+  template: {metadata: {labels: {app: assistant, app.kubernetes.io/component: affinity-assistant}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: affinity-assistant-3f1c-0, namespace: ci, labels: {app: assistant, app.kubernetes.io/component: affinity-assistant}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: affinity-assistant-3f1c, controller: true}]}, spec: {nodeName: tasks, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: affinity-assistant-3f1c-0
+  namespace: ci
+  labels: {app: assistant, app.kubernetes.io/component: affinity-assistant}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: affinity-assistant-3f1c, controller: true}]
+spec: {nodeName: tasks, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: mp-c8c15, namespace: mounts, labels: {s3.csi.aws.com/mountpoint-version: 1.22.0}}, spec: {nodeName: bucket, restartPolicy: OnFailure, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: mp-c8c15, namespace: mounts, labels: {s3.csi.aws.com/mountpoint-version: 1.22.0}}
+spec: {nodeName: bucket, restartPolicy: OnFailure, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: shop}, spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}}

@@ -34,62 +34,271 @@ cases:
     verdict: safe
     outcome: finishes
     exit: 0
-    document: {/evictions/0/pod: ordinal-0, /evictions/0/replacement/outcome: lands, /evictions/1/replacement/outcome: lands, /evictions/2/replacement/outcome: lands, /evictions/3/replacement/outcome: none}
+    document:
+      /evictions/0/pod: ordinal-0
+      /evictions/0/replacement/outcome: lands
+      /evictions/1/replacement/outcome: lands
+      /evictions/2/replacement/outcome: lands
+      /evictions/3/replacement/outcome: none
   a StatefulSet pod is not recreated while a lower ordinal is missing:
     {ask: [ahead], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created]}
 ---
-{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: scaled, namespace: app}, spec: {replicas: 2, selector: {matchLabels: {app: scaled}}, template: {metadata: {labels: {app: scaled}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata: {name: scaled, namespace: app}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: scaled}}
+  template: {metadata: {labels: {app: scaled}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: scaled-a, namespace: app, labels: {app: scaled}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: scaled, uid: "", controller: true}]}, spec: {nodeName: scaled, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: scaled-a
+  namespace: app
+  labels: {app: scaled}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: scaled, uid: '', controller: true}]
+spec: {nodeName: scaled, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: scaled-b, namespace: app, labels: {app: scaled}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: scaled, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: scaled-b
+  namespace: app
+  labels: {app: scaled}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: scaled, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: scaled-c, namespace: app, labels: {app: scaled}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: scaled, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: scaled-c
+  namespace: app
+  labels: {app: scaled}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: scaled, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: ending, namespace: app, deletionTimestamp: "2026-11-30T00:00:00Z"}, spec: {replicas: 1, selector: {matchLabels: {app: ending}}, template: {metadata: {labels: {app: ending}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata: {name: ending, namespace: app, deletionTimestamp: '2026-11-30T00:00:00Z'}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: ending}}
+  template: {metadata: {labels: {app: ending}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: ending-a, namespace: app, labels: {app: ending}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: ending, uid: "", controller: true}]}, spec: {nodeName: ending, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: ending-a
+  namespace: app
+  labels: {app: ending}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: ending, uid: '', controller: true}]
+spec: {nodeName: ending, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: ordinal, namespace: app}, spec: {replicas: 2, selector: {matchLabels: {app: ordinal}}, template: {metadata: {labels: {app: ordinal}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: ordinal, namespace: app}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: ordinal}}
+  template: {metadata: {labels: {app: ordinal}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: ordinal-0, namespace: app, labels: {app: ordinal}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ordinal, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: ordinal-0
+  namespace: app
+  labels: {app: ordinal}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ordinal, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: ordinal-1, namespace: app, labels: {app: ordinal}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ordinal, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: ordinal-1
+  namespace: app
+  labels: {app: ordinal}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ordinal, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: ordinal-2, namespace: app, labels: {app: ordinal}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ordinal, uid: "", controller: true}]}, spec: {nodeName: ordinal, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: ordinal-2
+  namespace: app
+  labels: {app: ordinal}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ordinal, uid: '', controller: true}]
+spec: {nodeName: ordinal, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: pinned, namespace: app}, spec: {replicas: 1, selector: {matchLabels: {app: pinned}}, template: {metadata: {labels: {app: pinned}}, spec: {nodeName: pinned, containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata: {name: pinned, namespace: app}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: pinned}}
+  template: {metadata: {labels: {app: pinned}}, spec: {nodeName: pinned, containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: pinned-a, namespace: app, labels: {app: pinned}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: pinned, uid: "", controller: true}]}, spec: {nodeName: pinned, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: pinned-a
+  namespace: app
+  labels: {app: pinned}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: pinned, uid: '', controller: true}]
+spec: {nodeName: pinned, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: failing, namespace: app}, spec: {backoffLimit: 2, template: {metadata: {labels: {app: failing}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}, status: {failed: 2}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: failing, namespace: app}
+spec: {backoffLimit: 2, template: {metadata: {labels: {app: failing}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}
+status: {failed: 2}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: failing-x, namespace: app, labels: {app: failing}, annotations: {batch.kubernetes.io/job-index-failure-count: "1"}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: failing, uid: "", controller: true}]}, spec: {nodeName: failing, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: failing-x
+  namespace: app
+  labels: {app: failing}
+  annotations: {batch.kubernetes.io/job-index-failure-count: '1'}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: failing, uid: '', controller: true}]
+spec: {nodeName: failing, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: ignoring, namespace: app}, spec: {backoffLimit: 0, podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}, template: {metadata: {labels: {app: ignoring}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: ignoring, namespace: app}
+spec:
+  backoffLimit: 0
+  podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}
+  template: {metadata: {labels: {app: ignoring}}, spec: {restartPolicy: Never, containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: ignoring-x, namespace: app, labels: {app: ignoring}, annotations: {batch.kubernetes.io/job-index-failure-count: "1"}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: ignoring, uid: "", controller: true}]}, spec: {nodeName: ignoring, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: ignoring-x
+  namespace: app
+  labels: {app: ignoring}
+  annotations: {batch.kubernetes.io/job-index-failure-count: '1'}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: ignoring, uid: '', controller: true}]
+spec: {nodeName: ignoring, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: giving, namespace: app}, spec: {completionMode: Indexed, completions: 3, parallelism: 3, backoffLimitPerIndex: 1, template: {metadata: {labels: {app: giving}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: giving, namespace: app}
+spec:
+  completionMode: Indexed
+  completions: 3
+  parallelism: 3
+  backoffLimitPerIndex: 1
+  template: {metadata: {labels: {app: giving}}, spec: {restartPolicy: Never, containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: giving-x, namespace: app, labels: {app: giving}, annotations: {batch.kubernetes.io/job-index-failure-count: "1"}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: giving, uid: "", controller: true}]}, spec: {nodeName: giving, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: giving-x
+  namespace: app
+  labels: {app: giving}
+  annotations: {batch.kubernetes.io/job-index-failure-count: '1'}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: giving, uid: '', controller: true}]
+spec: {nodeName: giving, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: complete, namespace: app}, spec: {completions: 1, template: {metadata: {labels: {app: complete}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}, status: {succeeded: 1, conditions: [{type: Complete, status: "True"}]}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: complete, namespace: app}
+spec: {completions: 1, template: {metadata: {labels: {app: complete}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}
+status: {succeeded: 1, conditions: [{type: Complete, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: complete-x, namespace: app, labels: {app: complete}, annotations: {batch.kubernetes.io/job-index-failure-count: "1"}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: complete, uid: "", controller: true}]}, spec: {nodeName: complete, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: complete-x
+  namespace: app
+  labels: {app: complete}
+  annotations: {batch.kubernetes.io/job-index-failure-count: '1'}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: complete, uid: '', controller: true}]
+spec: {nodeName: complete, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: suspended, namespace: app}, spec: {suspend: true, template: {metadata: {labels: {app: suspended}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: suspended, namespace: app}
+spec: {suspend: true, template: {metadata: {labels: {app: suspended}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: suspended-x, namespace: app, labels: {app: suspended}, annotations: {batch.kubernetes.io/job-index-failure-count: "1"}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: suspended, uid: "", controller: true}]}, spec: {nodeName: suspended, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: suspended-x
+  namespace: app
+  labels: {app: suspended}
+  annotations: {batch.kubernetes.io/job-index-failure-count: '1'}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: suspended, uid: '', controller: true}]
+spec: {nodeName: suspended, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: foreign, namespace: app}, spec: {managedBy: example.com/other, template: {metadata: {labels: {app: foreign}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: foreign, namespace: app}
+spec:
+  managedBy: example.com/other
+  template: {metadata: {labels: {app: foreign}}, spec: {restartPolicy: Never, containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: foreign-x, namespace: app, labels: {app: foreign}, annotations: {batch.kubernetes.io/job-index-failure-count: "1"}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: foreign, uid: "", controller: true}]}, spec: {nodeName: foreign, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: foreign-x
+  namespace: app
+  labels: {app: foreign}
+  annotations: {batch.kubernetes.io/job-index-failure-count: '1'}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: foreign, uid: '', controller: true}]
+spec: {nodeName: foreign, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: ahead, namespace: app}, spec: {replicas: 2, selector: {matchLabels: {app: ahead}}, template: {metadata: {labels: {app: ahead}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: ahead, namespace: app}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: ahead}}
+  template: {metadata: {labels: {app: ahead}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: ahead-1, namespace: app, labels: {app: ahead}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ahead, uid: "", controller: true}]}, spec: {nodeName: ahead, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: ahead-1
+  namespace: app
+  labels: {app: ahead}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: ahead, uid: '', controller: true}]
+spec: {nodeName: ahead, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: batch/v1, kind: Job, metadata: {name: sparing, namespace: app}, spec: {completionMode: Indexed, completions: 3, parallelism: 3, backoffLimitPerIndex: 1, podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}, template: {metadata: {labels: {app: sparing}}, spec: {restartPolicy: Never, containers: [{name: main}]}}}}
+apiVersion: batch/v1
+kind: Job
+metadata: {name: sparing, namespace: app}
+spec:
+  completionMode: Indexed
+  completions: 3
+  parallelism: 3
+  backoffLimitPerIndex: 1
+  podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}
+  template: {metadata: {labels: {app: sparing}}, spec: {restartPolicy: Never, containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: sparing-x, namespace: app, labels: {app: sparing}, annotations: {batch.kubernetes.io/job-index-failure-count: "1"}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: sparing, uid: "", controller: true}]}, spec: {nodeName: sparing, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: sparing-x
+  namespace: app
+  labels: {app: sparing}
+  annotations: {batch.kubernetes.io/job-index-failure-count: '1'}
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: sparing, uid: '', controller: true}]
+spec: {nodeName: sparing, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

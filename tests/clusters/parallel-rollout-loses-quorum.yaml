@@ -1,27 +1,62 @@
 # etcd-0 is not Ready. With Parallel the controller still deletes etcd-2 first. The Ready pods went 2, 1, 2, 3. A drain that does the same is quorum-lost.
 # pkg/controller/statefulset/stateful_set_control.go, up to 1.36. Seen on a real 1.34.3 control plane.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes:
+  allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}
+  object: {status: {nodeInfo: {kubeletVersion: v1.34.3}}}
+run:
+  app/etcd:
+    on: [n1, n3, n2]
+    kind: StatefulSet
+    hashed: true
+    defaulted: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}}
+    object:
+      metadata:
+        annotations:
+          kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"annotations":{},"name":"etcd","namespace":"parallel"},"spec":{"podManagementPolicy":"Parallel","replicas":3,"selector":{"matchLabels":{"app":"etcd"}},"serviceName":"etcd","template":{"metadata":{"labels":{"app":"etcd"}},"spec":{"containers":[{"image":"registry.example/app:1","name":"app","readinessProbe":{"failureThreshold":3,"periodSeconds":5,"tcpSocket":{"port":8000}},"resources":{"requests":{"cpu":"100m"}}}]}}}}
+
+    '
+        managedFields:
+          - manager: kubectl-client-side-apply
+            operation: Update
+            apiVersion: apps/v1
+            time: '2026-12-26T15:35:15Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:podManagementPolicy': {}
+                'f:replicas': {}
+                'f:selector': {}
+                'f:serviceName': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers':
+                      'k:{"name":"app"}':
+                        'f:image': {}
+                        'f:name': {}
+                        'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                        'f:resources': {'f:requests': {'f:cpu': {}}}
+                'f:updateStrategy': {'f:rollingUpdate': {'f:partition': {}}, 'f:type': {}}
+      spec: {serviceName: etcd, podManagementPolicy: Parallel}
+    each:
+      - status:
+          conditions:
+            - {type: Ready, status: 'False', lastTransitionTime: '2026-12-26T15:35:19Z'}
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:35:15Z'}
+      - status:
+          conditions:
+            - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:35:19Z'}
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:35:15Z'}
+      - status:
+          conditions:
+            - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:35:19Z'}
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:35:15Z'}
 cases:
   a Parallel StatefulSet with an unready pod loses its quorum:
     ask: [rollout-preflight, -n, app, --with, kubectl rollout restart statefulset/etcd]
     verdict: at-risk
     exit: 1
     findings: [{quorum-lost: at-risk}]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:35:29Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:35:29Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:35:29Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "dfbbb2b8-62c4-4107-bc5e-8046556b6525", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "70c294ad-f25b-4149-b262-39d27a0ba0be"}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "etcd", "namespace": "app", "uid": "f7eabd62-7b63-47eb-847e-c6b469c0fa97", "generation": 1, "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"metadata\":{\"annotations\":{},\"name\":\"etcd\",\"namespace\":\"parallel\"},\"spec\":{\"podManagementPolicy\":\"Parallel\",\"replicas\":3,\"selector\":{\"matchLabels\":{\"app\":\"etcd\"}},\"serviceName\":\"etcd\",\"template\":{\"metadata\":{\"labels\":{\"app\":\"etcd\"}},\"spec\":{\"containers\":[{\"image\":\"registry.example/app:1\",\"name\":\"app\",\"readinessProbe\":{\"failureThreshold\":3,\"periodSeconds\":5,\"tcpSocket\":{\"port\":8000}},\"resources\":{\"requests\":{\"cpu\":\"100m\"}}}]}}}}\n"}, "managedFields": [{"manager": "kubectl-client-side-apply", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:35:15Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:kubectl.kubernetes.io/last-applied-configuration": {}}}, "f:spec": {"f:persistentVolumeClaimRetentionPolicy": {".": {}, "f:whenDeleted": {}, "f:whenScaled": {}}, "f:podManagementPolicy": {}, "f:replicas": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:serviceName": {}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:image": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:readinessProbe": {".": {}, "f:failureThreshold": {}, "f:periodSeconds": {}, "f:successThreshold": {}, "f:tcpSocket": {".": {}, "f:port": {}}, "f:timeoutSeconds": {}}, "f:resources": {".": {}, "f:requests": {".": {}, "f:cpu": {}}}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}, "f:updateStrategy": {"f:rollingUpdate": {".": {}, "f:partition": {}}, "f:type": {}}}}}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "etcd"}}, "template": {"metadata": {"labels": {"app": "etcd"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "serviceName": "etcd", "podManagementPolicy": "Parallel", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "revisionHistoryLimit": 10, "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"}}, "status": {"observedGeneration": 1, "replicas": 3, "readyReplicas": 2, "currentReplicas": 3, "updatedReplicas": 3, "currentRevision": "etcd-85ff689894", "updateRevision": "etcd-85ff689894", "collisionCount": 0, "availableReplicas": 2}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "etcd-0", "namespace": "app", "uid": "0fe44dc0-58d6-4fc9-b8a4-8b9afb5c0725", "generation": 1, "labels": {"app": "etcd", "apps.kubernetes.io/pod-index": "0", "controller-revision-hash": "etcd-85ff689894", "statefulset.kubernetes.io/pod-name": "etcd-0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "etcd", "uid": "f7eabd62-7b63-47eb-847e-c6b469c0fa97", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n1", "securityContext": {}, "hostname": "etcd-0", "subdomain": "etcd", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "Ready", "status": "False", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:15Z"}], "podIP": "10.10.0.158", "podIPs": [{"ip": "10.10.0.158"}], "startTime": "2026-12-26T15:35:15Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:35:19Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "etcd-1", "namespace": "app", "uid": "de941367-7e84-4252-b5a4-f4fe4cab29f5", "generation": 1, "labels": {"app": "etcd", "apps.kubernetes.io/pod-index": "1", "controller-revision-hash": "etcd-85ff689894", "statefulset.kubernetes.io/pod-name": "etcd-1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "etcd", "uid": "f7eabd62-7b63-47eb-847e-c6b469c0fa97", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "hostname": "etcd-1", "subdomain": "etcd", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:15Z"}], "podIP": "10.10.0.159", "podIPs": [{"ip": "10.10.0.159"}], "startTime": "2026-12-26T15:35:15Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:35:19Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "etcd-2", "namespace": "app", "uid": "0febdeea-acc1-4d9a-a54e-851dd6e065f8", "generation": 1, "labels": {"app": "etcd", "apps.kubernetes.io/pod-index": "2", "controller-revision-hash": "etcd-85ff689894", "statefulset.kubernetes.io/pod-name": "etcd-2"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "etcd", "uid": "f7eabd62-7b63-47eb-847e-c6b469c0fa97", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n2", "securityContext": {}, "hostname": "etcd-2", "subdomain": "etcd", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:15Z"}], "podIP": "10.10.0.160", "podIPs": [{"ip": "10.10.0.160"}], "startTime": "2026-12-26T15:35:15Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:35:19Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}

@@ -12,4 +12,8 @@ cases:
       /losses/0/after: {least: 1, most: 1}
       /losses/0/afterUncordon: {least: 2, most: 2}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: held, namespace: app}, spec: {minAvailable: 1, selector: {matchLabels: {app: held}}}, status: {disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: held, namespace: app}
+spec: {minAvailable: 1, selector: {matchLabels: {app: held}}}
+status: {disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}

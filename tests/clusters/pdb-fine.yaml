@@ -14,8 +14,19 @@ cases:
       /budgets/1/why: "3 healthy, 2 required: allows 1 now"
       /pods/0/budgets: [web]
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: app, generation: 1}, spec: {selector: {matchLabels: {app: web}}, minAvailable: 2}, status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: app, generation: 1}
+spec: {selector: {matchLabels: {app: web}}, minAvailable: 2}
+status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}
 ---
-{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web, namespace: app}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 3, maxReplicas: 5}}
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web, namespace: app}
+spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 3, maxReplicas: 5}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: idle, namespace: app, generation: 1}, spec: {selector: {matchLabels: {app: idle}}, minAvailable: 1}, status: {observedGeneration: 1}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: idle, namespace: app, generation: 1}
+spec: {selector: {matchLabels: {app: idle}}, minAvailable: 1}
+status: {observedGeneration: 1}

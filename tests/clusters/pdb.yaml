@@ -72,23 +72,54 @@ cases:
     assumed: [deployments]
     document: {/budgets/0/canEverAllow: true}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: half, namespace: app, generation: 1}, spec: {selector: {matchLabels: {app: web}}, minAvailable: 50%}, status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: half, namespace: app, generation: 1}
+spec: {selector: {matchLabels: {app: web}}, minAvailable: 50%}
+status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: old, namespace: app, generation: 3}, spec: {selector: {matchLabels: {app: twice}}, maxUnavailable: 1}, status: {observedGeneration: 2, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: old, namespace: app, generation: 3}
+spec: {selector: {matchLabels: {app: twice}}, maxUnavailable: 1}
+status: {observedGeneration: 2, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: overlapping, namespace: app, generation: 1}, spec: {selector: {matchLabels: {app: twice}}, maxUnavailable: 1}, status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: overlapping, namespace: app, generation: 1}
+spec: {selector: {matchLabels: {app: twice}}, maxUnavailable: 1}
+status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: single, namespace: app, generation: 1, annotations: {meta.helm.sh/release-name: charted}}, spec: {selector: {matchLabels: {app: single}}, minAvailable: 1}, status: {observedGeneration: 1, disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: single, namespace: app, generation: 1, annotations: {meta.helm.sh/release-name: charted}}
+spec: {selector: {matchLabels: {app: single}}, minAvailable: 1}
+status: {observedGeneration: 1, disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1}
 ---
 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: typo, namespace: app, generation: 1}, spec: {selector: {matchLabels: {app: wbe}}, minAvailable: 1}, status: {observedGeneration: 1}}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: scaled, namespace: app, generation: 1}, spec: {selector: {matchLabels: {app: scaled}}, minAvailable: 1}, status: {observedGeneration: 1, disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: scaled, namespace: app, generation: 1}
+spec: {selector: {matchLabels: {app: scaled}}, minAvailable: 1}
+status: {observedGeneration: 1, disruptionsAllowed: 0, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1}
 ---
-{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: scaled, namespace: app}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: scaled}, minReplicas: 1, maxReplicas: 5}}
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: scaled, namespace: app}
+spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: scaled}, minReplicas: 1, maxReplicas: 5}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: all, namespace: shared, generation: 1}, spec: {selector: {}, minAvailable: 1}, status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: all, namespace: shared, generation: 1}
+spec: {selector: {}, minAvailable: 1}
+status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: uncomputable, namespace: jobs, generation: 1}, spec: {selector: {matchLabels: {app: job}}, maxUnavailable: 1}, status: {observedGeneration: 1}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: uncomputable, namespace: jobs, generation: 1}
+spec: {selector: {matchLabels: {app: job}}, maxUnavailable: 1}
+status: {observedGeneration: 1}
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: jobs}}
 ---

@@ -12,4 +12,8 @@ cases:
   a drain that does not wait for the Pending pod finishes:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: app}, spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}, status: {disruptionsAllowed: 0, currentHealthy: 2, desiredHealthy: 2, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: app}
+spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
+status: {disruptionsAllowed: 0, currentHealthy: 2, desiredHealthy: 2, expectedPods: 3}

@@ -57,12 +57,32 @@ cases:
       /components/0/replicas/0/reason: node n3 does not answer
       /nodes/1/ready: false
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n1, labels: {kubernetes.io/hostname: n1, only: this, topology.kubernetes.io/zone: a}}, spec: {}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n1, labels: {kubernetes.io/hostname: n1, only: this, topology.kubernetes.io/zone: a}}
+spec: {}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n2, labels: {kubernetes.io/hostname: n2, topology.kubernetes.io/zone: a}}, spec: {unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n2, labels: {kubernetes.io/hostname: n2, topology.kubernetes.io/zone: a}}
+spec: {unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n3, labels: {kubernetes.io/hostname: n3, topology.kubernetes.io/zone: b}}, spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoSchedule}]}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: Unknown}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n3, labels: {kubernetes.io/hostname: n3, topology.kubernetes.io/zone: b}}
+spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoSchedule}]}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: Unknown}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n4, labels: {kubernetes.io/hostname: n4}}, spec: {taints: [{key: gpu, value: "true", effect: NoSchedule}]}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n4, labels: {kubernetes.io/hostname: n4}}
+spec: {taints: [{key: gpu, value: 'true', effect: NoSchedule}]}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: worker, namespace: zone}, spec: {minAvailable: 1, selector: {matchLabels: {app: worker}}}, status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 1, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: worker, namespace: zone}
+spec: {minAvailable: 1, selector: {matchLabels: {app: worker}}}
+status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 1, expectedPods: 3}

@@ -35,7 +35,11 @@ run:
     spec:
       containers: [{name: main, readinessProbe: {httpGet: {port: 31443}}}]
   crowded/kueue-controller-manager: {on: [n1, n1, n2], labels: *kueue, spec: *queue}
-  crowded/csi-s3-controller: {on: [n1, n2, n3, n1], labels: {app: csi-s3-controller}, deployment: {spec: {strategy: {type: Recreate}}}, spec: {containers: [{name: csi-provisioner, args: [--leader-election]}]}}
+  crowded/csi-s3-controller:
+    on: [n1, n2, n3, n1]
+    labels: {app: csi-s3-controller}
+    deployment: {spec: {strategy: {type: Recreate}}}
+    spec: {containers: [{name: csi-provisioner, args: [--leader-election]}]}
 
   careless/worker:
     on: [n1, n2]
@@ -239,11 +243,23 @@ cases:
     exit: 0
     assumed: [deployments]
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n1, labels: {kubernetes.io/hostname: n1, topology.kubernetes.io/zone: a}}, spec: {}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n1, labels: {kubernetes.io/hostname: n1, topology.kubernetes.io/zone: a}}
+spec: {}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n2, labels: {kubernetes.io/hostname: n2, topology.kubernetes.io/zone: b}}, spec: {}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n2, labels: {kubernetes.io/hostname: n2, topology.kubernetes.io/zone: b}}
+spec: {}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n3, labels: {kubernetes.io/hostname: n3, topology.kubernetes.io/zone: b}}, spec: {}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: n3, labels: {kubernetes.io/hostname: n3, topology.kubernetes.io/zone: b}}
+spec: {}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: worker, namespace: well}, spec: {selector: {app: worker}, ports: [{port: 443, targetPort: https}]}}
 ---
@@ -251,16 +267,40 @@ cases:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: webhook, namespace: well}, spec: {selector: {control-plane: controller-manager}, ports: [{port: 443, targetPort: webhook}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: well-kueue}, webhooks: [{name: v.kb.io, clientConfig: {service: {namespace: well, name: webhook}}, rules: [{operations: [CREATE], apiGroups: [batch], apiVersions: [v1], resources: [jobs]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: well-kueue}
+webhooks:
+  - name: v.kb.io
+    clientConfig: {service: {namespace: well, name: webhook}}
+    rules: [{operations: [CREATE], apiGroups: [batch], apiVersions: [v1], resources: [jobs]}]
 ---
 {apiVersion: v1, kind: Service, metadata: {name: webhook, namespace: single}, spec: {selector: {control-plane: controller-manager}, ports: [{port: 443, targetPort: webhook}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: single-kueue}, webhooks: [{name: v.kb.io, clientConfig: {service: {namespace: single, name: webhook}}, rules: [{operations: [CREATE], apiGroups: [batch], apiVersions: [v1], resources: [jobs]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: single-kueue}
+webhooks:
+  - name: v.kb.io
+    clientConfig: {service: {namespace: single, name: webhook}}
+    rules: [{operations: [CREATE], apiGroups: [batch], apiVersions: [v1], resources: [jobs]}]
 ---
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: worker.gpustack.ai, namespace: well}, spec: {holderIdentity: worker-1-1_6f1a, leaseDurationSeconds: 15}}
 ---
-{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: csi-nfs-node, namespace: well}, spec: {template: {metadata: {labels: {app: csi-nfs-node}}}}, status: {desiredNumberScheduled: 3, numberReady: 2}}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: csi-nfs-node, namespace: well}
+spec: {template: {metadata: {labels: {app: csi-nfs-node}}}}
+status: {desiredNumberScheduled: 3, numberReady: 2}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: worker, namespace: well}, spec: {minAvailable: 2, selector: {matchLabels: {app: worker}}}, status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: worker, namespace: well}
+spec: {minAvailable: 2, selector: {matchLabels: {app: worker}}}
+status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: kueue, namespace: well}, spec: {minAvailable: 2, selector: {matchLabels: {app: kueue-controller-manager}}}, status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: kueue, namespace: well}
+spec: {minAvailable: 2, selector: {matchLabels: {app: kueue-controller-manager}}}
+status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}

@@ -51,16 +51,48 @@ cases:
 ---
 {apiVersion: batch/v1, kind: Job, metadata: {name: kept, namespace: app}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main}]}}}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: kept-1, namespace: app, finalizers: [example.com/keep], ownerReferences: [{apiVersion: batch/v1, kind: Job, name: kept, uid: "", controller: true}]}, spec: {nodeName: n5, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kept-1
+  namespace: app
+  finalizers: [example.com/keep]
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: kept, uid: '', controller: true}]
+spec: {nodeName: n5, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: judge, namespace: guard}, spec: {selector: {app: judge}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: judge}, webhooks: [{name: judge.example.com, failurePolicy: Fail, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: judged}}, clientConfig: {service: {namespace: guard, name: judge}}, rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods/eviction]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: judge}
+webhooks:
+  - name: judge.example.com
+    failurePolicy: Fail
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: judged}}
+    clientConfig: {service: {namespace: guard, name: judge}}
+    rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods/eviction]}]
 ---
 {apiVersion: v1, kind: Service, metadata: {name: repairer, namespace: guard}, spec: {selector: {app: repairer}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: pods}, webhooks: [{name: pods.example.com, failurePolicy: Fail, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: held}}, clientConfig: {service: {namespace: guard, name: repairer}}, rules: [{operations: [UPDATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: pods}
+webhooks:
+  - name: pods.example.com
+    failurePolicy: Fail
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: held}}
+    clientConfig: {service: {namespace: guard, name: repairer}}
+    rules: [{operations: [UPDATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]
 ---
 {apiVersion: batch/v1, kind: Job, metadata: {name: train, namespace: held}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main}]}}}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: train-1, namespace: held, finalizers: [batch.kubernetes.io/job-tracking], ownerReferences: [{apiVersion: batch/v1, kind: Job, name: train, uid: "", controller: true}]}, spec: {nodeName: n3, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: train-1
+  namespace: held
+  finalizers: [batch.kubernetes.io/job-tracking]
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: train, uid: '', controller: true}]
+spec: {nodeName: n3, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

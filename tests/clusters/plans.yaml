@@ -48,7 +48,10 @@ cases:
     verdict: unsafe
     outcome: finishes
     exit: 1
-    document: {/ways/0/before: [], /ways/0/steps: ["accept this, and drain"], /noWayOut: ["gpu: another replica does not fit on any other node (n2, n3: node(s) didn't match Pod's node affinity/selector)"]}
+    document:
+      /ways/0/before: []
+      /ways/0/steps: ['accept this, and drain']
+      /noWayOut: ['gpu: another replica does not fit on any other node (n2, n3: node(s) didn''t match Pod''s node affinity/selector)']
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

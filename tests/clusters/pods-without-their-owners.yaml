@@ -40,7 +40,12 @@ status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: web-a1-old, namespace: app, labels: {app: web, pod-template-hash: a1}, deletionTimestamp: "2026-01-01T00:00:00Z", ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-a1, uid: "", controller: true}]}
+metadata:
+  name: web-a1-old
+  namespace: app
+  labels: {app: web, pod-template-hash: a1}
+  deletionTimestamp: '2026-01-01T00:00:00Z'
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-a1, uid: '', controller: true}]
 spec: {nodeName: n5, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "False"}]}
 ---

@@ -23,18 +23,49 @@ cases:
   the replacement is scheduled when its victim has stopped, even if a finalizer remains:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-pending], document: {/evictions/0/replacement/outcome: lands}}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: heir, labels: {kubernetes.io/hostname: heir, for: heir}}, status: {allocatable: {cpu: "1", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: heir, labels: {kubernetes.io/hostname: heir, for: heir}}
+status: {allocatable: {cpu: '1', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: polite, labels: {kubernetes.io/hostname: polite, for: polite}}, status: {allocatable: {cpu: "1", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: polite, labels: {kubernetes.io/hostname: polite, for: polite}}
+status: {allocatable: {cpu: '1', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: strong, labels: {kubernetes.io/hostname: strong, for: strong}}, status: {allocatable: {cpu: "1", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: strong, labels: {kubernetes.io/hostname: strong, for: strong}}
+status: {allocatable: {cpu: '1', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: patient, labels: {kubernetes.io/hostname: patient, for: patient}}, status: {allocatable: {cpu: "1", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: Unknown}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: patient, labels: {kubernetes.io/hostname: patient, for: patient}}
+status: {allocatable: {cpu: '1', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: Unknown}]}
 ---
-{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent, namespace: sys}, spec: {selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: agent, namespace: sys}
+spec: {selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main}]}}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: agent-1, namespace: sys, labels: {app: agent}, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: agent, uid: "", controller: true}]}, spec: {nodeName: n1, containers: [{name: main, resources: {requests: {cpu: "8"}}}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: agent-1
+  namespace: sys
+  labels: {app: agent}
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: agent, uid: '', controller: true}]
+spec: {nodeName: n1, containers: [{name: main, resources: {requests: {cpu: '8'}}}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: none, namespace: guarded}, spec: {selector: {app: none}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: none}, webhooks: [{name: none.example.com, failurePolicy: Fail, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: guarded}}, clientConfig: {service: {namespace: guarded, name: none}}, rules: [{operations: [DELETE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: none}
+webhooks:
+  - name: none.example.com
+    failurePolicy: Fail
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: guarded}}
+    clientConfig: {service: {namespace: guarded, name: none}}
+    rules: [{operations: [DELETE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]

@@ -1,6 +1,40 @@
 # The operator does the failover, and its only pod is on the node of the primary. The database takes no writes until the operator has been replaced, about 6 minutes later. Run two operator pods.
 # https://github.com/cloudnative-pg/cloudnative-pg/issues/2513
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+namespaces: [shop]
+run:
+  cnpg-system/cnpg-controller-manager:
+    on: [n1]
+    selector: {app.kubernetes.io/name: cloudnative-pg}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: manager
+      image: 'registry.example/cloudnative-pg/cloudnative-pg:1.28.0'
+      ports: [{name: main, containerPort: 9443}]
+      readinessProbe: {tcpSocket: {port: 9443}}
+      args: [controller, --leader-elect]
+    startup: 10
+claims:
+  shop/pg-1:
+    capacity: {storage: 8Gi}
+    accessModes: [ReadWriteOnce]
+    storageClassName: local-path
+    local: {path: /var/lib/storage/shop-pg-1}
+    nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n1]}]}]}}
+  shop/pg-2:
+    capacity: {storage: 8Gi}
+    accessModes: [ReadWriteOnce]
+    storageClassName: local-path
+    local: {path: /var/lib/storage/shop-pg-2}
+    nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n2]}]}]}}
+  shop/pg-3:
+    capacity: {storage: 8Gi}
+    accessModes: [ReadWriteOnce]
+    storageClassName: local-path
+    local: {path: /var/lib/storage/shop-pg-3}
+    nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n3]}]}]}}
 cases:
   primary dies with its operator:
     ask: [node-failure, n1]
@@ -9,78 +43,152 @@ cases:
     findings: [{dependency-outage: at-risk}, {failure-outage: at-risk}, {service-unserved: at-risk}, {webhook-unserved: at-risk}]
     shows: [primary, failover]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: local-path}
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: false
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: pg-1
+  namespace: shop
+  labels: {cnpg.io/cluster: pg, cnpg.io/instanceName: pg-1, cnpg.io/instanceRole: primary, role: primary, cnpg.io/podRole: instance}
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec:
+  containers:
+    - name: postgres
+      image: 'registry.example/postgres:1.0'
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+      ports: [{name: main, containerPort: 5432}]
+      readinessProbe: {tcpSocket: {port: 5432}}
+      volumeMounts: [{name: data, mountPath: /data}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: pg-1}}]
+  terminationGracePeriodSeconds: 1800
+  nodeName: n1
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:20Z'}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: pg-2
+  namespace: shop
+  labels: {cnpg.io/cluster: pg, cnpg.io/instanceName: pg-2, cnpg.io/instanceRole: replica, role: replica, cnpg.io/podRole: instance}
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec:
+  containers:
+    - name: postgres
+      image: 'registry.example/postgres:1.0'
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+      ports: [{name: main, containerPort: 5432}]
+      readinessProbe: {tcpSocket: {port: 5432}}
+      volumeMounts: [{name: data, mountPath: /data}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: pg-2}}]
+  terminationGracePeriodSeconds: 1800
+  nodeName: n2
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:20Z'}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: pg-3
+  namespace: shop
+  labels: {cnpg.io/cluster: pg, cnpg.io/instanceName: pg-3, cnpg.io/instanceRole: replica, role: replica, cnpg.io/podRole: instance}
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec:
+  containers:
+    - name: postgres
+      image: 'registry.example/postgres:1.0'
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+      ports: [{name: main, containerPort: 5432}]
+      readinessProbe: {tcpSocket: {port: 5432}}
+      volumeMounts: [{name: data, mountPath: /data}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: pg-3}}]
+  terminationGracePeriodSeconds: 1800
+  nodeName: n3
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:20Z'}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+apiVersion: v1
+kind: Service
+metadata:
+  name: pg-rw
+  namespace: shop
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec: {selector: {cnpg.io/cluster: pg, cnpg.io/instanceRole: primary}, ports: [{name: main, port: 5432, targetPort: 5432}]}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: pg-ro
+  namespace: shop
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec: {selector: {cnpg.io/cluster: pg, cnpg.io/instanceRole: replica}, ports: [{name: main, port: 5432, targetPort: 5432}]}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: pg-r
+  namespace: shop
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec: {selector: {cnpg.io/cluster: pg, cnpg.io/podRole: instance}, ports: [{name: main, port: 5432, targetPort: 5432}]}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: pg-primary
+  namespace: shop
+  generation: 1
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec: {selector: {matchLabels: {cnpg.io/cluster: pg, cnpg.io/instanceRole: primary}}, minAvailable: 1}
+status: {observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: pg
+  namespace: shop
+  generation: 1
+  ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: pg, controller: true}]
+spec: {selector: {matchLabels: {cnpg.io/cluster: pg, cnpg.io/instanceRole: replica}}, minAvailable: 1}
+status: {observedGeneration: 1, expectedPods: 2, currentHealthy: 2, desiredHealthy: 1, disruptionsAllowed: 1}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "local-path", "uid": "dc71139f-ec8f-4b49-9d81-9c629b23eee2"}, "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": false, "reclaimPolicy": "Delete"}
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: db9c8771.cnpg.io, namespace: cnpg-system}
+spec:
+  holderIdentity: cnpg-controller-manager-1-0_3baab60b-e67d-463a-b621-f4ee83ae19c3
+  leaseDurationSeconds: 15
+  acquireTime: '2026-12-01T08:00:08.000000Z'
+  renewTime: '2026-12-20T10:00:00.000000Z'
+  leaseTransitions: 1
 ---
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-9c74adf0-85a7-48d8-9eee-2ecc49bfc30d", "uid": "492f6ac9-c983-42e7-a799-15eedc6ce65f", "annotations": {"pv.kubernetes.io/provisioned-by": "rancher.io/local-path"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "pg-1", "uid": "9c74adf0-85a7-48d8-9eee-2ecc49bfc30d"}, "local": {"path": "/var/lib/storage/pvc-9c74adf0-85a7-48d8-9eee-2ecc49bfc30d"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]}]}}}, "status": {"phase": "Bound"}}
+apiVersion: v1
+kind: Service
+metadata: {name: cnpg-webhook-service, namespace: cnpg-system}
+spec: {selector: {app.kubernetes.io/name: cloudnative-pg}, ports: [{name: main, port: 9443, targetPort: 9443}]}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "7f78e5b4-2d01-47b7-8157-b228d602b7ba", "labels": {"kubernetes.io/metadata.name": "shop"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "shop", "uid": "d7a30cdb-51de-4685-b243-fd7459c0715b"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "pg-1", "namespace": "shop", "uid": "9c74adf0-85a7-48d8-9eee-2ecc49bfc30d", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "volumeName": "pvc-9c74adf0-85a7-48d8-9eee-2ecc49bfc30d", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pg-1", "namespace": "shop", "uid": "39c28913-05a5-43f0-8175-cb5790f3450a", "labels": {"cnpg.io/cluster": "pg", "cnpg.io/instanceName": "pg-1", "cnpg.io/instanceRole": "primary", "role": "primary", "cnpg.io/podRole": "instance"}, "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "postgres", "image": "registry.example/postgres:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "pg-1"}}], "terminationGracePeriodSeconds": 1800, "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "postgres", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-45f47b7f-6a6c-4772-9a12-5bff1726aa1b", "uid": "f03ccae4-bcff-4a63-94a7-5af0ea8922b5", "annotations": {"pv.kubernetes.io/provisioned-by": "rancher.io/local-path"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "pg-2", "uid": "45f47b7f-6a6c-4772-9a12-5bff1726aa1b"}, "local": {"path": "/var/lib/storage/pvc-45f47b7f-6a6c-4772-9a12-5bff1726aa1b"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n2"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "pg-2", "namespace": "shop", "uid": "45f47b7f-6a6c-4772-9a12-5bff1726aa1b", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "volumeName": "pvc-45f47b7f-6a6c-4772-9a12-5bff1726aa1b", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pg-2", "namespace": "shop", "uid": "5e3358d6-7020-44cb-a40a-b743f3bf0e9e", "labels": {"cnpg.io/cluster": "pg", "cnpg.io/instanceName": "pg-2", "cnpg.io/instanceRole": "replica", "role": "replica", "cnpg.io/podRole": "instance"}, "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "postgres", "image": "registry.example/postgres:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "pg-2"}}], "terminationGracePeriodSeconds": 1800, "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "postgres", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-09c2d6fb-5a0c-4e42-8df0-aa3b3bc515b5", "uid": "bae76095-4c41-4b1c-8ec6-4dc00b301b14", "annotations": {"pv.kubernetes.io/provisioned-by": "rancher.io/local-path"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "pg-3", "uid": "09c2d6fb-5a0c-4e42-8df0-aa3b3bc515b5"}, "local": {"path": "/var/lib/storage/pvc-09c2d6fb-5a0c-4e42-8df0-aa3b3bc515b5"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n3"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "pg-3", "namespace": "shop", "uid": "09c2d6fb-5a0c-4e42-8df0-aa3b3bc515b5", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "volumeName": "pvc-09c2d6fb-5a0c-4e42-8df0-aa3b3bc515b5", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pg-3", "namespace": "shop", "uid": "e7c4cec2-3d71-42f2-ad88-adef828624a6", "labels": {"cnpg.io/cluster": "pg", "cnpg.io/instanceName": "pg-3", "cnpg.io/instanceRole": "replica", "role": "replica", "cnpg.io/podRole": "instance"}, "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "postgres", "image": "registry.example/postgres:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "pg-3"}}], "terminationGracePeriodSeconds": 1800, "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "postgres", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "pg-rw", "namespace": "shop", "uid": "cb7d6c23-7170-4cb8-a90e-6eccc2263126", "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.14", "selector": {"cnpg.io/cluster": "pg", "cnpg.io/instanceRole": "primary"}, "ports": [{"name": "main", "port": 5432, "targetPort": 5432, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "pg-rw-pzrxm", "namespace": "shop", "uid": "f9cc5bc0-bb60-4504-a6b6-0cf02eb1d2cc", "labels": {"kubernetes.io/service-name": "pg-rw", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "pg-rw", "uid": "cb7d6c23-7170-4cb8-a90e-6eccc2263126", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 5432, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "pg-1", "uid": "39c28913-05a5-43f0-8175-cb5790f3450a"}}]}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "pg-ro", "namespace": "shop", "uid": "3a548d5c-5fa0-4747-bd9a-7d5c1ba30581", "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.15", "selector": {"cnpg.io/cluster": "pg", "cnpg.io/instanceRole": "replica"}, "ports": [{"name": "main", "port": 5432, "targetPort": 5432, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "pg-ro-48hms", "namespace": "shop", "uid": "9757101d-b782-4479-881c-ab97c951babb", "labels": {"kubernetes.io/service-name": "pg-ro", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "pg-ro", "uid": "3a548d5c-5fa0-4747-bd9a-7d5c1ba30581", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 5432, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "pg-2", "uid": "5e3358d6-7020-44cb-a40a-b743f3bf0e9e"}}, {"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "pg-3", "uid": "e7c4cec2-3d71-42f2-ad88-adef828624a6"}}]}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "pg-r", "namespace": "shop", "uid": "1f1eda37-c476-47d4-8dda-87ac44fa40c5", "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.16", "selector": {"cnpg.io/cluster": "pg", "cnpg.io/podRole": "instance"}, "ports": [{"name": "main", "port": 5432, "targetPort": 5432, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "pg-r-4fv4t", "namespace": "shop", "uid": "62e5fff6-595a-494e-afe1-350e0ce9d691", "labels": {"kubernetes.io/service-name": "pg-r", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "pg-r", "uid": "1f1eda37-c476-47d4-8dda-87ac44fa40c5", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 5432, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "pg-1", "uid": "39c28913-05a5-43f0-8175-cb5790f3450a"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "pg-2", "uid": "5e3358d6-7020-44cb-a40a-b743f3bf0e9e"}}, {"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "pg-3", "uid": "e7c4cec2-3d71-42f2-ad88-adef828624a6"}}]}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "pg-primary", "namespace": "shop", "uid": "36679def-f3f4-49e5-98e2-e157c53d876a", "generation": 1, "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"selector": {"matchLabels": {"cnpg.io/cluster": "pg", "cnpg.io/instanceRole": "primary"}}, "minAvailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 1, "currentHealthy": 1, "desiredHealthy": 1, "disruptionsAllowed": 0, "conditions": [{"type": "DisruptionAllowed", "status": "False", "reason": "InsufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "pg", "namespace": "shop", "uid": "192765b9-22c2-4b59-89bc-ebbcbaa3d062", "generation": 1, "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "a2f0a331-817b-4d49-9a76-04e42e07183d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"selector": {"matchLabels": {"cnpg.io/cluster": "pg", "cnpg.io/instanceRole": "replica"}}, "minAvailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 2, "currentHealthy": 2, "desiredHealthy": 1, "disruptionsAllowed": 1, "conditions": [{"type": "DisruptionAllowed", "status": "True", "reason": "SufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "cnpg-system", "uid": "14f2ec79-9c6e-4298-bd57-d9346fca1b29", "labels": {"kubernetes.io/metadata.name": "cnpg-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "cnpg-system", "uid": "585fcbe4-a6c2-4416-bc33-ec4356cb0b4e"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "cnpg-controller-manager", "namespace": "cnpg-system", "uid": "5bf946c4-a56b-4d79-8ccf-573cb28cdf22", "generation": 1, "labels": {"app.kubernetes.io/name": "cloudnative-pg"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "cloudnative-pg"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "cloudnative-pg"}}, "spec": {"containers": [{"name": "manager", "image": "registry.example/cloudnative-pg/cloudnative-pg:1.28.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9443, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9443}}, "args": ["controller", "--leader-elect"]}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "cnpg-controller-manager-5xhmln54dp", "namespace": "cnpg-system", "uid": "cbec7d26-5300-40cb-b19a-7ef9b84a0e2f", "generation": 1, "labels": {"app.kubernetes.io/name": "cloudnative-pg", "pod-template-hash": "5xhmln54dp"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "cnpg-controller-manager", "uid": "5bf946c4-a56b-4d79-8ccf-573cb28cdf22", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "cloudnative-pg", "pod-template-hash": "5xhmln54dp"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "cloudnative-pg", "pod-template-hash": "5xhmln54dp"}}, "spec": {"containers": [{"name": "manager", "image": "registry.example/cloudnative-pg/cloudnative-pg:1.28.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9443, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9443}}, "args": ["controller", "--leader-elect"]}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cnpg-controller-manager-5xhmln54dp-vvkrn", "namespace": "cnpg-system", "uid": "413cffd6-fb47-4e2a-93bf-35bbb7a8bb90", "labels": {"app.kubernetes.io/name": "cloudnative-pg", "pod-template-hash": "5xhmln54dp"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "cnpg-controller-manager-5xhmln54dp", "uid": "cbec7d26-5300-40cb-b19a-7ef9b84a0e2f", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "manager", "image": "registry.example/cloudnative-pg/cloudnative-pg:1.28.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9443, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9443}}, "args": ["controller", "--leader-elect"]}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.17", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "db9c8771.cnpg.io", "namespace": "cnpg-system", "uid": "92e01aea-63dc-4b3c-b4cc-f8dba3eaaaa7"}, "spec": {"holderIdentity": "cnpg-controller-manager-5xhmln54dp-vvkrn_3baab60b-e67d-463a-b621-f4ee83ae19c3", "leaseDurationSeconds": 15, "acquireTime": "2026-12-01T08:00:08.000000Z", "renewTime": "2026-12-20T10:00:00.000000Z", "leaseTransitions": 1}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "cnpg-webhook-service", "namespace": "cnpg-system", "uid": "94890024-55b3-4f2e-8e08-5ce128a07a3c"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.18", "selector": {"app.kubernetes.io/name": "cloudnative-pg"}, "ports": [{"name": "main", "port": 9443, "targetPort": 9443, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "cnpg-webhook-service-rt8hv", "namespace": "cnpg-system", "uid": "0bae9a5f-2ca7-4e8c-864d-d196c6b00622", "labels": {"kubernetes.io/service-name": "cnpg-webhook-service", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "cnpg-webhook-service", "uid": "94890024-55b3-4f2e-8e08-5ce128a07a3c", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 9443, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.17"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "cnpg-system", "name": "cnpg-controller-manager-5xhmln54dp-vvkrn", "uid": "413cffd6-fb47-4e2a-93bf-35bbb7a8bb90"}}]}
----
-{"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": "vcluster.cnpg.io", "uid": "71662934-e156-4e0c-8a20-55020917cad9"}, "webhooks": [{"name": "vcluster.cnpg.io", "admissionReviewVersions": ["v1"], "sideEffects": "None", "failurePolicy": "Fail", "clientConfig": {"service": {"namespace": "cnpg-system", "name": "cnpg-webhook-service", "port": 9443}}, "rules": [{"apiGroups": ["postgresql.cnpg.io"], "apiVersions": ["v1"], "operations": ["CREATE", "UPDATE"], "resources": ["clusters"], "scope": "*"}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: vcluster.cnpg.io}
+webhooks:
+  - name: vcluster.cnpg.io
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Fail
+    clientConfig: {service: {namespace: cnpg-system, name: cnpg-webhook-service, port: 9443}}
+    rules: [{apiGroups: [postgresql.cnpg.io], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [clusters], scope: '*'}]

@@ -26,7 +26,10 @@ cases:
 ---
 {apiVersion: longhorn.io/v1beta2, kind: Replica, metadata: {name: lowered-1, namespace: longhorn-system}, spec: {volumeName: lowered, nodeID: n1, healthyAt: "2026-01-01T00:00:00Z"}}
 ---
-{apiVersion: longhorn.io/v1beta2, kind: Replica, metadata: {name: lowered-2, namespace: longhorn-system}, spec: {volumeName: lowered, nodeID: n2, healthyAt: "2026-01-01T00:00:00Z", failedAt: "2026-01-02T00:00:00Z"}}
+apiVersion: longhorn.io/v1beta2
+kind: Replica
+metadata: {name: lowered-2, namespace: longhorn-system}
+spec: {volumeName: lowered, nodeID: n2, healthyAt: '2026-01-01T00:00:00Z', failedAt: '2026-01-02T00:00:00Z'}
 ---
 {apiVersion: longhorn.io/v1beta2, kind: Replica, metadata: {name: raised-1, namespace: longhorn-system}, spec: {volumeName: raised, nodeID: n2, healthyAt: "2026-01-01T00:00:00Z"}}
 ---

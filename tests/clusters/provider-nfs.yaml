@@ -2,8 +2,8 @@
 nodes: [n1, n2, n3, n4, n5]
 nodeFields: {n3: {address: 10.1.0.3}}
 run:
-  storage/nfs: {on: [n1], timed: true, service: {ports: [{port: 2049}]}}
-  storage/outer: {on: [n2], timed: true}
+  storage/nfs: {on: [n1], startup: 20, service: {ports: [{port: 2049}]}}
+  storage/outer: {on: [n2], startup: 20}
   app/gpustack-server: {on: [n4], kind: StatefulSet, mounts: [data], spec: {containers: [{name: gpustack-server}]}}
   app/cms: {on: [n4], mounts: [uploads]}
   ai/llm: {on: [n4], mounts: [models]}

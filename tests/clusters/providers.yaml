@@ -26,6 +26,10 @@ cases:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: nfs, namespace: storage}, spec: {selector: {app: nfs}, ports: [{port: 2049}]}}
 ---
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files, namespace: site, annotations: {pv.kubernetes.io/bind-completed: "yes"}}, spec: {volumeName: files, accessModes: [ReadWriteMany]}, status: {phase: Bound}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: files, namespace: site, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+spec: {volumeName: files, accessModes: [ReadWriteMany]}
+status: {phase: Bound}
 ---
 {apiVersion: v1, kind: PersistentVolume, metadata: {name: files}, spec: {nfs: {server: nfs.storage.svc.cluster.local}, accessModes: [ReadWriteMany], claimRef: {namespace: site, name: files}}}

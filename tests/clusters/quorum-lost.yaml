@@ -78,88 +78,411 @@ cases:
     exit: 0
     absent: [quorum-lost]
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: etcd, namespace: app}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {app: etcd}}, template: {metadata: {labels: {app: etcd}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: etcd, namespace: app}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: etcd}}
+  template: {metadata: {labels: {app: etcd}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: etcd-0, namespace: app, labels: {app: etcd}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: etcd, uid: "", controller: true}]}, spec: {nodeName: two, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-0
+  namespace: app
+  labels: {app: etcd}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: etcd, uid: '', controller: true}]
+spec: {nodeName: two, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: etcd-1, namespace: app, labels: {app: etcd}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: etcd, uid: "", controller: true}]}, spec: {nodeName: two, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-1
+  namespace: app
+  labels: {app: etcd}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: etcd, uid: '', controller: true}]
+spec: {nodeName: two, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: etcd-2, namespace: app, labels: {app: etcd}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: etcd, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-2
+  namespace: app
+  labels: {app: etcd}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: etcd, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: zk, namespace: app}, spec: {replicas: 5, podManagementPolicy: Parallel, selector: {matchLabels: {app: zk}}, template: {metadata: {labels: {app: zk}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: zk, namespace: app}
+spec:
+  replicas: 5
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: zk}}
+  template: {metadata: {labels: {app: zk}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: zk-0, namespace: app, labels: {app: zk}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: "", controller: true}]}, spec: {nodeName: five, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: zk-0
+  namespace: app
+  labels: {app: zk}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: '', controller: true}]
+spec: {nodeName: five, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: zk-1, namespace: app, labels: {app: zk}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: "", controller: true}]}, spec: {nodeName: five, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: zk-1
+  namespace: app
+  labels: {app: zk}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: '', controller: true}]
+spec: {nodeName: five, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: zk-2, namespace: app, labels: {app: zk}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: zk-2
+  namespace: app
+  labels: {app: zk}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: zk-3, namespace: app, labels: {app: zk}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: zk-3
+  namespace: app
+  labels: {app: zk}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: zk-4, namespace: app, labels: {app: zk}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: "", controller: true}]}, spec: {nodeName: spare-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: zk-4
+  namespace: app
+  labels: {app: zk}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: zk, uid: '', controller: true}]
+spec: {nodeName: spare-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: keeper, namespace: app}, spec: {replicas: 4, podManagementPolicy: Parallel, selector: {matchLabels: {app: keeper}}, template: {metadata: {labels: {app: keeper}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: keeper, namespace: app}
+spec:
+  replicas: 4
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: keeper}}
+  template: {metadata: {labels: {app: keeper}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: keeper-0, namespace: app, labels: {app: keeper}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: "", controller: true}]}, spec: {nodeName: loose, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: keeper-0
+  namespace: app
+  labels: {app: keeper}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: '', controller: true}]
+spec: {nodeName: loose, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: keeper-1, namespace: app, labels: {app: keeper}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: "", controller: true}]}, spec: {nodeName: loose, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: keeper-1
+  namespace: app
+  labels: {app: keeper}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: '', controller: true}]
+spec: {nodeName: loose, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: keeper-2, namespace: app, labels: {app: keeper}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: keeper-2
+  namespace: app
+  labels: {app: keeper}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: keeper-3, namespace: app, labels: {app: keeper}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: "", controller: true}]}, spec: {nodeName: spare-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: keeper-3
+  namespace: app
+  labels: {app: keeper}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: keeper, uid: '', controller: true}]
+spec: {nodeName: spare-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: keeper, namespace: app}, spec: {maxUnavailable: 2, selector: {matchLabels: {app: keeper}}}, status: {currentHealthy: 4, desiredHealthy: 2, expectedPods: 4, disruptionsAllowed: 2}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: keeper, namespace: app}
+spec: {maxUnavailable: 2, selector: {matchLabels: {app: keeper}}}
+status: {currentHealthy: 4, desiredHealthy: 2, expectedPods: 4, disruptionsAllowed: 2}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: raft, namespace: app}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {app: raft}}, template: {metadata: {labels: {app: raft}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: raft, namespace: app}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: raft}}
+  template: {metadata: {labels: {app: raft}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: raft-0, namespace: app, labels: {app: raft}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: raft, uid: "", controller: true}]}, spec: {nodeName: short, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: raft-0
+  namespace: app
+  labels: {app: raft}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: raft, uid: '', controller: true}]
+spec: {nodeName: short, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: raft-1, namespace: app, labels: {app: raft}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: raft, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: raft-1
+  namespace: app
+  labels: {app: raft}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: raft, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: raft-2, namespace: app, labels: {app: raft}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: raft, uid: "", controller: true}]}, spec: {nodeName: spare-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "False"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: raft-2
+  namespace: app
+  labels: {app: raft}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: raft, uid: '', controller: true}]
+spec: {nodeName: spare-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'False'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: bus, namespace: app}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {app: bus}}, template: {metadata: {labels: {app: bus}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: bus, namespace: app}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: bus}}
+  template: {metadata: {labels: {app: bus}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: bus-0, namespace: app, labels: {app: bus}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: bus, uid: "", controller: true}]}, spec: {nodeName: paced, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: bus-0
+  namespace: app
+  labels: {app: bus}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: bus, uid: '', controller: true}]
+spec: {nodeName: paced, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: bus-1, namespace: app, labels: {app: bus}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: bus, uid: "", controller: true}]}, spec: {nodeName: paced, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: bus-1
+  namespace: app
+  labels: {app: bus}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: bus, uid: '', controller: true}]
+spec: {nodeName: paced, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: bus-2, namespace: app, labels: {app: bus}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: bus, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: bus-2
+  namespace: app
+  labels: {app: bus}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: bus, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: bus, namespace: app}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: bus}}}, status: {currentHealthy: 3, desiredHealthy: 2, expectedPods: 3, disruptionsAllowed: 1}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: bus, namespace: app}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: bus}}}
+status: {currentHealthy: 3, desiredHealthy: 2, expectedPods: 3, disruptionsAllowed: 1}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: nats, namespace: app}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {app: nats}}, template: {metadata: {labels: {app: nats}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: nats, namespace: app}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: nats}}
+  template: {metadata: {labels: {app: nats}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: nats-0, namespace: app, labels: {app: nats}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: nats, uid: "", controller: true}]}, spec: {nodeName: first, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: nats-0
+  namespace: app
+  labels: {app: nats}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: nats, uid: '', controller: true}]
+spec: {nodeName: first, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: nats-1, namespace: app, labels: {app: nats}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: nats, uid: "", controller: true}]}, spec: {nodeName: second, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: nats-1
+  namespace: app
+  labels: {app: nats}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: nats, uid: '', controller: true}]
+spec: {nodeName: second, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: nats-2, namespace: app, labels: {app: nats}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: nats, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: nats-2
+  namespace: app
+  labels: {app: nats}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: nats, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: consul, namespace: app}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {app: consul}}, template: {metadata: {labels: {app: consul}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: consul, namespace: app}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: consul}}
+  template: {metadata: {labels: {app: consul}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: consul-0, namespace: app, labels: {app: consul}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: consul, uid: "", controller: true}]}, spec: {nodeName: all, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: consul-0
+  namespace: app
+  labels: {app: consul}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: consul, uid: '', controller: true}]
+spec: {nodeName: all, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: consul-1, namespace: app, labels: {app: consul}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: consul, uid: "", controller: true}]}, spec: {nodeName: all, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: consul-1
+  namespace: app
+  labels: {app: consul}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: consul, uid: '', controller: true}]
+spec: {nodeName: all, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: consul-2, namespace: app, labels: {app: consul}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: consul, uid: "", controller: true}]}, spec: {nodeName: all, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: consul-2
+  namespace: app
+  labels: {app: consul}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: consul, uid: '', controller: true}]
+spec: {nodeName: all, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: mongo, namespace: app}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {app: mongo}}, template: {metadata: {labels: {app: mongo}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: mongo, namespace: app}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: mongo}}
+  template: {metadata: {labels: {app: mongo}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: mongo-0, namespace: app, labels: {app: mongo}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: mongo, uid: "", controller: true}]}, spec: {nodeName: shared, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: mongo-0
+  namespace: app
+  labels: {app: mongo}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: mongo, uid: '', controller: true}]
+spec: {nodeName: shared, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: mongo-1, namespace: app, labels: {app: mongo}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: mongo, uid: "", controller: true}]}, spec: {nodeName: shared, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: mongo-1
+  namespace: app
+  labels: {app: mongo}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: mongo, uid: '', controller: true}]
+spec: {nodeName: shared, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: mongo-2, namespace: app, labels: {app: mongo}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: mongo, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: mongo-2
+  namespace: app
+  labels: {app: mongo}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: mongo, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: mongo-shell, namespace: app, labels: {app: mongo}}, spec: {nodeName: spare-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: mongo-shell, namespace: app, labels: {app: mongo}}
+spec: {nodeName: spare-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: broken, namespace: app}, spec: {replicas: 4, podManagementPolicy: Parallel, selector: {matchLabels: {app: broken}}, template: {metadata: {labels: {app: broken}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: broken, namespace: app}
+spec:
+  replicas: 4
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: broken}}
+  template: {metadata: {labels: {app: broken}}, spec: {containers: [{name: main}]}}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: broken-0, namespace: app, labels: {app: broken}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: "", controller: true}]}, spec: {nodeName: lost, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: broken-0
+  namespace: app
+  labels: {app: broken}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: '', controller: true}]
+spec: {nodeName: lost, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: broken-1, namespace: app, labels: {app: broken}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: "", controller: true}]}, spec: {nodeName: spare-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: broken-1
+  namespace: app
+  labels: {app: broken}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: '', controller: true}]
+spec: {nodeName: spare-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: broken-2, namespace: app, labels: {app: broken}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: "", controller: true}]}, spec: {nodeName: spare-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "False"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: broken-2
+  namespace: app
+  labels: {app: broken}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: '', controller: true}]
+spec: {nodeName: spare-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'False'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: broken-3, namespace: app, labels: {app: broken}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: "", controller: true}]}, spec: {nodeName: spare-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "False"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: broken-3
+  namespace: app
+  labels: {app: broken}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: broken, uid: '', controller: true}]
+spec: {nodeName: spare-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'False'}]}

@@ -17,24 +17,50 @@ metadata: {name: db, namespace: app}
 spec:
   replicas: 3
   selector: {matchLabels: {app: db}}
-  template: {metadata: {labels: {app: db}}, spec: {containers: [{name: main}], volumes: [{name: data, emptyDir: {}}], affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]}}}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers: [{name: main}]
+      volumes: [{name: data, emptyDir: {}}]
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: db-0, namespace: app, labels: {app: db}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: "", controller: true}]}
-spec: {nodeName: n1, containers: [{name: main}], volumes: [{name: data, emptyDir: {}}], affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]}}}
+spec:
+  nodeName: n1
+  containers: [{name: main}]
+  volumes: [{name: data, emptyDir: {}}]
+  affinity:
+    podAntiAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: db-1, namespace: app, labels: {app: db}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: "", controller: true}]}
-spec: {nodeName: n2, containers: [{name: main}], volumes: [{name: data, emptyDir: {}}], affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]}}}
+spec:
+  nodeName: n2
+  containers: [{name: main}]
+  volumes: [{name: data, emptyDir: {}}]
+  affinity:
+    podAntiAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: db-2, namespace: app, labels: {app: db}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: "", controller: true}]}
-spec: {nodeName: n3, containers: [{name: main}], volumes: [{name: data, emptyDir: {}}], affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]}}}
+spec:
+  nodeName: n3
+  containers: [{name: main}]
+  volumes: [{name: data, emptyDir: {}}]
+  affinity:
+    podAntiAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: policy/v1

@@ -30,6 +30,14 @@ cases:
     exit: 0
     absent: [replica-never-ready]
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: app}, spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}, status: {currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, disruptionsAllowed: 1}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: app}
+spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}
+status: {currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, disruptionsAllowed: 1}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: shop, namespace: app}, spec: {minAvailable: 1, selector: {matchLabels: {app: shop}}}, status: {currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, disruptionsAllowed: 1}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: shop, namespace: app}
+spec: {minAvailable: 1, selector: {matchLabels: {app: shop}}}
+status: {currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, disruptionsAllowed: 1}

@@ -48,7 +48,13 @@ cases:
   unread LimitRanges are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [LimitRange], assumed: [limitranges]}
   unread admission policies are stated as an assumption:
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding], assumed: [validatingadmissionpolicies]}
+    ask: [told]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [{single-replica: at-risk}]
+    without: [ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding]
+    assumed: [validatingadmissionpolicies]
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: account}}
 ---

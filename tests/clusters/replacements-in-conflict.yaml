@@ -8,8 +8,28 @@ run:
   early/a: {on: [d3], spec: {nodeSelector: {is: t3}, affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: is, labelSelector: {matchLabels: {app: b}}}]}}}}
   early/b: {on: [d3], spec: {nodeSelector: {is: t3}}}
   counts/a: {on: [d4], labels: {tier: x}, spec: {nodeSelector: {is: t4}}}
-  counts/b: {on: [d4], labels: {tier: x}, spec: {nodeSelector: {is: t4}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: is, nodeAffinityPolicy: Ignore, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {tier: x}}}]}}
-  counted/a: {on: [d5], labels: {tier: x}, spec: {nodeSelector: {is: t5}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: is, nodeAffinityPolicy: Ignore, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {tier: x}}}]}}
+  counts/b:
+    on: [d4]
+    labels: {tier: x}
+    spec:
+      nodeSelector: {is: t4}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: is
+          nodeAffinityPolicy: Ignore
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {tier: x}}
+  counted/a:
+    on: [d5]
+    labels: {tier: x}
+    spec:
+      nodeSelector: {is: t5}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: is
+          nodeAffinityPolicy: Ignore
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector: {matchLabels: {tier: x}}
   counted/b: {on: [d5], labels: {tier: x}, spec: {nodeSelector: {is: t5}}}
   near/a: {on: [d6], spec: {nodeSelector: {six: "6"}}}
   near/b: {on: [d6], spec: {nodeSelector: {is: t6}, affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: is, labelSelector: {matchLabels: {app: a}}}]}}}}
@@ -18,11 +38,29 @@ run:
   taken/a: {on: [d8], spec: {nodeSelector: {eight: "8"}, containers: [{name: main, ports: [{containerPort: 81, hostPort: 81}]}]}}
   taken/b: {on: [d8], spec: {nodeSelector: {is: t8}, containers: [{name: main, ports: [{containerPort: 81, hostPort: 81}]}]}}
   fill/a: {on: [d9], labels: {tier: x}, spec: {nodeSelector: {in: nine}}}
-  fill/b: {on: [d9], labels: {tier: x}, spec: {nodeSelector: {is: v9}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: nine, whenUnsatisfiable: DoNotSchedule, nodeAffinityPolicy: Ignore, labelSelector: {matchLabels: {tier: x}}}]}}
+  fill/b:
+    on: [d9]
+    labels: {tier: x}
+    spec:
+      nodeSelector: {is: v9}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: nine
+          whenUnsatisfiable: DoNotSchedule
+          nodeAffinityPolicy: Ignore
+          labelSelector: {matchLabels: {tier: x}}
   fill/others: {on: [t9, v9], labels: {tier: x}}
 cases:
   two replacements conflict on a host port:
-    {ask: [d1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/drain/perNode/0/certainty: certain, /evictions/0/round: 1, /findings/0/remedy/text: "add or free a node that can run a, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector"}}
+    ask: [d1]
+    verdict: unsafe
+    outcome: finishes
+    exit: 1
+    findings: [{replacement-pending: unsafe}]
+    document:
+      /drain/perNode/0/certainty: certain
+      /evictions/0/round: 1
+      /findings/0/remedy/text: 'add or free a node that can run a, then check again. The scheduler says: node(s) didn''t match Pod''s node affinity/selector'
   the second replacement has anti-affinity to the first:
     {ask: [d2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
   the first replacement has anti-affinity to the second:
@@ -32,13 +70,23 @@ cases:
   the spread constraint of the first replacement counts the second:
     {ask: [d5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, single-replica: at-risk]}
   the node of one replacement decides whether another one's affinity is met:
-    {ask: [d6], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/evictions/1/replacement/outcome: pending, /evictions/1/replacement/certainty: possible}}
+    ask: [d6]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [{replacement-pending: at-risk}]
+    document: {/evictions/1/replacement/outcome: pending, /evictions/1/replacement/certainty: possible}
   the node of one replacement decides whether another one's anti-affinity is met:
     {ask: [d7], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, single-replica: at-risk], document: {/evictions/1/replacement/nodes: [t7]}}
   the node of one replacement decides whether another one's host port is free:
     {ask: [d8], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, single-replica: at-risk]}
   the node of one replacement decides whether another one's spread constraint is met:
-    {ask: [d9], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/evictions/1/replacement/outcome: pending, /evictions/1/replacement/certainty: possible}}
+    ask: [d9]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [{replacement-pending: at-risk}]
+    document: {/evictions/1/replacement/outcome: pending, /evictions/1/replacement/certainty: possible}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: t1, labels: {is: t1}}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
 ---

@@ -34,13 +34,28 @@ cases:
   a webhook with a manually managed EndpointSlice stays available:
     {ask: [n8], verdict: safe, outcome: finishes, exit: 0}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: labelled, labels: {kubernetes.io/hostname: labelled, guarded: this}}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: labelled, labels: {kubernetes.io/hostname: labelled, guarded: this}}
+status: {allocatable: {cpu: '16', memory: 64Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: alone, namespace: app, labels: {app: web}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: "", controller: true}]}, spec: {nodeName: labelled, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: alone
+  namespace: app
+  labels: {app: web}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, uid: '', controller: true}]
+spec: {nodeName: labelled, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: done, namespace: ends}, spec: {nodeName: n9, containers: [{name: main}]}, status: {phase: Succeeded}}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: all, namespace: costs}, spec: {minAvailable: 1, selector: {}}, status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: all, namespace: costs}
+spec: {minAvailable: 1, selector: {}}
+status: {observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 3}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: slices}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
@@ -48,7 +63,13 @@ cases:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: written, namespace: endpoints}, spec: {ports: [{port: 443}]}}
 ---
-{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: written-1, namespace: endpoints, labels: {kubernetes.io/service-name: written}}, addressType: IPv4, ports: [{port: 443, name: ""}], endpoints: [{addresses: [10.0.0.2], nodeName: spare, conditions: {ready: true}, targetRef: {kind: Pod, name: web-1-1, namespace: endpoints}}]}
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: {name: written-1, namespace: endpoints, labels: {kubernetes.io/service-name: written}}
+addressType: IPv4
+ports: [{port: 443, name: ''}]
+endpoints:
+  - {addresses: [10.0.0.2], nodeName: spare, conditions: {ready: true}, targetRef: {kind: Pod, name: web-1-1, namespace: endpoints}}
 ---
 {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: all}, webhooks: [
   {name: slices.example.com, failurePolicy: Fail, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: slices}}, clientConfig: {service: {namespace: slices, name: hook}}, rules: [{operations: [UPDATE], apiGroups: [discovery.k8s.io], apiVersions: [v1], resources: [endpointslices]}]},

@@ -32,7 +32,7 @@ run:
     spec: {containers: [{name: main, livenessProbe: {initialDelaySeconds: 60, tcpSocket: {port: 80}}}]}
     service: {ports: [{port: 80}]}
   slow/model: {on: [n3, spare], requests: {nvidia.com/gpu: "1"}, service: {ports: [{port: 80}]}}
-  one/single: {on: [n5], timed: true, service: {ports: [{port: 80}]}}
+  one/single: {on: [n5], startup: 20, service: {ports: [{port: 80}]}}
 cases:
   a rollout without a probe gets a note:
     ask: [rollout-preflight, deployment/web, -n, app]

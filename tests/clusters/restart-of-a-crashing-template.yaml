@@ -1,6 +1,8 @@
 # The only pod of the current template crash-loops, and the Ready pods have an older one. A restart makes the same pod again, and stalls.
 # Seen on a real 1.34.3 control plane, with a simulated kubelet that never made this image Ready. The waiting reason was added by hand.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+namespaces: [app]
 cases:
   a restart may stall if the current template crash-loops:
     ask: [rollout-preflight, -n, app, --with, kubectl rollout restart deployment/web]
@@ -9,24 +11,149 @@ cases:
     findings: [{rollout-stalls: at-risk}]
     shows: [CrashLoopBackOff]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:35:34Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+  namespace: app
+  annotations:
+    kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"web","namespace":"app"},"spec":{"replicas":2,"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},"spec":{"containers":[{"image":"registry.example/app:1","name":"app","readinessProbe":{"failureThreshold":3,"periodSeconds":5,"tcpSocket":{"port":8000}},"resources":{"requests":{"cpu":"100m"}}}]}}}}
+
+    '
+  managedFields:
+    - manager: kubectl-client-side-apply
+      operation: Update
+      apiVersion: apps/v1
+      time: '2026-12-26T15:35:15Z'
+      fieldsType: FieldsV1
+      fieldsV1:
+        'f:spec':
+          'f:replicas': {}
+          'f:selector': {}
+          'f:strategy': {'f:rollingUpdate': {'f:maxSurge': {}, 'f:maxUnavailable': {}}, 'f:type': {}}
+          'f:template':
+            'f:metadata': {'f:labels': {'f:app': {}}}
+            'f:spec':
+              'f:containers':
+                'k:{"name":"app"}':
+                  'f:name': {}
+                  'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                  'f:resources': {'f:requests': {'f:cpu': {}}}
+    - manager: kubectl-set
+      operation: Update
+      apiVersion: apps/v1
+      time: '2026-12-26T15:35:28Z'
+      fieldsType: FieldsV1
+      fieldsV1: {'f:spec': {'f:template': {'f:spec': {'f:containers': {'k:{"name":"app"}': {'f:image': {}}}}}}}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+        - name: app
+          image: 'registry.example/broken:2'
+          resources: {requests: {cpu: 100m}}
+          readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:35:35Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: web-586c55bf65
+  namespace: app
+  labels: {app: web, pod-template-hash: 586c55bf65}
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}]
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web, pod-template-hash: 586c55bf65}}
+  template:
+    metadata: {labels: {app: web, pod-template-hash: 586c55bf65}}
+    spec:
+      containers:
+        - name: app
+          image: 'registry.example/broken:2'
+          resources: {requests: {cpu: 100m}}
+          readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:35:35Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: web-5885999444
+  namespace: app
+  labels: {app: web, pod-template-hash: '5885999444'}
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}]
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web, pod-template-hash: '5885999444'}}
+  template:
+    metadata: {labels: {app: web, pod-template-hash: '5885999444'}}
+    spec:
+      containers:
+        - name: app
+          image: 'registry.example/app:1'
+          resources: {requests: {cpu: 100m}}
+          readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
 ---
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "34ac5db8-3310-4eff-885f-fbdc5080ce5b", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web-586c55bf65-fzp87
+  namespace: app
+  labels: {app: web, pod-template-hash: 586c55bf65}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-586c55bf65, controller: true}]
+spec:
+  containers:
+    - name: app
+      image: 'registry.example/broken:2'
+      resources: {requests: {cpu: 100m}}
+      readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
+  nodeName: n2
+status:
+  phase: Running
+  conditions:
+    - {type: ContainersReady, status: 'False', lastTransitionTime: '2026-12-26T15:35:32Z'}
+    - {type: Ready, status: 'False', lastTransitionTime: '2026-12-26T15:35:32Z'}
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:35:28Z'}
+  containerStatuses:
+    - {name: app, state: {waiting: {reason: CrashLoopBackOff}}, ready: false, restartCount: 9, image: 'registry.example/broken:2'}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "53434abe-8f77-4e6f-950b-bc72b4255eac"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web-5885999444-cd7mz
+  namespace: app
+  labels: {app: web, pod-template-hash: '5885999444'}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5885999444, controller: true}]
+spec:
+  containers:
+    - name: app
+      image: 'registry.example/app:1'
+      resources: {requests: {cpu: 100m}}
+      readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
+  nodeName: n3
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:35:19Z'}
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:35:15Z'}
 ---
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "app", "uid": "9930bb24-f6ed-4c48-8776-65f0be80f069", "generation": 2, "annotations": {"deployment.kubernetes.io/revision": "2", "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"metadata\":{\"annotations\":{},\"name\":\"web\",\"namespace\":\"app\"},\"spec\":{\"replicas\":2,\"selector\":{\"matchLabels\":{\"app\":\"web\"}},\"template\":{\"metadata\":{\"labels\":{\"app\":\"web\"}},\"spec\":{\"containers\":[{\"image\":\"registry.example/app:1\",\"name\":\"app\",\"readinessProbe\":{\"failureThreshold\":3,\"periodSeconds\":5,\"tcpSocket\":{\"port\":8000}},\"resources\":{\"requests\":{\"cpu\":\"100m\"}}}]}}}}\n"}, "managedFields": [{"manager": "kubectl-client-side-apply", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:35:15Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:kubectl.kubernetes.io/last-applied-configuration": {}}}, "f:spec": {"f:progressDeadlineSeconds": {}, "f:replicas": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}, "f:maxUnavailable": {}}, "f:type": {}}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:readinessProbe": {".": {}, "f:failureThreshold": {}, "f:periodSeconds": {}, "f:successThreshold": {}, "f:tcpSocket": {".": {}, "f:port": {}}, "f:timeoutSeconds": {}}, "f:resources": {".": {}, "f:requests": {".": {}, "f:cpu": {}}}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}}}}, {"manager": "kubectl-set", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:35:28Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": {"f:template": {"f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {"f:image": {}}}}}}}}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/broken:2", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 2, "replicas": 3, "updatedReplicas": 1, "readyReplicas": 2, "availableReplicas": 2, "unavailableReplicas": 1, "conditions": [{"type": "Available", "status": "True", "lastUpdateTime": "2026-12-26T15:35:20Z", "lastTransitionTime": "2026-12-26T15:35:20Z", "reason": "MinimumReplicasAvailable", "message": "Deployment has minimum availability."}, {"type": "Progressing", "status": "True", "lastUpdateTime": "2026-12-26T15:35:28Z", "lastTransitionTime": "2026-12-26T15:35:15Z", "reason": "NewReplicaSetCreated", "message": "Created new replica set \"web-586c55bf65\""}]}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-586c55bf65", "namespace": "app", "uid": "bb812e0c-f1f4-442c-ab51-90ea0b55b2ba", "generation": 1, "labels": {"app": "web", "pod-template-hash": "586c55bf65"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "2", "deployment.kubernetes.io/max-replicas": "3", "deployment.kubernetes.io/revision": "2"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "9930bb24-f6ed-4c48-8776-65f0be80f069", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "586c55bf65"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "586c55bf65"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/broken:2", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-5885999444", "namespace": "app", "uid": "8f923bc4-a61f-4726-8a03-eb2ca45b3c65", "generation": 1, "labels": {"app": "web", "pod-template-hash": "5885999444"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "2", "deployment.kubernetes.io/max-replicas": "3", "deployment.kubernetes.io/revision": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "9930bb24-f6ed-4c48-8776-65f0be80f069", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "5885999444"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "5885999444"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 2, "fullyLabeledReplicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-586c55bf65-fzp87", "namespace": "app", "uid": "b7d70324-aed9-4229-8f2b-804ebc0ac27f", "generation": 1, "labels": {"app": "web", "pod-template-hash": "586c55bf65"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-586c55bf65", "uid": "bb812e0c-f1f4-442c-ab51-90ea0b55b2ba", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/broken:2", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n2", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "False", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:32Z"}, {"type": "Ready", "status": "False", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:32Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:28Z"}], "podIP": "10.10.0.166", "podIPs": [{"ip": "10.10.0.166"}], "startTime": "2026-12-26T15:35:28Z", "containerStatuses": [{"name": "app", "state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {}, "ready": false, "restartCount": 9, "image": "registry.example/broken:2", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-5885999444-cd7mz", "namespace": "app", "uid": "0379fd03-1d9e-473f-bc14-4d7b9a210e0b", "generation": 1, "labels": {"app": "web", "pod-template-hash": "5885999444"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-5885999444", "uid": "8f923bc4-a61f-4726-8a03-eb2ca45b3c65", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:19Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:15Z"}], "podIP": "10.10.0.157", "podIPs": [{"ip": "10.10.0.157"}], "startTime": "2026-12-26T15:35:15Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:35:19Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-5885999444-tqnt5", "namespace": "app", "uid": "601aa5ba-3808-490d-ba3e-6e162fa0dbd0", "generation": 1, "labels": {"app": "web", "pod-template-hash": "5885999444"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-5885999444", "uid": "8f923bc4-a61f-4726-8a03-eb2ca45b3c65", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n1", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:20Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:20Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:35:15Z"}], "podIP": "10.10.0.161", "podIPs": [{"ip": "10.10.0.161"}], "startTime": "2026-12-26T15:35:15Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:35:20Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web-5885999444-tqnt5
+  namespace: app
+  labels: {app: web, pod-template-hash: '5885999444'}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5885999444, controller: true}]
+spec:
+  containers:
+    - name: app
+      image: 'registry.example/app:1'
+      resources: {requests: {cpu: 100m}}
+      readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
+  nodeName: n1
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:35:20Z'}
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:35:15Z'}

@@ -115,88 +115,432 @@ cases:
     exit: 0
     absent: [single-replica, quorum-lost]
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: qwen-decode-aaaaa, namespace: team, labels: {app.kubernetes.io/component: decode}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: qwen, uid: "", controller: true}]}, spec: {nodeName: decode, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: qwen-decode-aaaaa
+  namespace: team
+  labels: {app.kubernetes.io/component: decode}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: qwen, uid: '', controller: true}]
+spec: {nodeName: decode, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: qwen-prefill-aaaaa, namespace: team, labels: {app.kubernetes.io/component: prefill}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: qwen, uid: "", controller: true}]}, spec: {nodeName: prefill, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: qwen-prefill-aaaaa
+  namespace: team
+  labels: {app.kubernetes.io/component: prefill}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: qwen, uid: '', controller: true}]
+spec: {nodeName: prefill, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: qwen-prefill-bbbbb, namespace: team, labels: {app.kubernetes.io/component: prefill}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: qwen, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: qwen-prefill-bbbbb
+  namespace: team
+  labels: {app.kubernetes.io/component: prefill}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: qwen, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: glm-decode-aaaaa, namespace: team, labels: {app.kubernetes.io/component: decode}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: glm, uid: "", controller: true}]}, spec: {nodeName: both, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: glm-decode-aaaaa
+  namespace: team
+  labels: {app.kubernetes.io/component: decode}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: glm, uid: '', controller: true}]
+spec: {nodeName: both, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: glm-prefill-aaaaa, namespace: team, labels: {app.kubernetes.io/component: prefill}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: glm, uid: "", controller: true}]}, spec: {nodeName: both, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: glm-prefill-aaaaa
+  namespace: team
+  labels: {app.kubernetes.io/component: prefill}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: glm, uid: '', controller: true}]
+spec: {nodeName: both, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: moe-server-aaaaa, namespace: team, labels: {app.kubernetes.io/component: server}, annotations: {worker.gpustack.ai/elastic-boot-width: "3"}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: moe, uid: "", controller: true}]}, spec: {nodeName: master, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: moe-server-aaaaa
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  annotations: {worker.gpustack.ai/elastic-boot-width: '3'}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: moe, uid: '', controller: true}]
+spec: {nodeName: master, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: moe-server-bbbbb, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: moe, uid: "", controller: true}]}, spec: {nodeName: expert, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: moe-server-bbbbb
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: moe, uid: '', controller: true}]
+spec: {nodeName: expert, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: moe-server-ccccc, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: moe, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: moe-server-ccccc
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: moe, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: big-server-r0-m0, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: big-server-r0-m0
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: big-server-r0-m1, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: big-server-r0-m1
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: big-server-r0-m2, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: "", controller: true}]}, spec: {nodeName: shard, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: big-server-r0-m2
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: '', controller: true}]
+spec: {nodeName: shard, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: big-server-r0-m3, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: big-server-r0-m3
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: big, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: wide-server-r0-m0, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: "", controller: true}]}, spec: {nodeName: crossed, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: wide-server-r0-m0
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: '', controller: true}]
+spec: {nodeName: crossed, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: wide-server-r0-m1, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: wide-server-r0-m1
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: wide-server-r1-m0, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: wide-server-r1-m0
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: wide-server-r1-m1, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: "", controller: true}]}, spec: {nodeName: crossed, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: wide-server-r1-m1
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: wide, uid: '', controller: true}]
+spec: {nodeName: crossed, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: twin-server-r0-m0, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: "", controller: true}]}, spec: {nodeName: one-group, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: twin-server-r0-m0
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: '', controller: true}]
+spec: {nodeName: one-group, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: twin-server-r0-m1, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: twin-server-r0-m1
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: twin-server-r1-m0, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: twin-server-r1-m0
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: twin-server-r1-m1, namespace: team, labels: {app.kubernetes.io/component: server}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: twin-server-r1-m1
+  namespace: team
+  labels: {app.kubernetes.io/component: server}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1alpha1, kind: ModelDeployment, name: twin, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: clicks-taskmanager-1, namespace: stream, labels: {component: taskmanager, type: flink-native-kubernetes}, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: clicks, uid: "", controller: true}]}, spec: {nodeName: task, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: clicks-taskmanager-1
+  namespace: stream
+  labels: {component: taskmanager, type: flink-native-kubernetes}
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: clicks, uid: '', controller: true}]
+spec: {nodeName: task, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: orders-taskmanager-1, namespace: stream, labels: {component: taskmanager, type: flink-native-kubernetes}, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: orders, uid: "", controller: true}]}, spec: {nodeName: tasks, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: orders-taskmanager-1
+  namespace: stream
+  labels: {component: taskmanager, type: flink-native-kubernetes}
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: orders, uid: '', controller: true}]
+spec: {nodeName: tasks, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: orders-taskmanager-2, namespace: stream, labels: {component: taskmanager, type: flink-native-kubernetes}, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: orders, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: orders-taskmanager-2
+  namespace: stream
+  labels: {component: taskmanager, type: flink-native-kubernetes}
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: orders, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: search-a, namespace: team, labels: {app.kubernetes.io/component: coordinator}, ownerReferences: [{apiVersion: example.com/v1, kind: Search, name: search, uid: "", controller: true}]}, spec: {nodeName: unknown, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: search-a
+  namespace: team
+  labels: {app.kubernetes.io/component: coordinator}
+  ownerReferences: [{apiVersion: example.com/v1, kind: Search, name: search, uid: '', controller: true}]
+spec: {nodeName: unknown, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: search-b, namespace: team, labels: {app.kubernetes.io/component: worker}, ownerReferences: [{apiVersion: example.com/v1, kind: Search, name: search, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: search-b
+  namespace: team
+  labels: {app.kubernetes.io/component: worker}
+  ownerReferences: [{apiVersion: example.com/v1, kind: Search, name: search, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: search-c, namespace: team, labels: {app.kubernetes.io/component: worker}, ownerReferences: [{apiVersion: example.com/v1, kind: Search, name: search, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: search-c
+  namespace: team
+  labels: {app.kubernetes.io/component: worker}
+  ownerReferences: [{apiVersion: example.com/v1, kind: Search, name: search, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: chat, namespace: lws, ownerReferences: [{apiVersion: leaderworkerset.x-k8s.io/v1, kind: LeaderWorkerSet, name: chat, uid: "", controller: true}]}, spec: {replicas: 1, template: {spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: chat
+  namespace: lws
+  ownerReferences: [{apiVersion: leaderworkerset.x-k8s.io/v1, kind: LeaderWorkerSet, name: chat, uid: '', controller: true}]
+spec: {replicas: 1, template: {spec: {containers: [{name: main}]}}}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: chat-0, namespace: lws, ownerReferences: [{apiVersion: v1, kind: Pod, name: chat-0, uid: "", controller: true}]}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: "0"}}, template: {metadata: {labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: "0"}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: chat-0, namespace: lws, ownerReferences: [{apiVersion: v1, kind: Pod, name: chat-0, uid: '', controller: true}]}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: '0'}}
+  template:
+    metadata: {labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: '0'}}
+    spec: {containers: [{name: main}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: chat-0-0, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat-0, uid: "", controller: true}]}, spec: {nodeName: lws-1, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: chat-0-0
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat-0, uid: '', controller: true}]
+spec: {nodeName: lws-1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: chat-0-1, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat-0, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: chat-0-1
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat-0, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: chat-0-2, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat-0, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: chat-0-2
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat-0, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: chat-0, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: chat-0
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: code, namespace: lws, ownerReferences: [{apiVersion: leaderworkerset.x-k8s.io/v1, kind: LeaderWorkerSet, name: code, uid: "", controller: true}]}, spec: {replicas: 2, template: {spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: code
+  namespace: lws
+  ownerReferences: [{apiVersion: leaderworkerset.x-k8s.io/v1, kind: LeaderWorkerSet, name: code, uid: '', controller: true}]
+spec: {replicas: 2, template: {spec: {containers: [{name: main}]}}}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: code-0, namespace: lws, ownerReferences: [{apiVersion: v1, kind: Pod, name: code-0, uid: "", controller: true}]}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "0"}}, template: {metadata: {labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "0"}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: code-0, namespace: lws, ownerReferences: [{apiVersion: v1, kind: Pod, name: code-0, uid: '', controller: true}]}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '0'}}
+  template:
+    metadata: {labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '0'}}
+    spec: {containers: [{name: main}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-0-0, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-0, uid: "", controller: true}]}, spec: {nodeName: lws-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-0-0
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-0, uid: '', controller: true}]
+spec: {nodeName: lws-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-0-1, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-0, uid: "", controller: true}]}, spec: {nodeName: lws-2, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-0-1
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-0, uid: '', controller: true}]
+spec: {nodeName: lws-2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-0-2, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-0, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-0-2
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-0, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-0, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "0"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-0
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '0'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: code-1, namespace: lws, ownerReferences: [{apiVersion: v1, kind: Pod, name: code-1, uid: "", controller: true}]}, spec: {replicas: 3, podManagementPolicy: Parallel, selector: {matchLabels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "1"}}, template: {metadata: {labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "1"}}, spec: {containers: [{name: main}]}}}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: code-1, namespace: lws, ownerReferences: [{apiVersion: v1, kind: Pod, name: code-1, uid: '', controller: true}]}
+spec:
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '1'}}
+  template:
+    metadata: {labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '1'}}
+    spec: {containers: [{name: main}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-1-0, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "1"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-1, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-1-0
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '1'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-1, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-1-1, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "1"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-1, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-1-1
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '1'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-1, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-1-2, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "1"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-1, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-1-2
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '1'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code-1, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: code-1, namespace: lws, labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: "1"}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code, uid: "", controller: true}]}, spec: {nodeName: spare, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: code-1
+  namespace: lws
+  labels: {leaderworkerset.sigs.k8s.io/name: code, leaderworkerset.sigs.k8s.io/group-index: '1'}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: code, uid: '', controller: true}]
+spec: {nodeName: spare, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

@@ -13,13 +13,24 @@ run:
   app/blind: {on: [n1], spec: *probed, deployment: *recreate}
 cases:
   a longer initial delay is part of the downtime:
-    ask: [rollout-preflight, -n, app, --max-downtime=1m, --with, "kubectl patch deployment timed -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"main\",\"readinessProbe\":{\"initialDelaySeconds\":120}}]}}}}'"]
+    ask:
+      - rollout-preflight
+      - -n
+      - app
+      - --max-downtime=1m
+      - --with
+      - 'kubectl patch deployment timed -p ''{"spec":{"template":{"spec":{"containers":[{"name":"main","readinessProbe":{"initialDelaySeconds":120}}]}}}}'''
     verdict: at-risk
     exit: 1
     shows: [about 2 min]
     findings: [single-replica: at-risk]
   the initial delay is a lower bound if no pod shows its start-up:
-    ask: [rollout-preflight, -n, app, --with, "kubectl patch deployment blind -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"main\",\"readinessProbe\":{\"initialDelaySeconds\":120}}]}}}}'"]
+    ask:
+      - rollout-preflight
+      - -n
+      - app
+      - --with
+      - 'kubectl patch deployment blind -p ''{"spec":{"template":{"spec":{"containers":[{"name":"main","readinessProbe":{"initialDelaySeconds":120}}]}}}}'''
     verdict: at-risk
     exit: 1
     shows: [for at least 2 min]

@@ -22,12 +22,22 @@ status: {replicas: 2, readyReplicas: 2, currentReplicas: 2, currentRevision: old
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: db-0, namespace: app, generation: 1, labels: {app: db, controller-revision-hash: old}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: db, controller: true}]}
+metadata:
+  name: db-0
+  namespace: app
+  generation: 1
+  labels: {app: db, controller-revision-hash: old}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: db, controller: true}]
 spec: {nodeName: n1, containers: [{name: main, image: example}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: db-1, namespace: app, generation: 1, labels: {app: db, controller-revision-hash: old}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: db, controller: true}]}
+metadata:
+  name: db-1
+  namespace: app
+  generation: 1
+  labels: {app: db, controller-revision-hash: old}
+  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: db, controller: true}]
 spec: {nodeName: n2, containers: [{name: main, image: example}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}

@@ -42,6 +42,20 @@ cases:
     absent: [rollout-stalls]
 ---
 # A DaemonSet whose surge pod needs the old pod's host port, and one that deletes the old pod first.
-{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent, namespace: app}, spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 2, maxUnavailable: 0}}, selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main, ports: [{containerPort: 8080, hostPort: 54323}]}]}}}, status: {desiredNumberScheduled: 2, numberReady: 2}}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: agent, namespace: app}
+spec:
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 2, maxUnavailable: 0}}
+  selector: {matchLabels: {app: agent}}
+  template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main, ports: [{containerPort: 8080, hostPort: 54323}]}]}}
+status: {desiredNumberScheduled: 2, numberReady: 2}
 ---
-{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: patient, namespace: app}, spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}, selector: {matchLabels: {app: patient}}, template: {metadata: {labels: {app: patient}}, spec: {containers: [{name: main, ports: [{containerPort: 8080, hostPort: 54324}]}]}}}, status: {desiredNumberScheduled: 2, numberReady: 2}}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: patient, namespace: app}
+spec:
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
+  selector: {matchLabels: {app: patient}}
+  template: {metadata: {labels: {app: patient}}, spec: {containers: [{name: main, ports: [{containerPort: 8080, hostPort: 54324}]}]}}
+status: {desiredNumberScheduled: 2, numberReady: 2}

@@ -37,4 +37,8 @@ cases:
       /findings/0/object: {kind: Deployment, namespace: edge, name: declared}
       /findings/0/certainty: certain
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: worker, namespace: gpustack-system}, spec: {minAvailable: 1, selector: {matchLabels: {app: worker}}}, status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 1, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: worker, namespace: gpustack-system}
+spec: {minAvailable: 1, selector: {matchLabels: {app: worker}}}
+status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 1, expectedPods: 3}

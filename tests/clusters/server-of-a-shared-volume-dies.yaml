@@ -1,6 +1,69 @@
 # n1 runs the NFS server of a shared volume. The pods on n2 and n3 that mount it hang until Longhorn has moved the server. The answer should name them, or their claim.
 # https://github.com/longhorn/longhorn/issues/7713
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  longhorn-system/longhorn-manager:
+    on: [n1, n3, n2]
+    kind: DaemonSet
+    selector: {app.kubernetes.io/name: longhorn-manager}
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: longhorn-manager
+      image: 'registry.example/longhorn-manager:1.0'
+      ports: [{name: main, containerPort: 9500}]
+      readinessProbe: {tcpSocket: {port: 9500}}
+    startup: 10
+    object: {spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}}
+    pod:
+      metadata: {labels: {controller-revision-hash: n47m8xkm8h}}
+      spec:
+        tolerations:
+          - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute}
+          - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute}
+  longhorn-system/longhorn-csi-plugin:
+    on: [n3, n1, n2]
+    kind: DaemonSet
+    selector: {app.kubernetes.io/name: longhorn-csi-plugin}
+    requests: {cpu: 100m, memory: 128Mi}
+    container: {name: longhorn-csi-plugin, image: 'registry.example/longhorn-csi-plugin:1.0'}
+    startup: 10
+    object: {spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}}
+    pod:
+      metadata: {labels: {controller-revision-hash: z9zf29d5sx}}
+      spec:
+        tolerations:
+          - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute}
+          - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute}
+  longhorn-system/csi-attacher:
+    on: [n2, n1, n3]
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container: {name: csi-attacher, image: 'registry.example/longhornio/csi-attacher:v4.9.0'}
+    startup: 10
+  site/cms:
+    on: [n3, n2]
+    selector: {app.kubernetes.io/name: cms}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: cms
+      image: 'registry.example/cms:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+      volumeMounts: [{name: data, mountPath: /data}]
+    spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: uploads}}]}
+    startup: 10
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
+claims:
+  site/uploads:
+    capacity: {storage: 8Gi}
+    accessModes: [ReadWriteMany]
+    storageClassName: longhorn
+    csi:
+      driver: driver.longhorn.io
+      volumeHandle: site-uploads
+      volumeAttributes: {numberOfReplicas: '3', staleReplicaTimeout: '30', dataLocality: disabled}
 cases:
   server of a shared volume dies:
     ask: [node-failure, n1]
@@ -9,104 +72,187 @@ cases:
     findings: [{dependency-outage: at-risk}]
     shows: [cms]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: longhorn}
+provisioner: driver.longhorn.io
+volumeBindingMode: Immediate
+allowVolumeExpansion: true
+reclaimPolicy: Delete
+parameters: {numberOfReplicas: '3', staleReplicaTimeout: '30', dataLocality: disabled}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: driver.longhorn.io}, spec: {attachRequired: true}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: driver.longhorn.io, nodeID: n1}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n2}, spec: {drivers: [{name: driver.longhorn.io, nodeID: n2}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n3}, spec: {drivers: [{name: driver.longhorn.io, nodeID: n3}]}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: external-attacher-leader-driver-longhorn-io, namespace: longhorn-system}
+spec:
+  holderIdentity: csi-attacher-1-2_5d2409af-7181-406a-af64-b4e8258fc28e
+  leaseDurationSeconds: 15
+  acquireTime: '2026-12-01T08:00:08.000000Z'
+  renewTime: '2026-12-20T10:00:00.000000Z'
+  leaseTransitions: 1
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: instance-manager-c82561ec215a6e31807ceedf3b3bd25e
+  namespace: longhorn-system
+  labels:
+    longhorn.io/component: instance-manager
+    longhorn.io/instance-manager-type: aio
+    longhorn.io/managed-by: longhorn-manager
+    longhorn.io/node: n1
+  ownerReferences:
+    - apiVersion: longhorn.io/v1beta2
+      kind: InstanceManager
+      name: instance-manager-c82561ec215a6e31807ceedf3b3bd25e
+      controller: true
+spec:
+  containers:
+    - {name: instance-manager, image: 'registry.example/instance-manager:1.0', resources: {requests: {cpu: 480m, memory: 128Mi}}}
+  restartPolicy: Never
+  nodeName: n1
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: instance-manager-c82561ec215a6e31807ceedf3b3bd25e, namespace: longhorn-system, generation: 1}
+spec:
+  selector:
+    matchLabels:
+      longhorn.io/component: instance-manager
+      longhorn.io/instance-manager-type: aio
+      longhorn.io/managed-by: longhorn-manager
+      longhorn.io/node: n1
+  minAvailable: 1
+status: {observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: instance-manager-a6bbc91ae73dd21c0533f735470a9cd0
+  namespace: longhorn-system
+  labels:
+    longhorn.io/component: instance-manager
+    longhorn.io/instance-manager-type: aio
+    longhorn.io/managed-by: longhorn-manager
+    longhorn.io/node: n2
+  ownerReferences:
+    - apiVersion: longhorn.io/v1beta2
+      kind: InstanceManager
+      name: instance-manager-a6bbc91ae73dd21c0533f735470a9cd0
+      controller: true
+spec:
+  containers:
+    - {name: instance-manager, image: 'registry.example/instance-manager:1.0', resources: {requests: {cpu: 480m, memory: 128Mi}}}
+  restartPolicy: Never
+  nodeName: n2
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "longhorn", "uid": "eb7cc8b1-c44c-4f6c-802a-319a590becff"}, "provisioner": "driver.longhorn.io", "volumeBindingMode": "Immediate", "allowVolumeExpansion": true, "reclaimPolicy": "Delete", "parameters": {"numberOfReplicas": "3", "staleReplicaTimeout": "30", "dataLocality": "disabled"}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: instance-manager-a6bbc91ae73dd21c0533f735470a9cd0, namespace: longhorn-system, generation: 1}
+spec:
+  selector:
+    matchLabels:
+      longhorn.io/component: instance-manager
+      longhorn.io/instance-manager-type: aio
+      longhorn.io/managed-by: longhorn-manager
+      longhorn.io/node: n2
+  minAvailable: 1
+status: {observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "driver.longhorn.io", "uid": "baf3d375-3557-444d-af8a-14955d375d7e"}, "spec": {"attachRequired": true}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: instance-manager-4443aee183b279f76a95c13c7f5bca0d
+  namespace: longhorn-system
+  labels:
+    longhorn.io/component: instance-manager
+    longhorn.io/instance-manager-type: aio
+    longhorn.io/managed-by: longhorn-manager
+    longhorn.io/node: n3
+  ownerReferences:
+    - apiVersion: longhorn.io/v1beta2
+      kind: InstanceManager
+      name: instance-manager-4443aee183b279f76a95c13c7f5bca0d
+      controller: true
+spec:
+  containers:
+    - {name: instance-manager, image: 'registry.example/instance-manager:1.0', resources: {requests: {cpu: 480m, memory: 128Mi}}}
+  restartPolicy: Never
+  nodeName: n3
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n1", "uid": "a03f974e-d615-4289-9772-576afd5bc5c7"}, "spec": {"drivers": [{"name": "driver.longhorn.io", "nodeID": "n1"}]}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: instance-manager-4443aee183b279f76a95c13c7f5bca0d, namespace: longhorn-system, generation: 1}
+spec:
+  selector:
+    matchLabels:
+      longhorn.io/component: instance-manager
+      longhorn.io/instance-manager-type: aio
+      longhorn.io/managed-by: longhorn-manager
+      longhorn.io/node: n3
+  minAvailable: 1
+status: {observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n2", "uid": "f531765a-d4d3-4be8-b913-49e158e04803"}, "spec": {"drivers": [{"name": "driver.longhorn.io", "nodeID": "n2"}]}}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-gk5lw2sj4nm2n9p2}
+spec: {attacher: driver.longhorn.io, nodeName: n2, source: {persistentVolumeName: site-uploads}}
+status: {attached: true}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n3", "uid": "e45745d6-5112-4442-b1bd-8fd88fa1c45a"}, "spec": {"drivers": [{"name": "driver.longhorn.io", "nodeID": "n3"}]}}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-h6mhd4bxpfxk4ngb}
+spec: {attacher: driver.longhorn.io, nodeName: n3, source: {persistentVolumeName: site-uploads}}
+status: {attached: true}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "longhorn-system", "uid": "04497acf-ee66-47f9-aa71-997c2c373140", "labels": {"kubernetes.io/metadata.name": "longhorn-system"}}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: share-manager-pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411
+  namespace: longhorn-system
+  labels: {longhorn.io/component: share-manager, longhorn.io/share-manager: site-uploads, longhorn.io/managed-by: longhorn-manager}
+  ownerReferences: [{apiVersion: longhorn.io/v1beta2, kind: ShareManager, name: site-uploads, controller: true}]
+spec:
+  containers:
+    - name: share-manager
+      image: 'registry.example/share-manager:1.0'
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+      ports: [{name: main, containerPort: 2049}]
+      readinessProbe: {tcpSocket: {port: 2049}}
+  nodeName: n1
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "longhorn-system", "uid": "47bf9646-9cb1-4485-8380-8dbcccce2258"}}
----
-{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "longhorn-manager", "namespace": "longhorn-system", "uid": "759bf522-4c43-4a8d-8cb1-bc01ea5b1e0b", "generation": 1, "labels": {"app.kubernetes.io/name": "longhorn-manager"}}, "spec": {"selector": {"matchLabels": {"app.kubernetes.io/name": "longhorn-manager"}}, "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 1, "maxSurge": 0}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "longhorn-manager"}}, "spec": {"containers": [{"name": "longhorn-manager", "image": "registry.example/longhorn-manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9500, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9500}}}]}}}, "status": {"desiredNumberScheduled": 3, "currentNumberScheduled": 3, "numberReady": 3, "numberAvailable": 3, "updatedNumberScheduled": 3, "numberMisscheduled": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "longhorn-manager-l25hj", "namespace": "longhorn-system", "uid": "fe604675-5df4-4335-a734-baf46c9a6753", "labels": {"app.kubernetes.io/name": "longhorn-manager", "controller-revision-hash": "n47m8xkm8h", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "longhorn-manager", "uid": "759bf522-4c43-4a8d-8cb1-bc01ea5b1e0b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "longhorn-manager", "image": "registry.example/longhorn-manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9500, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9500}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "longhorn-manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "longhorn-manager-xpwvr", "namespace": "longhorn-system", "uid": "22ba1ac3-c582-4190-aeab-ddaf4e6f5735", "labels": {"app.kubernetes.io/name": "longhorn-manager", "controller-revision-hash": "n47m8xkm8h", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "longhorn-manager", "uid": "759bf522-4c43-4a8d-8cb1-bc01ea5b1e0b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "longhorn-manager", "image": "registry.example/longhorn-manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9500, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9500}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "longhorn-manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "longhorn-manager-pf8sg", "namespace": "longhorn-system", "uid": "3087dac0-5d48-41a1-a5d0-632c3cdafaba", "labels": {"app.kubernetes.io/name": "longhorn-manager", "controller-revision-hash": "n47m8xkm8h", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "longhorn-manager", "uid": "759bf522-4c43-4a8d-8cb1-bc01ea5b1e0b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "longhorn-manager", "image": "registry.example/longhorn-manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9500, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9500}}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "longhorn-manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "longhorn-csi-plugin", "namespace": "longhorn-system", "uid": "5107ac36-9e31-41fb-a995-36c8036f949c", "generation": 1, "labels": {"app.kubernetes.io/name": "longhorn-csi-plugin"}}, "spec": {"selector": {"matchLabels": {"app.kubernetes.io/name": "longhorn-csi-plugin"}}, "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 1, "maxSurge": 0}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "longhorn-csi-plugin"}}, "spec": {"containers": [{"name": "longhorn-csi-plugin", "image": "registry.example/longhorn-csi-plugin:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}]}}}, "status": {"desiredNumberScheduled": 3, "currentNumberScheduled": 3, "numberReady": 3, "numberAvailable": 3, "updatedNumberScheduled": 3, "numberMisscheduled": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "longhorn-csi-plugin-gbc54", "namespace": "longhorn-system", "uid": "5b106323-a439-4ce0-8820-b6b3fe60fbee", "labels": {"app.kubernetes.io/name": "longhorn-csi-plugin", "controller-revision-hash": "z9zf29d5sx", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "longhorn-csi-plugin", "uid": "5107ac36-9e31-41fb-a995-36c8036f949c", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "longhorn-csi-plugin", "image": "registry.example/longhorn-csi-plugin:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.14", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "longhorn-csi-plugin", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "longhorn-csi-plugin-pgn86", "namespace": "longhorn-system", "uid": "1b9165e3-daef-46aa-b32e-4de5cfb99e19", "labels": {"app.kubernetes.io/name": "longhorn-csi-plugin", "controller-revision-hash": "z9zf29d5sx", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "longhorn-csi-plugin", "uid": "5107ac36-9e31-41fb-a995-36c8036f949c", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "longhorn-csi-plugin", "image": "registry.example/longhorn-csi-plugin:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.15", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "longhorn-csi-plugin", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "longhorn-csi-plugin-82q7p", "namespace": "longhorn-system", "uid": "b75d7788-0a18-4990-9b89-794297c61ac9", "labels": {"app.kubernetes.io/name": "longhorn-csi-plugin", "controller-revision-hash": "z9zf29d5sx", "pod-template-generation": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "longhorn-csi-plugin", "uid": "5107ac36-9e31-41fb-a995-36c8036f949c", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "longhorn-csi-plugin", "image": "registry.example/longhorn-csi-plugin:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute"}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.16", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "longhorn-csi-plugin", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "csi-attacher", "namespace": "longhorn-system", "uid": "35afe5d3-fb95-4259-ad31-b06d2f6b6ad3", "generation": 1, "labels": {"app": "csi-attacher"}}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "csi-attacher"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app": "csi-attacher"}}, "spec": {"containers": [{"name": "csi-attacher", "image": "registry.example/longhornio/csi-attacher:v4.9.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}]}}}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "observedGeneration": 1, "updatedReplicas": 3}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "csi-attacher-zn9q6dgqdl", "namespace": "longhorn-system", "uid": "95ecff5d-7c7c-41e8-9ff3-dd4d8f4f503b", "generation": 1, "labels": {"app": "csi-attacher", "pod-template-hash": "zn9q6dgqdl"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "csi-attacher", "uid": "35afe5d3-fb95-4259-ad31-b06d2f6b6ad3", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "csi-attacher", "pod-template-hash": "zn9q6dgqdl"}}, "template": {"metadata": {"labels": {"app": "csi-attacher", "pod-template-hash": "zn9q6dgqdl"}}, "spec": {"containers": [{"name": "csi-attacher", "image": "registry.example/longhornio/csi-attacher:v4.9.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}]}}}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "csi-attacher-zn9q6dgqdl-hzv9m", "namespace": "longhorn-system", "uid": "7d87259e-d9a4-43bd-b59c-15f5e00bf06f", "labels": {"app": "csi-attacher", "pod-template-hash": "zn9q6dgqdl"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "csi-attacher-zn9q6dgqdl", "uid": "95ecff5d-7c7c-41e8-9ff3-dd4d8f4f503b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "csi-attacher", "image": "registry.example/longhornio/csi-attacher:v4.9.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.17", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "csi-attacher", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "csi-attacher-zn9q6dgqdl-d22wh", "namespace": "longhorn-system", "uid": "102adcaf-1ad7-4176-adcc-dae43b8fd4a4", "labels": {"app": "csi-attacher", "pod-template-hash": "zn9q6dgqdl"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "csi-attacher-zn9q6dgqdl", "uid": "95ecff5d-7c7c-41e8-9ff3-dd4d8f4f503b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "csi-attacher", "image": "registry.example/longhornio/csi-attacher:v4.9.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.18", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "csi-attacher", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "csi-attacher-zn9q6dgqdl-r5dnx", "namespace": "longhorn-system", "uid": "96839c4f-edff-4fe2-9a4e-ff113f2324bd", "labels": {"app": "csi-attacher", "pod-template-hash": "zn9q6dgqdl"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "csi-attacher-zn9q6dgqdl", "uid": "95ecff5d-7c7c-41e8-9ff3-dd4d8f4f503b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "csi-attacher", "image": "registry.example/longhornio/csi-attacher:v4.9.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.19", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "csi-attacher", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "external-attacher-leader-driver-longhorn-io", "namespace": "longhorn-system", "uid": "37061dde-e4b2-4c3c-88ca-134a11972aa9"}, "spec": {"holderIdentity": "csi-attacher-zn9q6dgqdl-r5dnx_5d2409af-7181-406a-af64-b4e8258fc28e", "leaseDurationSeconds": 15, "acquireTime": "2026-12-01T08:00:08.000000Z", "renewTime": "2026-12-20T10:00:00.000000Z", "leaseTransitions": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "instance-manager-c82561ec215a6e31807ceedf3b3bd25e", "namespace": "longhorn-system", "uid": "de8dbad4-c845-4bdb-a0c5-aef3c42121be", "labels": {"longhorn.io/component": "instance-manager", "longhorn.io/instance-manager-type": "aio", "longhorn.io/managed-by": "longhorn-manager", "longhorn.io/node": "n1"}, "ownerReferences": [{"apiVersion": "longhorn.io/v1beta2", "kind": "InstanceManager", "name": "instance-manager-c82561ec215a6e31807ceedf3b3bd25e", "uid": "90451f5d-55fa-4867-ad5c-ffee24ff2a81", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "instance-manager", "image": "registry.example/instance-manager:1.0", "resources": {"requests": {"cpu": "480m", "memory": "128Mi"}}}], "restartPolicy": "Never", "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.20", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "instance-manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "instance-manager-c82561ec215a6e31807ceedf3b3bd25e", "namespace": "longhorn-system", "uid": "c1d45673-c8b9-47d4-a057-f3230b2f9c97", "generation": 1}, "spec": {"selector": {"matchLabels": {"longhorn.io/component": "instance-manager", "longhorn.io/instance-manager-type": "aio", "longhorn.io/managed-by": "longhorn-manager", "longhorn.io/node": "n1"}}, "minAvailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 1, "currentHealthy": 1, "desiredHealthy": 1, "disruptionsAllowed": 0, "conditions": [{"type": "DisruptionAllowed", "status": "False", "reason": "InsufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "instance-manager-a6bbc91ae73dd21c0533f735470a9cd0", "namespace": "longhorn-system", "uid": "e8a9e691-9645-4445-b411-57190c16d6c9", "labels": {"longhorn.io/component": "instance-manager", "longhorn.io/instance-manager-type": "aio", "longhorn.io/managed-by": "longhorn-manager", "longhorn.io/node": "n2"}, "ownerReferences": [{"apiVersion": "longhorn.io/v1beta2", "kind": "InstanceManager", "name": "instance-manager-a6bbc91ae73dd21c0533f735470a9cd0", "uid": "e5e3957a-a656-4fcb-976c-64fa45a06808", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "instance-manager", "image": "registry.example/instance-manager:1.0", "resources": {"requests": {"cpu": "480m", "memory": "128Mi"}}}], "restartPolicy": "Never", "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.21", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "instance-manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "instance-manager-a6bbc91ae73dd21c0533f735470a9cd0", "namespace": "longhorn-system", "uid": "a260210e-1dd4-4b0f-838d-f9b8b3a4e137", "generation": 1}, "spec": {"selector": {"matchLabels": {"longhorn.io/component": "instance-manager", "longhorn.io/instance-manager-type": "aio", "longhorn.io/managed-by": "longhorn-manager", "longhorn.io/node": "n2"}}, "minAvailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 1, "currentHealthy": 1, "desiredHealthy": 1, "disruptionsAllowed": 0, "conditions": [{"type": "DisruptionAllowed", "status": "False", "reason": "InsufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "instance-manager-4443aee183b279f76a95c13c7f5bca0d", "namespace": "longhorn-system", "uid": "b304551f-1beb-4641-8a02-62cf9c4108d5", "labels": {"longhorn.io/component": "instance-manager", "longhorn.io/instance-manager-type": "aio", "longhorn.io/managed-by": "longhorn-manager", "longhorn.io/node": "n3"}, "ownerReferences": [{"apiVersion": "longhorn.io/v1beta2", "kind": "InstanceManager", "name": "instance-manager-4443aee183b279f76a95c13c7f5bca0d", "uid": "53185e2b-2ee1-4c4a-9640-2f19a1026dcd", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "instance-manager", "image": "registry.example/instance-manager:1.0", "resources": {"requests": {"cpu": "480m", "memory": "128Mi"}}}], "restartPolicy": "Never", "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.22", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "instance-manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "instance-manager-4443aee183b279f76a95c13c7f5bca0d", "namespace": "longhorn-system", "uid": "8a67d563-00dc-4400-98f2-dc9855b35ba6", "generation": 1}, "spec": {"selector": {"matchLabels": {"longhorn.io/component": "instance-manager", "longhorn.io/instance-manager-type": "aio", "longhorn.io/managed-by": "longhorn-manager", "longhorn.io/node": "n3"}}, "minAvailable": 1}, "status": {"observedGeneration": 1, "expectedPods": 1, "currentHealthy": 1, "desiredHealthy": 1, "disruptionsAllowed": 0, "conditions": [{"type": "DisruptionAllowed", "status": "False", "reason": "InsufficientPods", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-12-01T08:01:00Z"}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "uid": "6ab88405-85e2-49cb-ac6c-2e98141d77eb", "annotations": {"pv.kubernetes.io/provisioned-by": "driver.longhorn.io"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteMany"], "storageClassName": "longhorn", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "site", "name": "uploads", "uid": "5f262590-ecef-4c3a-a5e0-f0cb7af18411"}, "csi": {"driver": "driver.longhorn.io", "volumeHandle": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "volumeAttributes": {"numberOfReplicas": "3", "staleReplicaTimeout": "30", "dataLocality": "disabled"}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "site", "uid": "0ad32e60-60b6-438a-93c6-0555cd27922a", "labels": {"kubernetes.io/metadata.name": "site"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "site", "uid": "74cc3ba1-af11-407e-85b6-7b51a940c1cd"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "uploads", "namespace": "site", "uid": "5f262590-ecef-4c3a-a5e0-f0cb7af18411", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteMany"], "storageClassName": "longhorn", "volumeMode": "Filesystem", "volumeName": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteMany"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-gk5lw2sj4nm2n9p2", "uid": "09c1653c-bb88-4a71-a90c-0ce7cdaf4e2f"}, "spec": {"attacher": "driver.longhorn.io", "nodeName": "n2", "source": {"persistentVolumeName": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411"}}, "status": {"attached": true}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-h6mhd4bxpfxk4ngb", "uid": "eb8b9854-a2ea-4ea0-ba53-7602b333f8d3"}, "spec": {"attacher": "driver.longhorn.io", "nodeName": "n3", "source": {"persistentVolumeName": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "share-manager-pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "namespace": "longhorn-system", "uid": "353eaaa9-a5ca-4c65-97b8-3157720ab1b9", "labels": {"longhorn.io/component": "share-manager", "longhorn.io/share-manager": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "longhorn.io/managed-by": "longhorn-manager"}, "ownerReferences": [{"apiVersion": "longhorn.io/v1beta2", "kind": "ShareManager", "name": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "uid": "5be43621-d19b-44a3-a910-58bcd95e8782", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "share-manager", "image": "registry.example/share-manager:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 2049, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 2049}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.23", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "share-manager", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "namespace": "longhorn-system", "uid": "0dc6caf9-95b7-428c-abd6-7edc95761f95", "ownerReferences": [{"apiVersion": "longhorn.io/v1beta2", "kind": "ShareManager", "name": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "uid": "5be43621-d19b-44a3-a910-58bcd95e8782", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.24", "selector": {"longhorn.io/share-manager": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411"}, "ports": [{"name": "main", "port": 2049, "targetPort": 2049, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411-p8mrm", "namespace": "longhorn-system", "uid": "2c5a38d9-56b4-47ba-bb8a-031efe0b94b7", "labels": {"kubernetes.io/service-name": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "uid": "0dc6caf9-95b7-428c-abd6-7edc95761f95", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 2049, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.23"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "longhorn-system", "name": "share-manager-pvc-5f262590-ecef-4c3a-a5e0-f0cb7af18411", "uid": "353eaaa9-a5ca-4c65-97b8-3157720ab1b9"}}]}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "cms", "namespace": "site", "uid": "875868f9-7bb6-4078-9ddb-655a48ad558e", "generation": 1, "labels": {"app.kubernetes.io/name": "cms"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "cms"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "cms"}}, "spec": {"containers": [{"name": "cms", "image": "registry.example/cms:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "uploads"}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "cms-4l84qww7dz", "namespace": "site", "uid": "3d194ab4-f384-4fe9-a816-ac5560cb8c6e", "generation": 1, "labels": {"app.kubernetes.io/name": "cms", "pod-template-hash": "4l84qww7dz"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "cms", "uid": "875868f9-7bb6-4078-9ddb-655a48ad558e", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "cms", "pod-template-hash": "4l84qww7dz"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "cms", "pod-template-hash": "4l84qww7dz"}}, "spec": {"containers": [{"name": "cms", "image": "registry.example/cms:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "uploads"}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cms-4l84qww7dz-m9j42", "namespace": "site", "uid": "1c3ffceb-ef85-4628-82a9-012bab1da8f5", "labels": {"app.kubernetes.io/name": "cms", "pod-template-hash": "4l84qww7dz"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "cms-4l84qww7dz", "uid": "3d194ab4-f384-4fe9-a816-ac5560cb8c6e", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "cms", "image": "registry.example/cms:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "uploads"}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.25", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "cms", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cms-4l84qww7dz-hvcf4", "namespace": "site", "uid": "be3e4e8a-1c60-4443-9f56-e5d5082d49ca", "labels": {"app.kubernetes.io/name": "cms", "pod-template-hash": "4l84qww7dz"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "cms-4l84qww7dz", "uid": "3d194ab4-f384-4fe9-a816-ac5560cb8c6e", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "cms", "image": "registry.example/cms:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "uploads"}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.26", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "cms", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "cms", "namespace": "site", "uid": "967dd46e-070f-47d6-9664-4e4f27828a50"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.27", "selector": {"app.kubernetes.io/name": "cms"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "cms-j5dsg", "namespace": "site", "uid": "88bedf15-9340-4155-9451-90a2f65e5f12", "labels": {"kubernetes.io/service-name": "cms", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "cms", "uid": "967dd46e-070f-47d6-9664-4e4f27828a50", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.25"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "site", "name": "cms-4l84qww7dz-m9j42", "uid": "1c3ffceb-ef85-4628-82a9-012bab1da8f5"}}, {"addresses": ["10.42.0.26"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "site", "name": "cms-4l84qww7dz-hvcf4", "uid": "be3e4e8a-1c60-4443-9f56-e5d5082d49ca"}}]}
+apiVersion: v1
+kind: Service
+metadata:
+  name: site-uploads
+  namespace: longhorn-system
+  ownerReferences: [{apiVersion: longhorn.io/v1beta2, kind: ShareManager, name: site-uploads, controller: true}]
+spec: {selector: {longhorn.io/share-manager: site-uploads}, ports: [{name: main, port: 2049, targetPort: 2049}]}

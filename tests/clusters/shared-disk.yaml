@@ -34,14 +34,24 @@ cases:
       /findings/0/remedy/text: "drain when the outage is acceptable. db gets no second pod, because another replica would share its volume (claim disk)"
       /findings/0/remedy/command: null
   a restart is suggested for a workload without a volume:
-    {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/2/remedy/command: "kubectl cordon n2 && kubectl rollout restart deployment/web -n app && kubectl rollout status deployment/web -n app --timeout=10m"}}
+    ask: [n2]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [{single-replica: at-risk}]
+    document:
+      /findings/2/remedy/command: kubectl cordon n2 && kubectl rollout restart deployment/web -n app && kubectl rollout status deployment/web -n app --timeout=10m
   no second replica is suggested for a StatefulSet, as its volume would be empty:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/0/remedy/command: null}}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: own, namespace: app}
-spec: {replicas: 1, selector: {matchLabels: {app: own}}, template: {metadata: {labels: {app: own}}, spec: {containers: [{name: main}]}}, volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}]}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: own}}
+  template: {metadata: {labels: {app: own}}, spec: {containers: [{name: main}]}}
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}]
 ---
 apiVersion: v1
 kind: Pod
@@ -49,7 +59,10 @@ metadata: {name: own-0, namespace: app, labels: {app: own}, ownerReferences: [{a
 spec: {nodeName: n3, containers: [{name: main}], volumes: [{name: data, persistentVolumeClaim: {claimName: data-own-0}}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
-{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web-load, namespace: app}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: scaled}, minReplicas: 1, maxReplicas: 5}}
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web-load, namespace: app}
+spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: scaled}, minReplicas: 1, maxReplicas: 5}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim

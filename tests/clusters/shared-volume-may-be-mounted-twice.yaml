@@ -1,55 +1,45 @@
 # Two pods share a ReadWriteMany volume already, so a third does no harm. This must stay safe.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  site/web:
+    on: [n2, n1]
+    selector: {app.kubernetes.io/name: web}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: web
+      image: 'registry.example/web:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+      volumeMounts: [{name: data, mountPath: /data}]
+    spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: assets}}]}
+    startup: 10
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
+claims:
+  site/assets:
+    capacity: {storage: 8Gi}
+    accessModes: [ReadWriteMany]
+    storageClassName: files
+    csi: {driver: nfs.csi.k8s.io, volumeHandle: site-assets}
 cases:
   another pod may mount a volume that two pods share already:
     ask: [rollout-preflight, deployment/web, -n, site]
     verdict: safe
     exit: 0
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: files}
+provisioner: nfs.csi.k8s.io
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: nfs.csi.k8s.io}, spec: {attachRequired: false}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: nfs.csi.k8s.io, nodeID: n1}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n2}, spec: {drivers: [{name: nfs.csi.k8s.io, nodeID: n2}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "files", "uid": "facc0d47-0964-4705-ba4f-b457e24e236f"}, "provisioner": "nfs.csi.k8s.io", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": true, "reclaimPolicy": "Delete"}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "nfs.csi.k8s.io", "uid": "6f7502cf-3a33-4178-8e2e-dc0e835c4bc5"}, "spec": {"attachRequired": false}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n1", "uid": "a03f974e-d615-4289-9772-576afd5bc5c7"}, "spec": {"drivers": [{"name": "nfs.csi.k8s.io", "nodeID": "n1"}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n2", "uid": "f531765a-d4d3-4be8-b913-49e158e04803"}, "spec": {"drivers": [{"name": "nfs.csi.k8s.io", "nodeID": "n2"}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n3", "uid": "e45745d6-5112-4442-b1bd-8fd88fa1c45a"}, "spec": {"drivers": [{"name": "nfs.csi.k8s.io", "nodeID": "n3"}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-27bd358c-9517-49a0-afe8-a55c6db5920e", "uid": "6b63b71c-b83f-41c7-ae99-ecb3ad1eadf5", "annotations": {"pv.kubernetes.io/provisioned-by": "nfs.csi.k8s.io"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteMany"], "storageClassName": "files", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "site", "name": "assets", "uid": "27bd358c-9517-49a0-afe8-a55c6db5920e"}, "csi": {"driver": "nfs.csi.k8s.io", "volumeHandle": "pvc-27bd358c-9517-49a0-afe8-a55c6db5920e"}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "site", "uid": "0ad32e60-60b6-438a-93c6-0555cd27922a", "labels": {"kubernetes.io/metadata.name": "site"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "site", "uid": "74cc3ba1-af11-407e-85b6-7b51a940c1cd"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "assets", "namespace": "site", "uid": "27bd358c-9517-49a0-afe8-a55c6db5920e", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteMany"], "storageClassName": "files", "volumeMode": "Filesystem", "volumeName": "pvc-27bd358c-9517-49a0-afe8-a55c6db5920e", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteMany"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "site", "uid": "35f27ca4-7d72-4fcb-b84f-d17ae032d93b", "generation": 1, "labels": {"app.kubernetes.io/name": "web"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "web"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "web"}}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "assets"}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-tqgvskqzrv", "namespace": "site", "uid": "22da2aa6-e83d-4a0f-8a49-8f7b3cf4439b", "generation": 1, "labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "tqgvskqzrv"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "35f27ca4-7d72-4fcb-b84f-d17ae032d93b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "web", "pod-template-hash": "tqgvskqzrv"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "tqgvskqzrv"}}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "assets"}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-tqgvskqzrv-s9bkx", "namespace": "site", "uid": "d50c78b8-d113-4e25-8878-cae450bcea97", "labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "tqgvskqzrv"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-tqgvskqzrv", "uid": "22da2aa6-e83d-4a0f-8a49-8f7b3cf4439b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "assets"}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "web", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-tqgvskqzrv-2zzvr", "namespace": "site", "uid": "554529fa-7d6f-4dae-9a29-5b08792ea9da", "labels": {"app.kubernetes.io/name": "web", "pod-template-hash": "tqgvskqzrv"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-tqgvskqzrv", "uid": "22da2aa6-e83d-4a0f-8a49-8f7b3cf4439b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "web", "image": "registry.example/web:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "assets"}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "web", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web", "namespace": "site", "uid": "dba177e1-ead7-42cc-a389-f1cb5b34c821"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.13", "selector": {"app.kubernetes.io/name": "web"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "web-4rjfz", "namespace": "site", "uid": "f31f97f9-5f40-47be-b788-48ed5fe05ba0", "labels": {"kubernetes.io/service-name": "web", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "web", "uid": "dba177e1-ead7-42cc-a389-f1cb5b34c821", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "site", "name": "web-tqgvskqzrv-s9bkx", "uid": "d50c78b8-d113-4e25-8878-cae450bcea97"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "site", "name": "web-tqgvskqzrv-2zzvr", "uid": "554529fa-7d6f-4dae-9a29-5b08792ea9da"}}]}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n3}, spec: {drivers: [{name: nfs.csi.k8s.io, nodeID: n3}]}}

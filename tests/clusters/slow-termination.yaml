@@ -18,6 +18,18 @@ cases:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: ends}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: hook}, webhooks: [{name: hook.example.com, failurePolicy: Fail, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ends}}, clientConfig: {service: {namespace: ends, name: hook}}, rules: [{operations: [UPDATE], apiGroups: [""], apiVersions: [v1], resources: [pods/status]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: hook}
+webhooks:
+  - name: hook.example.com
+    failurePolicy: Fail
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ends}}
+    clientConfig: {service: {namespace: ends, name: hook}}
+    rules: [{operations: [UPDATE], apiGroups: [''], apiVersions: [v1], resources: [pods/status]}]
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: slow}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}, status: {disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: slow}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}
+status: {disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2}

@@ -1,6 +1,67 @@
 # Both spot nodes are reclaimed together. Their Nodes are deleted, and Karpenter, which runs elsewhere, starts new ones. The API is down for minutes. It does not wait for nodes that never return.
 # https://github.com/aws/karpenter-provider-aws/issues/6668
-nodes: []
+nodes: [system-1, system-2, spot-1, spot-2]
+allNodes: {allocatable: {cpu: '2', memory: 8Gi}}
+nodeFields:
+  system-1:
+    labels: {eks.amazonaws.com/nodegroup: system, topology.kubernetes.io/zone: zone-a}
+    object: {spec: {taints: [{key: CriticalAddonsOnly, value: 'true', effect: NoSchedule}], providerID: 'aws:///zone-a/i-02vknpk5b'}}
+  system-2:
+    labels: {eks.amazonaws.com/nodegroup: system, topology.kubernetes.io/zone: zone-b}
+    object: {spec: {taints: [{key: CriticalAddonsOnly, value: 'true', effect: NoSchedule}], providerID: 'aws:///zone-b/i-0lr54t544'}}
+  spot-1:
+    labels:
+      karpenter.sh/nodepool: general
+      karpenter.sh/capacity-type: spot
+      karpenter.sh/registered: 'true'
+      karpenter.sh/initialized: 'true'
+      topology.kubernetes.io/zone: zone-a
+    object:
+      metadata:
+        ownerReferences: [{apiVersion: karpenter.sh/v1, kind: NodeClaim, name: general-dj6wq, controller: true}]
+        finalizers: [karpenter.sh/termination]
+      spec: {providerID: 'aws:///zone-a/i-0dj6wqbsp'}
+  spot-2:
+    labels:
+      karpenter.sh/nodepool: general
+      karpenter.sh/capacity-type: spot
+      karpenter.sh/registered: 'true'
+      karpenter.sh/initialized: 'true'
+      topology.kubernetes.io/zone: zone-a
+    object:
+      metadata:
+        ownerReferences: [{apiVersion: karpenter.sh/v1, kind: NodeClaim, name: general-49wl9, controller: true}]
+        finalizers: [karpenter.sh/termination]
+      spec: {providerID: 'aws:///zone-a/i-049wl94wb'}
+run:
+  kube-system/karpenter:
+    on: [system-2, system-1]
+    selector: {app.kubernetes.io/name: karpenter}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: controller
+      image: 'registry.example/karpenter/controller:1.8.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    spec: {priorityClassName: system-cluster-critical, tolerations: [{key: CriticalAddonsOnly, operator: Exists}]}
+    startup: 10
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: karpenter, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: karpenter, meta.helm.sh/release-namespace: kube-system}
+  shop/api:
+    on: [spot-2, spot-1]
+    selector: {app.kubernetes.io/name: api}
+    hashed: true
+    requests: {cpu: 1500m, memory: 128Mi}
+    container:
+      name: api
+      image: 'registry.example/api:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 30
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
 cases:
   spot pool of karpenter:
     ask: [node-failure, -l, karpenter.sh/capacity-type=spot]
@@ -9,52 +70,38 @@ cases:
     findings: [{failure-stays-down: at-risk}]
     shows: [Karpenter]
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+apiVersion: karpenter.sh/v1
+kind: NodeClaim
+metadata:
+  name: general-dj6wq
+  labels:
+    karpenter.sh/nodepool: general
+    karpenter.sh/capacity-type: spot
+    karpenter.sh/registered: 'true'
+    karpenter.sh/initialized: 'true'
+  ownerReferences: [{apiVersion: karpenter.sh/v1, kind: NodePool, name: general, controller: true}]
+spec: {nodeClassRef: {group: karpenter.k8s.aws, kind: EC2NodeClass, name: default}, requirements: [], expireAfter: 720h}
+status: {nodeName: spot-1, providerID: 'aws:///zone-a/i-0dj6wqbsp'}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+apiVersion: karpenter.sh/v1
+kind: NodeClaim
+metadata:
+  name: general-49wl9
+  labels:
+    karpenter.sh/nodepool: general
+    karpenter.sh/capacity-type: spot
+    karpenter.sh/registered: 'true'
+    karpenter.sh/initialized: 'true'
+  ownerReferences: [{apiVersion: karpenter.sh/v1, kind: NodePool, name: general, controller: true}]
+spec: {nodeClassRef: {group: karpenter.k8s.aws, kind: EC2NodeClass, name: default}, requirements: [], expireAfter: 720h}
+status: {nodeName: spot-2, providerID: 'aws:///zone-a/i-049wl94wb'}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "system-1", "uid": "1a13937e-dc4a-4bd3-89da-62a62a95112e", "labels": {"kubernetes.io/hostname": "system-1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "eks.amazonaws.com/nodegroup": "system", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {"taints": [{"key": "CriticalAddonsOnly", "value": "true", "effect": "NoSchedule"}], "providerID": "aws:///zone-a/i-02vknpk5b"}, "status": {"allocatable": {"cpu": "2", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2-eks-1a2b3c4"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "system-2", "uid": "8ae338cf-2324-4cd9-931e-0fa9715ed29e", "labels": {"kubernetes.io/hostname": "system-2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "eks.amazonaws.com/nodegroup": "system", "topology.kubernetes.io/zone": "zone-b"}}, "spec": {"taints": [{"key": "CriticalAddonsOnly", "value": "true", "effect": "NoSchedule"}], "providerID": "aws:///zone-b/i-0lr54t544"}, "status": {"allocatable": {"cpu": "2", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2-eks-1a2b3c4"}}}
----
-{"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim", "metadata": {"name": "general-dj6wq", "uid": "c7e67b43-0be7-4765-8061-0b87451869ad", "labels": {"karpenter.sh/nodepool": "general", "karpenter.sh/capacity-type": "spot", "karpenter.sh/registered": "true", "karpenter.sh/initialized": "true"}, "ownerReferences": [{"apiVersion": "karpenter.sh/v1", "kind": "NodePool", "name": "general", "uid": "6b838e8d-9e2e-4235-b0b5-7e18b1187a28", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"nodeClassRef": {"group": "karpenter.k8s.aws", "kind": "EC2NodeClass", "name": "default"}, "requirements": [], "expireAfter": "720h"}, "status": {"nodeName": "spot-1", "providerID": "aws:///zone-a/i-0dj6wqbsp"}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "spot-1", "uid": "52724649-28cb-4147-afb6-4e72e1c67df2", "labels": {"kubernetes.io/hostname": "spot-1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "karpenter.sh/nodepool": "general", "karpenter.sh/capacity-type": "spot", "karpenter.sh/registered": "true", "karpenter.sh/initialized": "true", "topology.kubernetes.io/zone": "zone-a"}, "ownerReferences": [{"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim", "name": "general-dj6wq", "uid": "c7e67b43-0be7-4765-8061-0b87451869ad", "controller": true, "blockOwnerDeletion": true}], "finalizers": ["karpenter.sh/termination"]}, "spec": {"providerID": "aws:///zone-a/i-0dj6wqbsp"}, "status": {"allocatable": {"cpu": "2", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2-eks-1a2b3c4"}}}
----
-{"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim", "metadata": {"name": "general-49wl9", "uid": "00eb97a5-4ace-4f0f-a9bb-ae89f739b12d", "labels": {"karpenter.sh/nodepool": "general", "karpenter.sh/capacity-type": "spot", "karpenter.sh/registered": "true", "karpenter.sh/initialized": "true"}, "ownerReferences": [{"apiVersion": "karpenter.sh/v1", "kind": "NodePool", "name": "general", "uid": "6b838e8d-9e2e-4235-b0b5-7e18b1187a28", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"nodeClassRef": {"group": "karpenter.k8s.aws", "kind": "EC2NodeClass", "name": "default"}, "requirements": [], "expireAfter": "720h"}, "status": {"nodeName": "spot-2", "providerID": "aws:///zone-a/i-049wl94wb"}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "spot-2", "uid": "b2f7b946-b1ad-407b-8a40-ff5af1e236c7", "labels": {"kubernetes.io/hostname": "spot-2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "karpenter.sh/nodepool": "general", "karpenter.sh/capacity-type": "spot", "karpenter.sh/registered": "true", "karpenter.sh/initialized": "true", "topology.kubernetes.io/zone": "zone-a"}, "ownerReferences": [{"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim", "name": "general-49wl9", "uid": "00eb97a5-4ace-4f0f-a9bb-ae89f739b12d", "controller": true, "blockOwnerDeletion": true}], "finalizers": ["karpenter.sh/termination"]}, "spec": {"providerID": "aws:///zone-a/i-049wl94wb"}, "status": {"allocatable": {"cpu": "2", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2-eks-1a2b3c4"}}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "karpenter", "namespace": "kube-system", "uid": "d63b3609-2a29-4268-bcd5-923519873b89", "generation": 1, "labels": {"app.kubernetes.io/name": "karpenter", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "karpenter", "meta.helm.sh/release-namespace": "kube-system"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "karpenter"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "karpenter"}}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "karpenter-l7brkqswm5", "namespace": "kube-system", "uid": "d1729db2-bf7f-43c3-8887-08bb8975e060", "generation": 1, "labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "karpenter", "uid": "d63b3609-2a29-4268-bcd5-923519873b89", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "karpenter-l7brkqswm5-pg8zl", "namespace": "kube-system", "uid": "0124afe7-c829-4a75-a4d0-67c08e455ae3", "labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "karpenter-l7brkqswm5", "uid": "d1729db2-bf7f-43c3-8887-08bb8975e060", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}, {"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "nodeName": "system-1", "serviceAccountName": "default", "priority": 2000000000}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "controller", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "karpenter-l7brkqswm5-bkwvd", "namespace": "kube-system", "uid": "2ba63222-921b-46f8-ac92-30f15039a7a8", "labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "karpenter-l7brkqswm5", "uid": "d1729db2-bf7f-43c3-8887-08bb8975e060", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}, {"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "nodeName": "system-2", "serviceAccountName": "default", "priority": 2000000000}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "controller", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "karpenter-leader-election", "namespace": "kube-system", "uid": "7d4c88cf-3df2-40f1-a392-a82d7f87a91d"}, "spec": {"holderIdentity": "karpenter-l7brkqswm5-pg8zl_52053de4-dba3-42ae-ac51-dce3d082f25d", "leaseDurationSeconds": 15, "acquireTime": "2026-12-01T08:00:08.000000Z", "renewTime": "2026-12-20T10:00:00.000000Z", "leaseTransitions": 1}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "7f78e5b4-2d01-47b7-8157-b228d602b7ba", "labels": {"kubernetes.io/metadata.name": "shop"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "shop", "uid": "d7a30cdb-51de-4685-b243-fd7459c0715b"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "api", "namespace": "shop", "uid": "d951844d-b823-43e9-9f01-4e8136d8d56b", "generation": 1, "labels": {"app.kubernetes.io/name": "api"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "api"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "api"}}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "1500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "api-zgjqlk6cl5", "namespace": "shop", "uid": "027b673d-4c98-4ae0-99d4-b913308326e9", "generation": 1, "labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "zgjqlk6cl5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "api", "uid": "d951844d-b823-43e9-9f01-4e8136d8d56b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "api", "pod-template-hash": "zgjqlk6cl5"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "zgjqlk6cl5"}}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "1500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-zgjqlk6cl5-wdtmx", "namespace": "shop", "uid": "6344e64e-ccdc-4954-97e9-d7483b155ac9", "labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "zgjqlk6cl5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "api-zgjqlk6cl5", "uid": "027b673d-4c98-4ae0-99d4-b913308326e9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "1500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "spot-1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:30Z"}], "containerStatuses": [{"name": "api", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-zgjqlk6cl5-qblpr", "namespace": "shop", "uid": "7cd1a02b-02a5-4850-9c49-82c1a8881bbe", "labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "zgjqlk6cl5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "api-zgjqlk6cl5", "uid": "027b673d-4c98-4ae0-99d4-b913308326e9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "1500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "spot-2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.14", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:30Z"}], "containerStatuses": [{"name": "api", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "api", "namespace": "shop", "uid": "1ae9a16b-9835-4f50-9814-56adbce13379"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.15", "selector": {"app.kubernetes.io/name": "api"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "api-2hc6x", "namespace": "shop", "uid": "af207c5a-b673-4929-b277-e4eef08406bf", "labels": {"kubernetes.io/service-name": "api", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "api", "uid": "1ae9a16b-9835-4f50-9814-56adbce13379", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "spot-1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "api-zgjqlk6cl5-wdtmx", "uid": "6344e64e-ccdc-4954-97e9-d7483b155ac9"}}, {"addresses": ["10.42.0.14"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "spot-2", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "api-zgjqlk6cl5-qblpr", "uid": "7cd1a02b-02a5-4850-9c49-82c1a8881bbe"}}]}
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: karpenter-leader-election, namespace: kube-system}
+spec:
+  holderIdentity: karpenter-1-1_52053de4-dba3-42ae-ac51-dce3d082f25d
+  leaseDurationSeconds: 15
+  acquireTime: '2026-12-01T08:00:08.000000Z'
+  renewTime: '2026-12-20T10:00:00.000000Z'
+  leaseTransitions: 1

@@ -17,4 +17,8 @@ cases:
     findings: [replacement-returns: at-risk]
     document: {/evictions/0/replacement/nodes: [n1, n2]}
 ---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: app}, spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}, status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: app}
+spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
+status: {disruptionsAllowed: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3}

@@ -1,6 +1,58 @@
 # db-2 has a finalizer whose controller is unknown. If it stays, so does the name, and no successor is created. The rollout stopped at 2 of 3.
 # Seen on a real 1.34.3 control plane.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+run:
+  app/db:
+    on: [n2, n1, n3]
+    kind: StatefulSet
+    hashed: true
+    defaulted: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}}}
+    object:
+      metadata:
+        annotations:
+          kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"annotations":{},"name":"db","namespace":"finalizer"},"spec":{"replicas":3,"selector":{"matchLabels":{"app":"db"}},"serviceName":"db","template":{"metadata":{"labels":{"app":"db"}},"spec":{"containers":[{"image":"registry.example/app:1","name":"app","readinessProbe":{"tcpSocket":{"port":8000}},"resources":{"requests":{"cpu":"100m"}}}]}}}}
+
+    '
+        managedFields:
+          - manager: kubectl-client-side-apply
+            operation: Update
+            apiVersion: apps/v1
+            time: '2026-12-26T15:28:16Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:podManagementPolicy': {}
+                'f:replicas': {}
+                'f:selector': {}
+                'f:serviceName': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers':
+                      'k:{"name":"app"}':
+                        'f:image': {}
+                        'f:name': {}
+                        'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                        'f:resources': {'f:requests': {'f:cpu': {}}}
+                'f:updateStrategy': {'f:rollingUpdate': {'f:partition': {}}, 'f:type': {}}
+      spec: {serviceName: db}
+    each:
+      - status:
+          conditions:
+            - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:28:20Z'}
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:28:17Z'}
+      - status:
+          conditions:
+            - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:28:24Z'}
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:28:20Z'}
+      - metadata: {finalizers: [example.com/hold]}
+        status:
+          conditions:
+            - {type: Ready, status: 'True', lastTransitionTime: '2026-12-26T15:28:29Z'}
+            - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-26T15:28:24Z'}
 cases:
   an unknown finalizer may stall the rollout of a StatefulSet:
     ask: [rollout-preflight, -n, app, --with, kubectl rollout restart statefulset/db]
@@ -8,21 +60,3 @@ cases:
     exit: 1
     findings: [{rollout-stalls: at-risk}]
     shows: [finalizer]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:28:40Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:28:40Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:28:41Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "09460bd3-c65e-4283-8f88-3bcdd01c87e5", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "f4e296d5-3bd9-4070-b268-1592f21fdcae"}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "app", "uid": "827946d5-048d-4b9a-98aa-15d92857c187", "generation": 1, "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"metadata\":{\"annotations\":{},\"name\":\"db\",\"namespace\":\"finalizer\"},\"spec\":{\"replicas\":3,\"selector\":{\"matchLabels\":{\"app\":\"db\"}},\"serviceName\":\"db\",\"template\":{\"metadata\":{\"labels\":{\"app\":\"db\"}},\"spec\":{\"containers\":[{\"image\":\"registry.example/app:1\",\"name\":\"app\",\"readinessProbe\":{\"tcpSocket\":{\"port\":8000}},\"resources\":{\"requests\":{\"cpu\":\"100m\"}}}]}}}}\n"}, "managedFields": [{"manager": "kubectl-client-side-apply", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:28:16Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:kubectl.kubernetes.io/last-applied-configuration": {}}}, "f:spec": {"f:persistentVolumeClaimRetentionPolicy": {".": {}, "f:whenDeleted": {}, "f:whenScaled": {}}, "f:podManagementPolicy": {}, "f:replicas": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:serviceName": {}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:image": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:readinessProbe": {".": {}, "f:failureThreshold": {}, "f:periodSeconds": {}, "f:successThreshold": {}, "f:tcpSocket": {".": {}, "f:port": {}}, "f:timeoutSeconds": {}}, "f:resources": {".": {}, "f:requests": {".": {}, "f:cpu": {}}}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}, "f:updateStrategy": {"f:rollingUpdate": {".": {}, "f:partition": {}}, "f:type": {}}}}}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "db"}}, "template": {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "serviceName": "db", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "revisionHistoryLimit": 10, "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"}}, "status": {"observedGeneration": 1, "replicas": 3, "readyReplicas": 3, "currentReplicas": 3, "updatedReplicas": 3, "currentRevision": "db-8494dbb4c8", "updateRevision": "db-8494dbb4c8", "collisionCount": 0, "availableReplicas": 3}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "namespace": "app", "uid": "69b66fe6-3f8c-4cc8-bccd-17472654ed69", "generation": 1, "labels": {"app": "db", "apps.kubernetes.io/pod-index": "0", "controller-revision-hash": "db-8494dbb4c8", "statefulset.kubernetes.io/pod-name": "db-0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "827946d5-048d-4b9a-98aa-15d92857c187", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n2", "securityContext": {}, "hostname": "db-0", "subdomain": "db", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:20Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:20Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:17Z"}], "podIP": "10.10.0.65", "podIPs": [{"ip": "10.10.0.65"}], "startTime": "2026-12-26T15:28:17Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:28:20Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-1", "namespace": "app", "uid": "5f3a3442-b99e-4c02-9e2e-4a75c91ac7c9", "generation": 1, "labels": {"app": "db", "apps.kubernetes.io/pod-index": "1", "controller-revision-hash": "db-8494dbb4c8", "statefulset.kubernetes.io/pod-name": "db-1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "827946d5-048d-4b9a-98aa-15d92857c187", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n1", "securityContext": {}, "hostname": "db-1", "subdomain": "db", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:24Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:24Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:20Z"}], "podIP": "10.10.0.75", "podIPs": [{"ip": "10.10.0.75"}], "startTime": "2026-12-26T15:28:20Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:28:24Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-2", "namespace": "app", "uid": "be91468f-80c6-4fc2-ba1c-1cf1af56457f", "generation": 1, "labels": {"app": "db", "apps.kubernetes.io/pod-index": "2", "controller-revision-hash": "db-8494dbb4c8", "statefulset.kubernetes.io/pod-name": "db-2"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "827946d5-048d-4b9a-98aa-15d92857c187", "controller": true, "blockOwnerDeletion": true}], "finalizers": ["example.com/hold"]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "hostname": "db-2", "subdomain": "db", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:29Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:29Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:28:24Z"}], "podIP": "10.10.0.80", "podIPs": [{"ip": "10.10.0.80"}], "startTime": "2026-12-26T15:28:24Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:28:29Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}

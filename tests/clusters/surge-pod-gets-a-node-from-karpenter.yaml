@@ -1,5 +1,56 @@
 # Karpenter packs its nodes, and starts one for a surge pod. The rollout finishes without an outage. maxSurge 0 would cause one.
-nodes: []
+nodes: [system-1, system-2, spot-1]
+nodeFields:
+  system-1:
+    labels: {eks.amazonaws.com/nodegroup: system, topology.kubernetes.io/zone: zone-a}
+    allocatable: {cpu: '2', memory: 8Gi}
+    object: {spec: {taints: [{key: CriticalAddonsOnly, value: 'true', effect: NoSchedule}], providerID: 'aws:///zone-a/i-02vknpk5b'}}
+  system-2:
+    labels: {eks.amazonaws.com/nodegroup: system, topology.kubernetes.io/zone: zone-b}
+    allocatable: {cpu: '2', memory: 8Gi}
+    object: {spec: {taints: [{key: CriticalAddonsOnly, value: 'true', effect: NoSchedule}], providerID: 'aws:///zone-b/i-0lr54t544'}}
+  spot-1:
+    labels:
+      karpenter.sh/nodepool: general
+      karpenter.sh/capacity-type: spot
+      karpenter.sh/registered: 'true'
+      karpenter.sh/initialized: 'true'
+      topology.kubernetes.io/zone: zone-a
+    allocatable: {cpu: '4', memory: 16Gi}
+    object:
+      metadata:
+        ownerReferences: [{apiVersion: karpenter.sh/v1, kind: NodeClaim, name: general-dj6wq, controller: true}]
+        finalizers: [karpenter.sh/termination]
+      spec: {providerID: 'aws:///zone-a/i-0dj6wqbsp'}
+run:
+  kube-system/karpenter:
+    on: [system-2, system-1]
+    selector: {app.kubernetes.io/name: karpenter}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: controller
+      image: 'registry.example/karpenter/controller:1.8.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    spec: {priorityClassName: system-cluster-critical, tolerations: [{key: CriticalAddonsOnly, operator: Exists}]}
+    startup: 10
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: karpenter, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: karpenter, meta.helm.sh/release-namespace: kube-system}
+  shop/search:
+    on: [spot-1]
+    selector: {app.kubernetes.io/name: search}
+    hashed: true
+    requests: {cpu: '3', memory: 128Mi}
+    container:
+      name: search
+      image: 'registry.example/search:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 40
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
 cases:
   surge pod gets a node from karpenter:
     ask: [rollout-preflight, deployment/search, -n, shop]
@@ -8,46 +59,25 @@ cases:
     findings: [{rollout-stalls: at-risk}]
     shows: [Karpenter]
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+apiVersion: karpenter.sh/v1
+kind: NodeClaim
+metadata:
+  name: general-dj6wq
+  labels:
+    karpenter.sh/nodepool: general
+    karpenter.sh/capacity-type: spot
+    karpenter.sh/registered: 'true'
+    karpenter.sh/initialized: 'true'
+  ownerReferences: [{apiVersion: karpenter.sh/v1, kind: NodePool, name: general, controller: true}]
+spec: {nodeClassRef: {group: karpenter.k8s.aws, kind: EC2NodeClass, name: default}, requirements: [], expireAfter: 720h}
+status: {nodeName: spot-1, providerID: 'aws:///zone-a/i-0dj6wqbsp'}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "system-1", "uid": "1a13937e-dc4a-4bd3-89da-62a62a95112e", "labels": {"kubernetes.io/hostname": "system-1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "eks.amazonaws.com/nodegroup": "system", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {"taints": [{"key": "CriticalAddonsOnly", "value": "true", "effect": "NoSchedule"}], "providerID": "aws:///zone-a/i-02vknpk5b"}, "status": {"allocatable": {"cpu": "2", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2-eks-1a2b3c4"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "system-2", "uid": "8ae338cf-2324-4cd9-931e-0fa9715ed29e", "labels": {"kubernetes.io/hostname": "system-2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "eks.amazonaws.com/nodegroup": "system", "topology.kubernetes.io/zone": "zone-b"}}, "spec": {"taints": [{"key": "CriticalAddonsOnly", "value": "true", "effect": "NoSchedule"}], "providerID": "aws:///zone-b/i-0lr54t544"}, "status": {"allocatable": {"cpu": "2", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2-eks-1a2b3c4"}}}
----
-{"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim", "metadata": {"name": "general-dj6wq", "uid": "c7e67b43-0be7-4765-8061-0b87451869ad", "labels": {"karpenter.sh/nodepool": "general", "karpenter.sh/capacity-type": "spot", "karpenter.sh/registered": "true", "karpenter.sh/initialized": "true"}, "ownerReferences": [{"apiVersion": "karpenter.sh/v1", "kind": "NodePool", "name": "general", "uid": "6b838e8d-9e2e-4235-b0b5-7e18b1187a28", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"nodeClassRef": {"group": "karpenter.k8s.aws", "kind": "EC2NodeClass", "name": "default"}, "requirements": [], "expireAfter": "720h"}, "status": {"nodeName": "spot-1", "providerID": "aws:///zone-a/i-0dj6wqbsp"}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "spot-1", "uid": "52724649-28cb-4147-afb6-4e72e1c67df2", "labels": {"kubernetes.io/hostname": "spot-1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "karpenter.sh/nodepool": "general", "karpenter.sh/capacity-type": "spot", "karpenter.sh/registered": "true", "karpenter.sh/initialized": "true", "topology.kubernetes.io/zone": "zone-a"}, "ownerReferences": [{"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim", "name": "general-dj6wq", "uid": "c7e67b43-0be7-4765-8061-0b87451869ad", "controller": true, "blockOwnerDeletion": true}], "finalizers": ["karpenter.sh/termination"]}, "spec": {"providerID": "aws:///zone-a/i-0dj6wqbsp"}, "status": {"allocatable": {"cpu": "4", "memory": "16Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2-eks-1a2b3c4"}}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "karpenter", "namespace": "kube-system", "uid": "d63b3609-2a29-4268-bcd5-923519873b89", "generation": 1, "labels": {"app.kubernetes.io/name": "karpenter", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "karpenter", "meta.helm.sh/release-namespace": "kube-system"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "karpenter"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "karpenter"}}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "karpenter-l7brkqswm5", "namespace": "kube-system", "uid": "d1729db2-bf7f-43c3-8887-08bb8975e060", "generation": 1, "labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "karpenter", "uid": "d63b3609-2a29-4268-bcd5-923519873b89", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "karpenter-l7brkqswm5-pg8zl", "namespace": "kube-system", "uid": "0124afe7-c829-4a75-a4d0-67c08e455ae3", "labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "karpenter-l7brkqswm5", "uid": "d1729db2-bf7f-43c3-8887-08bb8975e060", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}, {"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "nodeName": "system-1", "serviceAccountName": "default", "priority": 2000000000}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "controller", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "karpenter-l7brkqswm5-bkwvd", "namespace": "kube-system", "uid": "2ba63222-921b-46f8-ac92-30f15039a7a8", "labels": {"app.kubernetes.io/name": "karpenter", "pod-template-hash": "l7brkqswm5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "karpenter-l7brkqswm5", "uid": "d1729db2-bf7f-43c3-8887-08bb8975e060", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "controller", "image": "registry.example/karpenter/controller:1.8.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "priorityClassName": "system-cluster-critical", "tolerations": [{"key": "CriticalAddonsOnly", "operator": "Exists"}, {"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "nodeName": "system-2", "serviceAccountName": "default", "priority": 2000000000}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "controller", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "karpenter-leader-election", "namespace": "kube-system", "uid": "7d4c88cf-3df2-40f1-a392-a82d7f87a91d"}, "spec": {"holderIdentity": "karpenter-l7brkqswm5-pg8zl_52053de4-dba3-42ae-ac51-dce3d082f25d", "leaseDurationSeconds": 15, "acquireTime": "2026-12-01T08:00:08.000000Z", "renewTime": "2026-12-20T10:00:00.000000Z", "leaseTransitions": 1}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "7f78e5b4-2d01-47b7-8157-b228d602b7ba", "labels": {"kubernetes.io/metadata.name": "shop"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "shop", "uid": "d7a30cdb-51de-4685-b243-fd7459c0715b"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "search", "namespace": "shop", "uid": "c01c4372-0a3d-49b0-b32a-5d38524d72e5", "generation": 1, "labels": {"app.kubernetes.io/name": "search"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "search"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "search"}}, "spec": {"containers": [{"name": "search", "image": "registry.example/search:1.0", "resources": {"requests": {"cpu": "3", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "search-4l4lhsjnpg", "namespace": "shop", "uid": "04821f6a-a985-44d4-b256-609523f514c3", "generation": 1, "labels": {"app.kubernetes.io/name": "search", "pod-template-hash": "4l4lhsjnpg"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "search", "uid": "c01c4372-0a3d-49b0-b32a-5d38524d72e5", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "search", "pod-template-hash": "4l4lhsjnpg"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "search", "pod-template-hash": "4l4lhsjnpg"}}, "spec": {"containers": [{"name": "search", "image": "registry.example/search:1.0", "resources": {"requests": {"cpu": "3", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "search-4l4lhsjnpg-46zzp", "namespace": "shop", "uid": "62dc0135-94d1-4756-b9f6-ef5affcbff4b", "labels": {"app.kubernetes.io/name": "search", "pod-template-hash": "4l4lhsjnpg"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "search-4l4lhsjnpg", "uid": "04821f6a-a985-44d4-b256-609523f514c3", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "search", "image": "registry.example/search:1.0", "resources": {"requests": {"cpu": "3", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "spot-1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:40Z"}], "containerStatuses": [{"name": "search", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "search", "namespace": "shop", "uid": "3cf959b2-9eb3-4fdc-b6ad-651d235660ea"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.14", "selector": {"app.kubernetes.io/name": "search"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "search-m86m5", "namespace": "shop", "uid": "67e7a219-2719-4308-8e64-bbbe485c02db", "labels": {"kubernetes.io/service-name": "search", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "search", "uid": "3cf959b2-9eb3-4fdc-b6ad-651d235660ea", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "spot-1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "search-4l4lhsjnpg-46zzp", "uid": "62dc0135-94d1-4756-b9f6-ef5affcbff4b"}}]}
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: karpenter-leader-election, namespace: kube-system}
+spec:
+  holderIdentity: karpenter-1-1_52053de4-dba3-42ae-ac51-dce3d082f25d
+  leaseDurationSeconds: 15
+  acquireTime: '2026-12-01T08:00:08.000000Z'
+  renewTime: '2026-12-20T10:00:00.000000Z'
+  leaseTransitions: 1

@@ -1,6 +1,27 @@
-# One replica, RollingUpdate, and a ReadWriteOnce volume that binds it to n1. The new pod starts beside the old one and opens the same files. A program that locks them never becomes Ready, and PostgreSQL corrupts them. Use Recreate.
+# One replica, RollingUpdate, and a ReadWriteOnce volume that binds it to n1. The new pod starts beside the old one and opens the same
+# files. A program that locks them never becomes Ready, and PostgreSQL corrupts them. Use Recreate.
 # https://github.com/stategraph/stategraph/issues/526 https://github.com/kunobi-ninja/kache/pull/767
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  app/db:
+    on: [n1]
+    selector: {app.kubernetes.io/name: db}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: postgres
+      image: 'postgres:17.5'
+      ports: [{name: main, containerPort: 5432}]
+      readinessProbe: {tcpSocket: {port: 5432}}
+      volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+    spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: db-data}}]}
+    startup: 10
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: db, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: app, meta.helm.sh/release-namespace: app}
+    service: {ports: [{name: main, port: 5432, targetPort: 5432}]}
 cases:
   a surge pod writes to the ReadWriteOnce volume of the old one:
     ask: [rollout-preflight, deployment/db, -n, app]
@@ -9,40 +30,32 @@ cases:
     findings: [{rollout-shares-volume: at-risk}]
     shows: [Recreate]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: local-path}
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: false
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: app-db-data, annotations: {pv.kubernetes.io/provisioned-by: rancher.io/local-path}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: local-path
+  claimRef: {kind: PersistentVolumeClaim, namespace: app, name: db-data}
+  local: {path: /var/lib/storage/app-db-data}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n1]}]}]}}
+status: {phase: Bound}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "local-path", "uid": "dc71139f-ec8f-4b49-9d81-9c629b23eee2"}, "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": false, "reclaimPolicy": "Delete"}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-83254386-1da9-4883-8d37-e45c96e5046c", "uid": "9ad0ea2e-a641-42d4-9c5d-29e8a79a6452", "annotations": {"pv.kubernetes.io/provisioned-by": "rancher.io/local-path"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "app", "name": "db-data", "uid": "83254386-1da9-4883-8d37-e45c96e5046c"}, "local": {"path": "/var/lib/storage/pvc-83254386-1da9-4883-8d37-e45c96e5046c"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "app", "uid": "16860c95-2eab-49d1-99a0-bd4d16642974", "labels": {"kubernetes.io/metadata.name": "app"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "8f4b69f6-6771-4653-a037-c36bfd7060b7"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "db-data", "namespace": "app", "uid": "83254386-1da9-4883-8d37-e45c96e5046c", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"pv.kubernetes.io/bind-completed": "yes", "meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "local-path", "volumeMode": "Filesystem", "volumeName": "pvc-83254386-1da9-4883-8d37-e45c96e5046c", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "db", "namespace": "app", "uid": "19e98534-8480-42a3-8df1-70ac7ca1bda4", "generation": 1, "labels": {"app.kubernetes.io/name": "db", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "db"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "db"}}, "spec": {"containers": [{"name": "postgres", "image": "postgres:17.5", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "db-data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "db-fv4qjd4dlt", "namespace": "app", "uid": "bcf760a2-d275-4908-8fe8-81d86b91432d", "generation": 1, "labels": {"app.kubernetes.io/name": "db", "pod-template-hash": "fv4qjd4dlt"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "db", "uid": "19e98534-8480-42a3-8df1-70ac7ca1bda4", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "db", "pod-template-hash": "fv4qjd4dlt"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "db", "pod-template-hash": "fv4qjd4dlt"}}, "spec": {"containers": [{"name": "postgres", "image": "postgres:17.5", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "db-data"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-fv4qjd4dlt-nvph5", "namespace": "app", "uid": "09b02027-855c-42b4-989a-ae38c58f5fbc", "labels": {"app.kubernetes.io/name": "db", "pod-template-hash": "fv4qjd4dlt"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "db-fv4qjd4dlt", "uid": "bcf760a2-d275-4908-8fe8-81d86b91432d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "postgres", "image": "postgres:17.5", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5432, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5432}}, "volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "db-data"}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "postgres", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "db", "namespace": "app", "uid": "1bd62d5b-4479-4429-b404-435d3b793c2d"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.12", "selector": {"app.kubernetes.io/name": "db"}, "ports": [{"name": "main", "port": 5432, "targetPort": 5432, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "db-tgn27", "namespace": "app", "uid": "4c511491-81b3-4411-8eba-061e1e3d09b8", "labels": {"kubernetes.io/service-name": "db", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "db", "uid": "1bd62d5b-4479-4429-b404-435d3b793c2d", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 5432, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "app", "name": "db-fv4qjd4dlt-nvph5", "uid": "09b02027-855c-42b4-989a-ae38c58f5fbc"}}]}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: db-data
+  namespace: app
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {pv.kubernetes.io/bind-completed: 'yes', meta.helm.sh/release-name: app, meta.helm.sh/release-namespace: app}
+spec: {accessModes: [ReadWriteOnce], storageClassName: local-path, volumeName: app-db-data, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}

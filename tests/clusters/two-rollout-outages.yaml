@@ -1,6 +1,64 @@
 # Both go down. The first line must name the longer outage, which the table lists first, or count both. Seen with Prometheus's chart.
 # Run with Helm 4.2.0 on Kubernetes 1.36.3: deployment/gateway rolled, Ready 1, lowest 0, then 1, 1 old pods gone; deployment/server rolled, Ready 1, lowest 0, then 1, 1 old pods gone
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/gateway:
+    on: [n2]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:02:33Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:strategy': {'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec': {'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}}
+      spec: {strategy: {type: Recreate}}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: b}}}
+  shop/server:
+    on: [n1]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    spec: {terminationGracePeriodSeconds: 300}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:02:33Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:strategy': {'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec': {'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}}
+      spec: {strategy: {type: Recreate}}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: a}}}
 cases:
   the first line names the longest outage:
     ask: [rollout-preflight, --with, tests/clusters/with/two-rollout-outages.yaml]
@@ -8,19 +66,3 @@ cases:
     exit: 1
     findings: [{single-replica: at-risk}]
     hides: [but gateway has no Ready pod for]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "gateway", "namespace": "shop", "uid": "23911072-2a7a-4048-b8b5-337314f354aa", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:02:33Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:strategy": {"f:type": {}}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "gateway"}}, "template": {"metadata": {"labels": {"app": "gateway"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "Recreate"}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "server", "namespace": "shop", "uid": "1d4e258a-8025-488f-9dea-ab0f439c15b8", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:02:33Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:strategy": {"f:type": {}}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}, "f:terminationGracePeriodSeconds": {}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "server"}}, "template": {"metadata": {"labels": {"app": "server"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 300, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "Recreate"}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "gateway-658969bdbf", "namespace": "shop", "uid": "84e3a9f0-de07-4aca-818e-79f1ce8163a7", "generation": 1, "labels": {"app": "gateway", "pod-template-hash": "658969bdbf"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "1", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "gateway", "uid": "23911072-2a7a-4048-b8b5-337314f354aa", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "gateway", "pod-template-hash": "658969bdbf"}}, "template": {"metadata": {"labels": {"app": "gateway", "pod-template-hash": "658969bdbf"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "server-65d58fdcfd", "namespace": "shop", "uid": "8a557b61-4e2a-4008-9c5b-17bc4531aba4", "generation": 1, "labels": {"app": "server", "pod-template-hash": "65d58fdcfd"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "1", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "server", "uid": "1d4e258a-8025-488f-9dea-ab0f439c15b8", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "server", "pod-template-hash": "65d58fdcfd"}}, "template": {"metadata": {"labels": {"app": "server", "pod-template-hash": "65d58fdcfd"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 300, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "gateway-658969bdbf-qpn2z", "namespace": "shop", "uid": "d929b32c-c6f5-481b-bc98-4e99fde61dce", "generation": 1, "labels": {"app": "gateway", "pod-template-hash": "658969bdbf", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "gateway-658969bdbf", "uid": "84e3a9f0-de07-4aca-818e-79f1ce8163a7", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:35Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:35Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:35Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "server-65d58fdcfd-5vxff", "namespace": "shop", "uid": "ae05ed32-b67c-4898-8e5b-80ec178ef12e", "generation": 1, "labels": {"app": "server", "pod-template-hash": "65d58fdcfd", "topology.kubernetes.io/zone": "a"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "server-65d58fdcfd", "uid": "8a557b61-4e2a-4008-9c5b-17bc4531aba4", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 300, "nodeName": "n1", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:35Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:35Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:35Z"}]}}

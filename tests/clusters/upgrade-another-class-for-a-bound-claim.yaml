@@ -1,5 +1,40 @@
 # The storage class of a bound claim is immutable, so the upgrade fails. Whoever creates the claim again deletes its volume, so the answer must warn of that.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {labels: {topology.kubernetes.io/zone: zone-a}, allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  wiki/front:
+    on: [n1, n2]
+    selector: {app.kubernetes.io/name: front}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: front
+      image: 'registry.example/front:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 10
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: front, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: wiki, meta.helm.sh/release-namespace: wiki}
+  wiki/files:
+    on: [n1]
+    selector: {app.kubernetes.io/name: files}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: files
+      image: 'registry.example/files:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+      volumeMounts: [{name: data, mountPath: /data}]
+    spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: wiki-files}}]}
+    startup: 10
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: files, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: wiki, meta.helm.sh/release-namespace: wiki}
+      spec: {strategy: {type: Recreate}}
 cases:
   another class for a bound claim:
     ask: [rollout-preflight, -n, wiki, --with, tests/clusters/with/another-class-for-a-bound-claim.yaml]
@@ -8,56 +43,55 @@ cases:
     findings: [{rollout-rejected: unsafe}]
     shows: [the data]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: standard}
+provisioner: ebs.csi.aws.com
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: ebs.csi.aws.com}, spec: {attachRequired: true}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n1}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n2}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n2}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n3}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n3}]}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: fast}
+provisioner: ebs.csi.aws.com
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: wiki-wiki-files, annotations: {pv.kubernetes.io/provisioned-by: ebs.csi.aws.com}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: standard
+  claimRef: {kind: PersistentVolumeClaim, namespace: wiki, name: wiki-files}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: wiki-wiki-files}
+  nodeAffinity:
+    required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [zone-a]}]}]}
+status: {phase: Bound}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: wiki-files
+  namespace: wiki
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {pv.kubernetes.io/bind-completed: 'yes', meta.helm.sh/release-name: wiki, meta.helm.sh/release-namespace: wiki}
+spec: {accessModes: [ReadWriteOnce], storageClassName: standard, volumeName: wiki-wiki-files, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "standard", "uid": "654ee43d-c4f7-4c5c-b523-d806b18ad2f9"}, "provisioner": "ebs.csi.aws.com", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": true, "reclaimPolicy": "Delete"}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "ebs.csi.aws.com", "uid": "193a6944-adac-44e6-95e5-c06f6425cf42"}, "spec": {"attachRequired": true}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n1", "uid": "a03f974e-d615-4289-9772-576afd5bc5c7"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n1"}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n2", "uid": "f531765a-d4d3-4be8-b913-49e158e04803"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n2"}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n3", "uid": "e45745d6-5112-4442-b1bd-8fd88fa1c45a"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n3"}]}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "fast", "uid": "6e133650-7d37-4580-8e2e-e71c2a290a46"}, "provisioner": "ebs.csi.aws.com", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": true, "reclaimPolicy": "Delete"}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-41536037-0d08-4cc0-8ae3-64bd4a311df2", "uid": "0d8f598b-c170-40d5-90c5-1014a1934720", "annotations": {"pv.kubernetes.io/provisioned-by": "ebs.csi.aws.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "standard", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "wiki", "name": "wiki-files", "uid": "41536037-0d08-4cc0-8ae3-64bd4a311df2"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "pvc-41536037-0d08-4cc0-8ae3-64bd4a311df2"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-a"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "wiki", "uid": "159e7ec2-85f2-4fd1-baab-73a640adb49b", "labels": {"kubernetes.io/metadata.name": "wiki"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "wiki", "uid": "23002a46-5455-4305-b15f-fa3da07f8920"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "wiki-files", "namespace": "wiki", "uid": "41536037-0d08-4cc0-8ae3-64bd4a311df2", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"pv.kubernetes.io/bind-completed": "yes", "meta.helm.sh/release-name": "wiki", "meta.helm.sh/release-namespace": "wiki"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "standard", "volumeMode": "Filesystem", "volumeName": "pvc-41536037-0d08-4cc0-8ae3-64bd4a311df2", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-86qnqqvqw7xtstt8", "uid": "f4a9f3a7-14b7-458a-b1f0-d48c6610dbb3"}, "spec": {"attacher": "ebs.csi.aws.com", "nodeName": "n1", "source": {"persistentVolumeName": "pvc-41536037-0d08-4cc0-8ae3-64bd4a311df2"}}, "status": {"attached": true}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "front", "namespace": "wiki", "uid": "50d6a2d4-2a58-432d-ba2c-834fd2882822", "generation": 1, "labels": {"app.kubernetes.io/name": "front", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "wiki", "meta.helm.sh/release-namespace": "wiki"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "front"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "front"}}, "spec": {"containers": [{"name": "front", "image": "registry.example/front:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "front-fwgnc7wzp6", "namespace": "wiki", "uid": "8a0e550c-80e1-423a-9142-a87dd19cd65d", "generation": 1, "labels": {"app.kubernetes.io/name": "front", "pod-template-hash": "fwgnc7wzp6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "front", "uid": "50d6a2d4-2a58-432d-ba2c-834fd2882822", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "front", "pod-template-hash": "fwgnc7wzp6"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "front", "pod-template-hash": "fwgnc7wzp6"}}, "spec": {"containers": [{"name": "front", "image": "registry.example/front:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "front-fwgnc7wzp6-dlv5w", "namespace": "wiki", "uid": "c60c5f5a-49c1-43ed-8161-640e3ec44422", "labels": {"app.kubernetes.io/name": "front", "pod-template-hash": "fwgnc7wzp6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "front-fwgnc7wzp6", "uid": "8a0e550c-80e1-423a-9142-a87dd19cd65d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "front", "image": "registry.example/front:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "front", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "front-fwgnc7wzp6-zq5bv", "namespace": "wiki", "uid": "5ceecae4-372c-475b-a6c8-e95162d91a2c", "labels": {"app.kubernetes.io/name": "front", "pod-template-hash": "fwgnc7wzp6"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "front-fwgnc7wzp6", "uid": "8a0e550c-80e1-423a-9142-a87dd19cd65d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "front", "image": "registry.example/front:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "front", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "files", "namespace": "wiki", "uid": "2692c5d6-053d-4fd3-81c7-4ff24f498a2f", "generation": 1, "labels": {"app.kubernetes.io/name": "files", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "wiki", "meta.helm.sh/release-namespace": "wiki"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "files"}}, "strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "files"}}, "spec": {"containers": [{"name": "files", "image": "registry.example/files:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "wiki-files"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "files-n9m7twmsgt", "namespace": "wiki", "uid": "18c442f1-ed8e-48bc-bc35-3d1a9edda5f3", "generation": 1, "labels": {"app.kubernetes.io/name": "files", "pod-template-hash": "n9m7twmsgt"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "files", "uid": "2692c5d6-053d-4fd3-81c7-4ff24f498a2f", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "files", "pod-template-hash": "n9m7twmsgt"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "files", "pod-template-hash": "n9m7twmsgt"}}, "spec": {"containers": [{"name": "files", "image": "registry.example/files:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "wiki-files"}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "files-n9m7twmsgt-tftgp", "namespace": "wiki", "uid": "8f819399-0125-4287-8424-a319a5265292", "labels": {"app.kubernetes.io/name": "files", "pod-template-hash": "n9m7twmsgt"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "files-n9m7twmsgt", "uid": "18c442f1-ed8e-48bc-bc35-3d1a9edda5f3", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "files", "image": "registry.example/files:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "wiki-files"}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "files", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-86qnqqvqw7xtstt8}
+spec: {attacher: ebs.csi.aws.com, nodeName: n1, source: {persistentVolumeName: wiki-wiki-files}}
+status: {attached: true}

@@ -1,6 +1,20 @@
 # An Argo Rollout with traffic routing keeps all stable pods while the canary runs, and no node has room for a canary pod. It stalls. A tool that does not simulate Rollouts must say unknown.
 # https://github.com/argoproj/argo-rollouts/issues/430
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '4', memory: 32Gi}}
+namespaces: [shop]
+run:
+  argo-rollouts/argo-rollouts:
+    on: [n1]
+    selector: {app.kubernetes.io/name: argo-rollouts}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: argo-rollouts
+      image: 'registry.example/argo-rollouts:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 10
 cases:
   canary without room:
     ask: [rollout-preflight, -n, shop, --with, tests/clusters/with/canary-without-room.yaml]
@@ -9,52 +23,130 @@ cases:
     findings: [{change-not-simulated: at-risk}]
     shows: [checkout]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: argoproj.io/v1alpha1
+kind: Rollout
+metadata:
+  name: checkout
+  namespace: shop
+  labels: {app.kubernetes.io/name: checkout, app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: checkout, meta.helm.sh/release-namespace: shop}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app.kubernetes.io/name: checkout}}
+  strategy:
+    canary:
+      canaryService: checkout-canary
+      stableService: checkout
+      trafficRouting: {nginx: {stableIngress: checkout}}
+      steps: [{setWeight: 30}, {pause: {duration: 5m}}]
+  template:
+    metadata: {labels: {app.kubernetes.io/name: checkout}}
+    spec:
+      containers:
+        - name: checkout
+          image: 'registry.example/checkout:1.0'
+          resources: {requests: {cpu: 2500m, memory: 128Mi}}
+          ports: [{name: main, containerPort: 8080}]
+          readinessProbe: {tcpSocket: {port: 8080}}
+status: {replicas: 3, readyReplicas: 3, availableReplicas: 3, observedGeneration: '1', updatedReplicas: 3}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: checkout-fdxxc8z28v
+  namespace: shop
+  labels: {app.kubernetes.io/name: checkout, rollouts-pod-template-hash: fdxxc8z28v}
+  ownerReferences: [{apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: checkout, controller: true}]
+spec:
+  replicas: 3
+  selector: {matchLabels: {app.kubernetes.io/name: checkout, rollouts-pod-template-hash: fdxxc8z28v}}
+  template:
+    metadata: {labels: {app.kubernetes.io/name: checkout, rollouts-pod-template-hash: fdxxc8z28v}}
+    spec:
+      containers:
+        - name: checkout
+          image: 'registry.example/checkout:1.0'
+          resources: {requests: {cpu: 2500m, memory: 128Mi}}
+          ports: [{name: main, containerPort: 8080}]
+          readinessProbe: {tcpSocket: {port: 8080}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: checkout-fdxxc8z28v-8hnlx
+  namespace: shop
+  labels: {app.kubernetes.io/name: checkout, rollouts-pod-template-hash: fdxxc8z28v}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: checkout-fdxxc8z28v, controller: true}]
+spec:
+  containers:
+    - name: checkout
+      image: 'registry.example/checkout:1.0'
+      resources: {requests: {cpu: 2500m, memory: 128Mi}}
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+  nodeName: n1
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: checkout-fdxxc8z28v-8hgll
+  namespace: shop
+  labels: {app.kubernetes.io/name: checkout, rollouts-pod-template-hash: fdxxc8z28v}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: checkout-fdxxc8z28v, controller: true}]
+spec:
+  containers:
+    - name: checkout
+      image: 'registry.example/checkout:1.0'
+      resources: {requests: {cpu: 2500m, memory: 128Mi}}
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+  nodeName: n2
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: checkout-fdxxc8z28v-wk2zk
+  namespace: shop
+  labels: {app.kubernetes.io/name: checkout, rollouts-pod-template-hash: fdxxc8z28v}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: checkout-fdxxc8z28v, controller: true}]
+spec:
+  containers:
+    - name: checkout
+      image: 'registry.example/checkout:1.0'
+      resources: {requests: {cpu: 2500m, memory: 128Mi}}
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+  nodeName: n3
+status:
+  phase: Running
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'True', lastTransitionTime: '2026-12-01T08:00:10Z'}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: checkout
+  namespace: shop
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: checkout, meta.helm.sh/release-namespace: shop}
+spec: {selector: {app.kubernetes.io/name: checkout}, ports: [{name: main, port: 8080, targetPort: 8080}]}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "argo-rollouts", "uid": "4d3e14ae-4c70-4436-acba-c105500ed014", "labels": {"kubernetes.io/metadata.name": "argo-rollouts"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "argo-rollouts", "uid": "9c8eee54-4809-4c10-adcf-ca4a0d724509"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "argo-rollouts", "namespace": "argo-rollouts", "uid": "2627a0c9-f484-44ec-96ba-662bbd950185", "generation": 1, "labels": {"app.kubernetes.io/name": "argo-rollouts"}}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "argo-rollouts"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "argo-rollouts"}}, "spec": {"containers": [{"name": "argo-rollouts", "image": "registry.example/argo-rollouts:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1, "updatedReplicas": 1}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "argo-rollouts-2n9pckfmlj", "namespace": "argo-rollouts", "uid": "286c1cf0-d479-485d-b6b7-cd4068780860", "generation": 1, "labels": {"app.kubernetes.io/name": "argo-rollouts", "pod-template-hash": "2n9pckfmlj"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "argo-rollouts", "uid": "2627a0c9-f484-44ec-96ba-662bbd950185", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app.kubernetes.io/name": "argo-rollouts", "pod-template-hash": "2n9pckfmlj"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "argo-rollouts", "pod-template-hash": "2n9pckfmlj"}}, "spec": {"containers": [{"name": "argo-rollouts", "image": "registry.example/argo-rollouts:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "argo-rollouts-2n9pckfmlj-sc66f", "namespace": "argo-rollouts", "uid": "58d64aa5-aa98-44a3-9a33-47eb3b6e6786", "labels": {"app.kubernetes.io/name": "argo-rollouts", "pod-template-hash": "2n9pckfmlj"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "argo-rollouts-2n9pckfmlj", "uid": "286c1cf0-d479-485d-b6b7-cd4068780860", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "argo-rollouts", "image": "registry.example/argo-rollouts:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "argo-rollouts", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "7f78e5b4-2d01-47b7-8157-b228d602b7ba", "labels": {"kubernetes.io/metadata.name": "shop"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "shop", "uid": "d7a30cdb-51de-4685-b243-fd7459c0715b"}}
----
-{"apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout", "metadata": {"name": "checkout", "namespace": "shop", "uid": "1685bf49-213a-472c-a515-0771e98398aa", "labels": {"app.kubernetes.io/name": "checkout", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "checkout", "meta.helm.sh/release-namespace": "shop"}}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app.kubernetes.io/name": "checkout"}}, "strategy": {"canary": {"canaryService": "checkout-canary", "stableService": "checkout", "trafficRouting": {"nginx": {"stableIngress": "checkout"}}, "steps": [{"setWeight": 30}, {"pause": {"duration": "5m"}}]}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "checkout"}}, "spec": {"containers": [{"name": "checkout", "image": "registry.example/checkout:1.0", "resources": {"requests": {"cpu": "2500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "observedGeneration": "1", "updatedReplicas": 3}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "checkout-fdxxc8z28v", "namespace": "shop", "uid": "e952077c-7876-4a7c-8a79-c4cf93235f9d", "generation": 1, "labels": {"app.kubernetes.io/name": "checkout", "rollouts-pod-template-hash": "fdxxc8z28v"}, "ownerReferences": [{"apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout", "name": "checkout", "uid": "1685bf49-213a-472c-a515-0771e98398aa", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app.kubernetes.io/name": "checkout", "rollouts-pod-template-hash": "fdxxc8z28v"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "checkout", "rollouts-pod-template-hash": "fdxxc8z28v"}}, "spec": {"containers": [{"name": "checkout", "image": "registry.example/checkout:1.0", "resources": {"requests": {"cpu": "2500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "checkout-fdxxc8z28v-8hnlx", "namespace": "shop", "uid": "7580cf54-cf4f-433a-bdd1-760e25b77505", "labels": {"app.kubernetes.io/name": "checkout", "rollouts-pod-template-hash": "fdxxc8z28v"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "checkout-fdxxc8z28v", "uid": "e952077c-7876-4a7c-8a79-c4cf93235f9d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "checkout", "image": "registry.example/checkout:1.0", "resources": {"requests": {"cpu": "2500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "checkout", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "checkout-fdxxc8z28v-8hgll", "namespace": "shop", "uid": "c1908075-5653-4663-b480-d5d506d53e9b", "labels": {"app.kubernetes.io/name": "checkout", "rollouts-pod-template-hash": "fdxxc8z28v"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "checkout-fdxxc8z28v", "uid": "e952077c-7876-4a7c-8a79-c4cf93235f9d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "checkout", "image": "registry.example/checkout:1.0", "resources": {"requests": {"cpu": "2500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "checkout", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "checkout-fdxxc8z28v-wk2zk", "namespace": "shop", "uid": "024a0043-112d-4810-8696-260d0a17114c", "labels": {"app.kubernetes.io/name": "checkout", "rollouts-pod-template-hash": "fdxxc8z28v"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "checkout-fdxxc8z28v", "uid": "e952077c-7876-4a7c-8a79-c4cf93235f9d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "checkout", "image": "registry.example/checkout:1.0", "resources": {"requests": {"cpu": "2500m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.14", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "checkout", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "checkout", "namespace": "shop", "uid": "7d7e7e85-14b9-405d-9dde-67c66894cc49", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "checkout", "meta.helm.sh/release-namespace": "shop"}}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.15", "selector": {"app.kubernetes.io/name": "checkout"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "checkout-nnfkt", "namespace": "shop", "uid": "7ddf8b67-6248-4e13-a241-3c1ed205a825", "labels": {"kubernetes.io/service-name": "checkout", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "checkout", "uid": "7d7e7e85-14b9-405d-9dde-67c66894cc49", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "checkout-fdxxc8z28v-8hnlx", "uid": "7580cf54-cf4f-433a-bdd1-760e25b77505"}}, {"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "checkout-fdxxc8z28v-8hgll", "uid": "c1908075-5653-4663-b480-d5d506d53e9b"}}, {"addresses": ["10.42.0.14"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "checkout-fdxxc8z28v-wk2zk", "uid": "024a0043-112d-4810-8696-260d0a17114c"}}]}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "checkout-canary", "namespace": "shop", "uid": "5de0194d-af10-4fe9-8211-da1505a2e1ad", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "checkout", "meta.helm.sh/release-namespace": "shop"}}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.16", "selector": {"app.kubernetes.io/name": "checkout"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "checkout-canary-xfrtr", "namespace": "shop", "uid": "d0e7dd6c-1f64-4dbb-9872-7b6eb787f280", "labels": {"kubernetes.io/service-name": "checkout-canary", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "checkout-canary", "uid": "5de0194d-af10-4fe9-8211-da1505a2e1ad", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "checkout-fdxxc8z28v-8hnlx", "uid": "7580cf54-cf4f-433a-bdd1-760e25b77505"}}, {"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "checkout-fdxxc8z28v-8hgll", "uid": "c1908075-5653-4663-b480-d5d506d53e9b"}}, {"addresses": ["10.42.0.14"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "checkout-fdxxc8z28v-wk2zk", "uid": "024a0043-112d-4810-8696-260d0a17114c"}}]}
+apiVersion: v1
+kind: Service
+metadata:
+  name: checkout-canary
+  namespace: shop
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: checkout, meta.helm.sh/release-namespace: shop}
+spec: {selector: {app.kubernetes.io/name: checkout}, ports: [{name: main, port: 8080, targetPort: 8080}]}

@@ -1,6 +1,38 @@
 # The release no longer has the claim, so Helm deletes it. With reclaim policy Delete, the data goes too. Seen with Ollama's chart.
 # Run with Helm 4.2.0 on Kubernetes 1.36.3: deployment/web rolled, Ready 2, lowest 2, then 2, 2 old pods gone; claims left: none
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/web:
+    on: [n2, n2]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: uploads}}]}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:01:42Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}
+                    'f:volumes': {'k:{"name":"d"}': {'f:name': {}, 'f:persistentVolumeClaim': {'f:claimName': {}}}}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: b}}}
 cases:
   chart drops a claim:
     ask: [rollout-preflight, --with, tests/clusters/with/chart-drops-a-claim.yaml]
@@ -9,20 +41,39 @@ cases:
     findings: [{change-deletes: unsafe}]
     shows: [uploads]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: uploads
+  namespace: shop
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations:
+    meta.helm.sh/release-name: shop
+    meta.helm.sh/release-namespace: shop
+    pv.kubernetes.io/bind-completed: 'yes'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+    volume.beta.kubernetes.io/storage-provisioner: disk.lab
+    volume.kubernetes.io/selected-node: n2
+    volume.kubernetes.io/storage-provisioner: disk.lab
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}, volumeName: shop-uploads, storageClassName: disk}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 10Gi}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: shop-uploads, annotations: {pv.kubernetes.io/provisioned-by: disk.lab}}
+spec:
+  capacity: {storage: 10Gi}
+  csi: {driver: disk.lab, volumeHandle: uploads}
+  accessModes: [ReadWriteOnce]
+  claimRef: {kind: PersistentVolumeClaim, namespace: shop, name: uploads, apiVersion: v1}
+  persistentVolumeReclaimPolicy: Delete
+  storageClassName: disk
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [b]}]}]}}
+status: {phase: Bound, lastPhaseTransitionTime: '2026-12-26T16:01:42Z'}
 ---
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "5042579c-2c4b-4daa-93f8-5459d49011cf", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:01:42Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}, "f:volumes": {"k:{\"name\":\"d\"}": {".": {}, "f:name": {}, "f:persistentVolumeClaim": {"f:claimName": {}}}}}}}}}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "uploads"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 2, "updatedReplicas": 2, "readyReplicas": 2, "availableReplicas": 2, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-8546875cdc", "namespace": "shop", "uid": "9158000b-bae3-4194-a379-80fc59b0fa14", "generation": 1, "labels": {"app": "web", "pod-template-hash": "8546875cdc"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "2", "deployment.kubernetes.io/max-replicas": "3", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "5042579c-2c4b-4daa-93f8-5459d49011cf", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "8546875cdc"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "8546875cdc"}}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "uploads"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 2, "fullyLabeledReplicas": 2, "readyReplicas": 2, "availableReplicas": 2, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-8546875cdc-s7xwl", "namespace": "shop", "uid": "e322efcc-eb68-4068-9743-3c1228b42a1a", "generation": 1, "labels": {"app": "web", "pod-template-hash": "8546875cdc", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-8546875cdc", "uid": "9158000b-bae3-4194-a379-80fc59b0fa14", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "uploads"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:01:46Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:01:46Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:01:46Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-8546875cdc-vt56h", "namespace": "shop", "uid": "b5b10e7e-22a4-4fae-89ec-229df591f436", "generation": 1, "labels": {"app": "web", "pod-template-hash": "8546875cdc", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-8546875cdc", "uid": "9158000b-bae3-4194-a379-80fc59b0fa14", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "uploads"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:01:45Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:01:45Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:01:45Z"}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "uploads", "namespace": "shop", "uid": "ad53eb37-8f31-452d-aae3-404b59cf1097", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop", "pv.kubernetes.io/bind-completed": "yes", "pv.kubernetes.io/bound-by-controller": "yes", "volume.beta.kubernetes.io/storage-provisioner": "disk.lab", "volume.kubernetes.io/selected-node": "n2", "volume.kubernetes.io/storage-provisioner": "disk.lab"}}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}, "volumeName": "pvc-ad53eb37-8f31-452d-aae3-404b59cf1097", "storageClassName": "disk", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "10Gi"}}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-ad53eb37-8f31-452d-aae3-404b59cf1097", "uid": "947eba0c-fe06-464a-b605-3606ba1038d3", "annotations": {"pv.kubernetes.io/provisioned-by": "disk.lab"}}, "spec": {"capacity": {"storage": "10Gi"}, "csi": {"driver": "disk.lab", "volumeHandle": "uploads"}, "accessModes": ["ReadWriteOnce"], "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "uploads", "uid": "ad53eb37-8f31-452d-aae3-404b59cf1097", "apiVersion": "v1"}, "persistentVolumeReclaimPolicy": "Delete", "storageClassName": "disk", "volumeMode": "Filesystem", "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["b"]}]}]}}}, "status": {"phase": "Bound", "lastPhaseTransitionTime": "2026-12-26T16:01:42Z"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "disk", "uid": "de1c480c-e26a-4c1e-af6e-33455102ba65", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "disk.lab", "reclaimPolicy": "Delete", "volumeBindingMode": "WaitForFirstConsumer"}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: disk, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
+provisioner: disk.lab
+reclaimPolicy: Delete
+volumeBindingMode: WaitForFirstConsumer

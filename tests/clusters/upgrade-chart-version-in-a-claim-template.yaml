@@ -1,6 +1,37 @@
 # The labels of a claim template hold the chart's version. They are as immutable as its size, so each new chart version is rejected.
 # https://github.com/helm/charts/issues/6885
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {labels: {topology.kubernetes.io/zone: zone-a}, allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  queue/mq:
+    on: [n1, n2, n3]
+    kind: StatefulSet
+    selector: {app.kubernetes.io/name: mq}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: mq
+      image: 'registry.example/mq:1.0'
+      ports: [{name: main, containerPort: 5672}]
+      readinessProbe: {tcpSocket: {port: 5672}}
+      volumeMounts: [{name: data, mountPath: /data}]
+    startup: 20
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: mq, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: mq, meta.helm.sh/release-namespace: queue}
+      spec:
+        serviceName: mq
+        volumeClaimTemplates:
+          - apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: data, labels: {helm.sh/chart: mq-2.1.0}}
+            spec: {accessModes: [ReadWriteOnce], storageClassName: block, resources: {requests: {storage: 8Gi}}}
+    each:
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-mq-0}}]}}
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-mq-1}}]}}
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-mq-2}}]}}
+    service: {ports: [{name: main, port: 5672, targetPort: 5672}]}
 cases:
   chart version in a claim template:
     ask: [rollout-preflight, -n, queue, --with, tests/clusters/with/chart-version-in-a-claim-template.yaml]
@@ -8,64 +39,93 @@ cases:
     exit: 1
     findings: [{rollout-rejected: unsafe}]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: block}
+provisioner: ebs.csi.aws.com
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: ebs.csi.aws.com}, spec: {attachRequired: true}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n1}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n2}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n2}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n3}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n3}]}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: queue-data-mq-0, annotations: {pv.kubernetes.io/provisioned-by: ebs.csi.aws.com}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: block
+  claimRef: {kind: PersistentVolumeClaim, namespace: queue, name: data-mq-0}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: queue-data-mq-0}
+  nodeAffinity:
+    required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [zone-a]}]}]}
+status: {phase: Bound}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-mq-0, namespace: queue, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+spec: {accessModes: [ReadWriteOnce], storageClassName: block, volumeName: queue-data-mq-0, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-bjvjdm8cbvgf6v2z}
+spec: {attacher: ebs.csi.aws.com, nodeName: n1, source: {persistentVolumeName: queue-data-mq-0}}
+status: {attached: true}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: queue-data-mq-1, annotations: {pv.kubernetes.io/provisioned-by: ebs.csi.aws.com}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: block
+  claimRef: {kind: PersistentVolumeClaim, namespace: queue, name: data-mq-1}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: queue-data-mq-1}
+  nodeAffinity:
+    required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [zone-a]}]}]}
+status: {phase: Bound}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "block", "uid": "2d799236-4251-4b4c-98d8-d700327d9159"}, "provisioner": "ebs.csi.aws.com", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": true, "reclaimPolicy": "Delete"}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-mq-1, namespace: queue, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+spec: {accessModes: [ReadWriteOnce], storageClassName: block, volumeName: queue-data-mq-1, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "ebs.csi.aws.com", "uid": "193a6944-adac-44e6-95e5-c06f6425cf42"}, "spec": {"attachRequired": true}}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-rpf4vqmm8hvhn2kp}
+spec: {attacher: ebs.csi.aws.com, nodeName: n2, source: {persistentVolumeName: queue-data-mq-1}}
+status: {attached: true}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n1", "uid": "a03f974e-d615-4289-9772-576afd5bc5c7"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n1"}]}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: queue-data-mq-2, annotations: {pv.kubernetes.io/provisioned-by: ebs.csi.aws.com}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: block
+  claimRef: {kind: PersistentVolumeClaim, namespace: queue, name: data-mq-2}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: queue-data-mq-2}
+  nodeAffinity:
+    required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [zone-a]}]}]}
+status: {phase: Bound}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n2", "uid": "f531765a-d4d3-4be8-b913-49e158e04803"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n2"}]}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-mq-2, namespace: queue, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+spec: {accessModes: [ReadWriteOnce], storageClassName: block, volumeName: queue-data-mq-2, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n3", "uid": "e45745d6-5112-4442-b1bd-8fd88fa1c45a"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n3"}]}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "queue", "uid": "de469093-e6d4-4033-bd34-3e0bbe3daaea", "labels": {"kubernetes.io/metadata.name": "queue"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "queue", "uid": "8ebb71ab-724f-4420-a062-072d42321e4a"}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "mq", "namespace": "queue", "uid": "248e11df-5f33-4cfe-b2ae-c0c85b905248", "generation": 1, "labels": {"app.kubernetes.io/name": "mq", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "mq", "meta.helm.sh/release-namespace": "queue"}}, "spec": {"replicas": 3, "serviceName": "mq", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "selector": {"matchLabels": {"app.kubernetes.io/name": "mq"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "mq"}}, "spec": {"containers": [{"name": "mq", "image": "registry.example/mq:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5672, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5672}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}]}}, "volumeClaimTemplates": [{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data", "labels": {"helm.sh/chart": "mq-2.1.0"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "resources": {"requests": {"storage": "8Gi"}}}}]}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "currentReplicas": 3, "updatedReplicas": 3, "currentRevision": "mq-6b48f67lkq", "updateRevision": "mq-6b48f67lkq", "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-6fd1a35f-e058-4ae6-a4d3-0689661b57c1", "uid": "cf3b5623-7d09-4fbc-a32d-6e00492bfede", "annotations": {"pv.kubernetes.io/provisioned-by": "ebs.csi.aws.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "queue", "name": "data-mq-0", "uid": "6fd1a35f-e058-4ae6-a4d3-0689661b57c1"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "pvc-6fd1a35f-e058-4ae6-a4d3-0689661b57c1"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-a"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-mq-0", "namespace": "queue", "uid": "6fd1a35f-e058-4ae6-a4d3-0689661b57c1", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "volumeName": "pvc-6fd1a35f-e058-4ae6-a4d3-0689661b57c1", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-bjvjdm8cbvgf6v2z", "uid": "5e185fbf-67c3-45a4-833c-f4453fefc192"}, "spec": {"attacher": "ebs.csi.aws.com", "nodeName": "n1", "source": {"persistentVolumeName": "pvc-6fd1a35f-e058-4ae6-a4d3-0689661b57c1"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "mq-0", "namespace": "queue", "uid": "f2e43a30-aecb-4a46-90a2-660509aff3cb", "labels": {"app.kubernetes.io/name": "mq", "controller-revision-hash": "mq-6b48f67lkq", "statefulset.kubernetes.io/pod-name": "mq-0", "apps.kubernetes.io/pod-index": "0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "mq", "uid": "248e11df-5f33-4cfe-b2ae-c0c85b905248", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "mq", "image": "registry.example/mq:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5672, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5672}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "hostname": "mq-0", "subdomain": "mq", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-mq-0"}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "mq", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-c831e616-805e-4708-830b-2724e85f5368", "uid": "ba5ccbb2-f9dc-4717-b97c-d7b5b7359ebe", "annotations": {"pv.kubernetes.io/provisioned-by": "ebs.csi.aws.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "queue", "name": "data-mq-1", "uid": "c831e616-805e-4708-830b-2724e85f5368"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "pvc-c831e616-805e-4708-830b-2724e85f5368"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-a"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-mq-1", "namespace": "queue", "uid": "c831e616-805e-4708-830b-2724e85f5368", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "volumeName": "pvc-c831e616-805e-4708-830b-2724e85f5368", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-rpf4vqmm8hvhn2kp", "uid": "ab9577b5-5189-41c2-b21b-299b84ca0ebd"}, "spec": {"attacher": "ebs.csi.aws.com", "nodeName": "n2", "source": {"persistentVolumeName": "pvc-c831e616-805e-4708-830b-2724e85f5368"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "mq-1", "namespace": "queue", "uid": "9735102a-66e2-47bb-acf0-3f9cfd6a8627", "labels": {"app.kubernetes.io/name": "mq", "controller-revision-hash": "mq-6b48f67lkq", "statefulset.kubernetes.io/pod-name": "mq-1", "apps.kubernetes.io/pod-index": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "mq", "uid": "248e11df-5f33-4cfe-b2ae-c0c85b905248", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "mq", "image": "registry.example/mq:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5672, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5672}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "hostname": "mq-1", "subdomain": "mq", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-mq-1"}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "mq", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-1cda72c3-281c-4d0a-8e45-a4361f372d11", "uid": "cf5f944e-830e-4565-aafb-303a387143f9", "annotations": {"pv.kubernetes.io/provisioned-by": "ebs.csi.aws.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "queue", "name": "data-mq-2", "uid": "1cda72c3-281c-4d0a-8e45-a4361f372d11"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "pvc-1cda72c3-281c-4d0a-8e45-a4361f372d11"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-a"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-mq-2", "namespace": "queue", "uid": "1cda72c3-281c-4d0a-8e45-a4361f372d11", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "volumeName": "pvc-1cda72c3-281c-4d0a-8e45-a4361f372d11", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-vlhz7988c2s4lhc4", "uid": "fb2c7997-0ca9-4cc1-977e-910561f709f8"}, "spec": {"attacher": "ebs.csi.aws.com", "nodeName": "n3", "source": {"persistentVolumeName": "pvc-1cda72c3-281c-4d0a-8e45-a4361f372d11"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "mq-2", "namespace": "queue", "uid": "faa1fa79-122d-46b9-a244-27a280da2498", "labels": {"app.kubernetes.io/name": "mq", "controller-revision-hash": "mq-6b48f67lkq", "statefulset.kubernetes.io/pod-name": "mq-2", "apps.kubernetes.io/pod-index": "2"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "mq", "uid": "248e11df-5f33-4cfe-b2ae-c0c85b905248", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "mq", "image": "registry.example/mq:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 5672, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 5672}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "hostname": "mq-2", "subdomain": "mq", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-mq-2"}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "mq", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "mq", "namespace": "queue", "uid": "7b5817a8-dbb8-40a8-9e79-519f886c8749"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.14", "selector": {"app.kubernetes.io/name": "mq"}, "ports": [{"name": "main", "port": 5672, "targetPort": 5672, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "mq-6b48f", "namespace": "queue", "uid": "67d2baec-f01c-4911-a87e-fef25939fc62", "labels": {"kubernetes.io/service-name": "mq", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "mq", "uid": "7b5817a8-dbb8-40a8-9e79-519f886c8749", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 5672, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "queue", "name": "mq-0", "uid": "f2e43a30-aecb-4a46-90a2-660509aff3cb"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "queue", "name": "mq-1", "uid": "9735102a-66e2-47bb-acf0-3f9cfd6a8627"}}, {"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "queue", "name": "mq-2", "uid": "faa1fa79-122d-46b9-a244-27a280da2498"}}]}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-vlhz7988c2s4lhc4}
+spec: {attacher: ebs.csi.aws.com, nodeName: n3, source: {persistentVolumeName: queue-data-mq-2}}
+status: {attached: true}

@@ -1,6 +1,23 @@
 # only the configuration changes, and with it a checksum in the template of a finished Job. That template is immutable, so the upgrade fails.
 # https://github.com/sapcc/helm-charts/pull/8366
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  img/api:
+    on: [n2, n1]
+    selector: {app.kubernetes.io/name: api}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: api
+      image: 'registry.example/api:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 10
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: api, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: img, meta.helm.sh/release-namespace: img}
 cases:
   checksum in a finished job:
     ask: [rollout-preflight, -n, img, --with, tests/clusters/with/checksum-in-a-finished-job.yaml]
@@ -8,36 +25,57 @@ cases:
     exit: 1
     findings: [{rollout-rejected: unsafe}]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: api-migration
+  namespace: img
+  generation: 1
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: img, meta.helm.sh/release-namespace: img}
+spec:
+  backoffLimit: 3
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: api-migration
+        batch.kubernetes.io/controller-uid: 74ddaa18-74f6-4cee-8188-03bd2b0d264b
+        batch.kubernetes.io/job-name: api-migration
+        controller-uid: 74ddaa18-74f6-4cee-8188-03bd2b0d264b
+        job-name: api-migration
+      annotations: {checksum/config: 1111aaaa}
+    spec:
+      containers: [{name: migrate, image: 'registry.example/migrate:1.0', resources: {requests: {cpu: 100m, memory: 128Mi}}}]
+      restartPolicy: Never
+  completions: 1
+  parallelism: 1
+  selector: {matchLabels: {batch.kubernetes.io/controller-uid: 74ddaa18-74f6-4cee-8188-03bd2b0d264b}}
+status:
+  succeeded: 1
+  startTime: '2026-12-01T08:00:00Z'
+  completionTime: '2026-12-01T08:00:30Z'
+  conditions: [{type: SuccessCriteriaMet, status: 'True'}, {type: Complete, status: 'True'}]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "img", "uid": "7bd286ee-e9b7-4df7-ae2d-5762d908839f", "labels": {"kubernetes.io/metadata.name": "img"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "img", "uid": "0ad8dac7-af8f-40df-852a-ad0a20535444"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "api", "namespace": "img", "uid": "3744986b-1309-4748-a97a-33b5ed02f3cd", "generation": 1, "labels": {"app.kubernetes.io/name": "api", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "img", "meta.helm.sh/release-namespace": "img"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "api"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "api"}}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "api-l8bk67wndm", "namespace": "img", "uid": "1c25c46e-b4e4-4e5d-91d1-8067c65e003c", "generation": 1, "labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "l8bk67wndm"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "api", "uid": "3744986b-1309-4748-a97a-33b5ed02f3cd", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "api", "pod-template-hash": "l8bk67wndm"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "l8bk67wndm"}}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-l8bk67wndm-wdtmx", "namespace": "img", "uid": "65fb3628-5471-4ee9-bf7c-a2b5f5f736cc", "labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "l8bk67wndm"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "api-l8bk67wndm", "uid": "1c25c46e-b4e4-4e5d-91d1-8067c65e003c", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "api", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-l8bk67wndm-qblpr", "namespace": "img", "uid": "007951f6-029b-46f2-abfd-05f2eb4ee12e", "labels": {"app.kubernetes.io/name": "api", "pod-template-hash": "l8bk67wndm"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "api-l8bk67wndm", "uid": "1c25c46e-b4e4-4e5d-91d1-8067c65e003c", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "api", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "api-migration", "namespace": "img", "uid": "74ddaa18-74f6-4cee-8188-03bd2b0d264b", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "img", "meta.helm.sh/release-namespace": "img"}}, "spec": {"backoffLimit": 3, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "api-migration", "batch.kubernetes.io/controller-uid": "74ddaa18-74f6-4cee-8188-03bd2b0d264b", "batch.kubernetes.io/job-name": "api-migration", "controller-uid": "74ddaa18-74f6-4cee-8188-03bd2b0d264b", "job-name": "api-migration"}, "annotations": {"checksum/config": "1111aaaa"}}, "spec": {"containers": [{"name": "migrate", "image": "registry.example/migrate:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "restartPolicy": "Never"}}, "completions": 1, "parallelism": 1, "selector": {"matchLabels": {"batch.kubernetes.io/controller-uid": "74ddaa18-74f6-4cee-8188-03bd2b0d264b"}}}, "status": {"succeeded": 1, "startTime": "2026-12-01T08:00:00Z", "completionTime": "2026-12-01T08:00:30Z", "conditions": [{"type": "SuccessCriteriaMet", "status": "True"}, {"type": "Complete", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-migration-59pt2", "namespace": "img", "uid": "93aa71b7-0e76-46dc-a0ae-1c5d35f7fe7f", "labels": {"app.kubernetes.io/name": "api-migration", "batch.kubernetes.io/controller-uid": "74ddaa18-74f6-4cee-8188-03bd2b0d264b", "batch.kubernetes.io/job-name": "api-migration", "controller-uid": "74ddaa18-74f6-4cee-8188-03bd2b0d264b", "job-name": "api-migration"}, "ownerReferences": [{"apiVersion": "batch/v1", "kind": "Job", "name": "api-migration", "uid": "74ddaa18-74f6-4cee-8188-03bd2b0d264b", "controller": true, "blockOwnerDeletion": true}], "annotations": {"checksum/config": "1111aaaa"}}, "spec": {"containers": [{"name": "migrate", "image": "registry.example/migrate:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}], "restartPolicy": "Never", "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Succeeded", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "False", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "migrate", "ready": false, "restartCount": 0, "state": {"terminated": {"exitCode": 0, "reason": "Completed"}}}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: api-migration-59pt2
+  namespace: img
+  labels:
+    app.kubernetes.io/name: api-migration
+    batch.kubernetes.io/controller-uid: 74ddaa18-74f6-4cee-8188-03bd2b0d264b
+    batch.kubernetes.io/job-name: api-migration
+    controller-uid: 74ddaa18-74f6-4cee-8188-03bd2b0d264b
+    job-name: api-migration
+  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: api-migration, controller: true}]
+  annotations: {checksum/config: 1111aaaa}
+spec:
+  containers: [{name: migrate, image: 'registry.example/migrate:1.0', resources: {requests: {cpu: 100m, memory: 128Mi}}}]
+  restartPolicy: Never
+  nodeName: n3
+status:
+  phase: Succeeded
+  conditions:
+    - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-12-01T08:00:00Z'}
+    - {type: Ready, status: 'False', lastTransitionTime: '2026-12-01T08:00:10Z'}
+  containerStatuses: [{name: migrate, ready: false, restartCount: 0, state: {terminated: {exitCode: 0, reason: Completed}}}]

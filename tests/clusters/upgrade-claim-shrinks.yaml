@@ -1,6 +1,40 @@
 # A bound claim cannot shrink. Seen with Grafana's chart.
-# Run with Helm 4.2.0 on Kubernetes 1.36.3: the upgrade failed: server-side apply failed for object shop/data /v1, Kind=PersistentVolumeClaim: PersistentVolumeClaim "data" is invalid: spec.resources.requests.storage: Forbidden: field can not be less than status.capacity
-nodes: []
+# Run with Helm 4.2.0 on Kubernetes 1.36.3: the upgrade failed: server-side apply failed for object shop/data /v1,
+# Kind=PersistentVolumeClaim: PersistentVolumeClaim "data" is invalid: spec.resources.requests.storage: Forbidden: field can not be less
+# than status.capacity
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/web:
+    on: [n1]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: data}}]}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:02:03Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}
+                    'f:volumes': {'k:{"name":"d"}': {'f:name': {}, 'f:persistentVolumeClaim': {'f:claimName': {}}}}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: a}}}
 cases:
   claim shrinks:
     ask: [rollout-preflight, --with, tests/clusters/with/claim-shrinks.yaml]
@@ -8,18 +42,39 @@ cases:
     exit: 1
     findings: [{rollout-rejected: unsafe}]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: data
+  namespace: shop
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations:
+    meta.helm.sh/release-name: shop
+    meta.helm.sh/release-namespace: shop
+    pv.kubernetes.io/bind-completed: 'yes'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+    volume.beta.kubernetes.io/storage-provisioner: disk.lab
+    volume.kubernetes.io/selected-node: n1
+    volume.kubernetes.io/storage-provisioner: disk.lab
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}, volumeName: shop-data, storageClassName: disk}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 10Gi}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: shop-data, annotations: {pv.kubernetes.io/provisioned-by: disk.lab}}
+spec:
+  capacity: {storage: 10Gi}
+  csi: {driver: disk.lab, volumeHandle: data}
+  accessModes: [ReadWriteOnce]
+  claimRef: {kind: PersistentVolumeClaim, namespace: shop, name: data, apiVersion: v1}
+  persistentVolumeReclaimPolicy: Delete
+  storageClassName: disk
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [a]}]}]}}
+status: {phase: Bound, lastPhaseTransitionTime: '2026-12-26T16:02:03Z'}
 ---
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "639c29a5-461f-48f5-9acf-aa9047708e36", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:02:03Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}, "f:volumes": {"k:{\"name\":\"d\"}": {".": {}, "f:name": {}, "f:persistentVolumeClaim": {"f:claimName": {}}}}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "data"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-5f94b8d479", "namespace": "shop", "uid": "fa4f5be3-8e1a-422f-b46a-4ce8425c7cf2", "generation": 1, "labels": {"app": "web", "pod-template-hash": "5f94b8d479"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "2", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "639c29a5-461f-48f5-9acf-aa9047708e36", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "5f94b8d479"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "5f94b8d479"}}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "data"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-5f94b8d479-jslxt", "namespace": "shop", "uid": "55de2c01-a522-4121-a068-41269517a4c3", "generation": 1, "labels": {"app": "web", "pod-template-hash": "5f94b8d479", "topology.kubernetes.io/zone": "a"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-5f94b8d479", "uid": "fa4f5be3-8e1a-422f-b46a-4ce8425c7cf2", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "data"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n1", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:06Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:06Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:06Z"}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data", "namespace": "shop", "uid": "8af8847f-4dbd-4b9a-85c4-b248a675d248", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop", "pv.kubernetes.io/bind-completed": "yes", "pv.kubernetes.io/bound-by-controller": "yes", "volume.beta.kubernetes.io/storage-provisioner": "disk.lab", "volume.kubernetes.io/selected-node": "n1", "volume.kubernetes.io/storage-provisioner": "disk.lab"}}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}, "volumeName": "pvc-8af8847f-4dbd-4b9a-85c4-b248a675d248", "storageClassName": "disk", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "10Gi"}}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-8af8847f-4dbd-4b9a-85c4-b248a675d248", "uid": "ea4ca817-f3d5-491e-a3ec-1ee1c755a428", "annotations": {"pv.kubernetes.io/provisioned-by": "disk.lab"}}, "spec": {"capacity": {"storage": "10Gi"}, "csi": {"driver": "disk.lab", "volumeHandle": "data"}, "accessModes": ["ReadWriteOnce"], "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "data", "uid": "8af8847f-4dbd-4b9a-85c4-b248a675d248", "apiVersion": "v1"}, "persistentVolumeReclaimPolicy": "Delete", "storageClassName": "disk", "volumeMode": "Filesystem", "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["a"]}]}]}}}, "status": {"phase": "Bound", "lastPhaseTransitionTime": "2026-12-26T16:02:03Z"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "disk", "uid": "de1c480c-e26a-4c1e-af6e-33455102ba65", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "disk.lab", "reclaimPolicy": "Delete", "volumeBindingMode": "WaitForFirstConsumer"}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: disk, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
+provisioner: disk.lab
+reclaimPolicy: Delete
+volumeBindingMode: WaitForFirstConsumer

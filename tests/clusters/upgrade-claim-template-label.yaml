@@ -1,6 +1,55 @@
 # The chart version is a label of the claim template. Every part of volumeClaimTemplates is immutable.
 # https://github.com/helm/charts/issues/7803. Seen on a real 1.34.3 control plane with Helm 3.19.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+run:
+  app/db:
+    on: [n2, n3, n1]
+    kind: StatefulSet
+    hashed: true
+    defaulted: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}}}
+    startup: 5
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: app, meta.helm.sh/release-namespace: app}
+        managedFields:
+          - manager: helm
+            operation: Update
+            apiVersion: apps/v1
+            time: '2026-12-26T15:27:03Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:podManagementPolicy': {}
+                'f:replicas': {}
+                'f:selector': {}
+                'f:serviceName': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers':
+                      'k:{"name":"app"}':
+                        'f:image': {}
+                        'f:name': {}
+                        'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                        'f:resources': {'f:requests': {'f:cpu': {}}}
+                'f:updateStrategy': {'f:rollingUpdate': {'f:partition': {}}, 'f:type': {}}
+                'f:volumeClaimTemplates': {}
+      spec:
+        volumeClaimTemplates:
+          - kind: PersistentVolumeClaim
+            apiVersion: v1
+            metadata: {name: data, labels: {helm.sh/chart: db-1.0.0}}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            status: {phase: Pending}
+        serviceName: db
+    each:
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-0}}]}}
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-1}}]}}
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-2}}]}}
 cases:
   claim template label:
     ask: [rollout-preflight, -n, app, --with, tests/clusters/with/claim-template-label.yaml]
@@ -9,34 +58,79 @@ cases:
     findings: [{rollout-rejected: unsafe}]
     shows: [volumeClaimTemplates]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:25Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: standard, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
+provisioner: csi.example
+parameters: {server: a}
+reclaimPolicy: Delete
+volumeBindingMode: Immediate
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:25Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: data-db-0
+  namespace: app
+  labels: {app: db, helm.sh/chart: db-1.0.0}
+  annotations: {pv.kubernetes.io/bind-completed: 'yes', pv.kubernetes.io/bound-by-controller: 'yes'}
+  finalizers: [kubernetes.io/pvc-protection]
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: app-data-db-0, storageClassName: standard}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:25Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: data-db-1
+  namespace: app
+  labels: {app: db, helm.sh/chart: db-1.0.0}
+  annotations: {pv.kubernetes.io/bind-completed: 'yes', pv.kubernetes.io/bound-by-controller: 'yes'}
+  finalizers: [kubernetes.io/pvc-protection]
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: app-data-db-1, storageClassName: standard}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}}
 ---
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "f58922db-9a53-4411-be2f-3e1894173d8d", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: data-db-2
+  namespace: app
+  labels: {app: db, helm.sh/chart: db-1.0.0}
+  annotations: {pv.kubernetes.io/bind-completed: 'yes', pv.kubernetes.io/bound-by-controller: 'yes'}
+  finalizers: [kubernetes.io/pvc-protection]
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: app-data-db-2, storageClassName: standard}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "standard", "uid": "bf058483-fc02-4c63-95c2-5100b2d932e7", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "csi.example", "parameters": {"server": "a"}, "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate"}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: app-data-db-0, finalizers: [kubernetes.io/pv-protection]}
+spec:
+  capacity: {storage: 1Gi}
+  nfs: {server: nfs.invalid, path: /data-db-0}
+  accessModes: [ReadWriteOnce]
+  claimRef: {kind: PersistentVolumeClaim, namespace: app, name: data-db-0, apiVersion: v1}
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: standard
+status: {phase: Bound, lastPhaseTransitionTime: '2026-12-26T15:27:04Z'}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "b6f6b769-e4b5-42e0-92c8-babd0a744ec3"}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: app-data-db-1, finalizers: [kubernetes.io/pv-protection]}
+spec:
+  capacity: {storage: 1Gi}
+  nfs: {server: nfs.invalid, path: /data-db-1}
+  accessModes: [ReadWriteOnce]
+  claimRef: {kind: PersistentVolumeClaim, namespace: app, name: data-db-1, apiVersion: v1}
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: standard
+status: {phase: Bound, lastPhaseTransitionTime: '2026-12-26T15:27:09Z'}
 ---
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-db-0", "namespace": "app", "uid": "092da4eb-818b-4266-80c4-c9366921a562", "labels": {"app": "db", "helm.sh/chart": "db-1.0.0"}, "annotations": {"pv.kubernetes.io/bind-completed": "yes", "pv.kubernetes.io/bound-by-controller": "yes"}, "finalizers": ["kubernetes.io/pvc-protection"]}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeName": "app-data-db-0", "storageClassName": "standard", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-db-1", "namespace": "app", "uid": "007d1a2e-2501-48a3-977c-49891c4a3255", "labels": {"app": "db", "helm.sh/chart": "db-1.0.0"}, "annotations": {"pv.kubernetes.io/bind-completed": "yes", "pv.kubernetes.io/bound-by-controller": "yes"}, "finalizers": ["kubernetes.io/pvc-protection"]}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeName": "app-data-db-1", "storageClassName": "standard", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-db-2", "namespace": "app", "uid": "568c5ed6-55ff-4694-b34c-33de2ef7a619", "labels": {"app": "db", "helm.sh/chart": "db-1.0.0"}, "annotations": {"pv.kubernetes.io/bind-completed": "yes", "pv.kubernetes.io/bound-by-controller": "yes"}, "finalizers": ["kubernetes.io/pvc-protection"]}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeName": "app-data-db-2", "storageClassName": "standard", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "app", "uid": "b2fd1851-5438-4ada-9cd0-8448e843d337", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}, "managedFields": [{"manager": "helm", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:27:03Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {".": {}, "f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:persistentVolumeClaimRetentionPolicy": {".": {}, "f:whenDeleted": {}, "f:whenScaled": {}}, "f:podManagementPolicy": {}, "f:replicas": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:serviceName": {}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:image": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:readinessProbe": {".": {}, "f:failureThreshold": {}, "f:periodSeconds": {}, "f:successThreshold": {}, "f:tcpSocket": {".": {}, "f:port": {}}, "f:timeoutSeconds": {}}, "f:resources": {".": {}, "f:requests": {".": {}, "f:cpu": {}}}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}, "f:updateStrategy": {"f:rollingUpdate": {".": {}, "f:partition": {}}, "f:type": {}}, "f:volumeClaimTemplates": {}}}}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "db"}}, "template": {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "volumeClaimTemplates": [{"kind": "PersistentVolumeClaim", "apiVersion": "v1", "metadata": {"name": "data", "labels": {"helm.sh/chart": "db-1.0.0"}}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeMode": "Filesystem"}, "status": {"phase": "Pending"}}], "serviceName": "db", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "revisionHistoryLimit": 10, "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"}}, "status": {"observedGeneration": 1, "replicas": 3, "readyReplicas": 3, "currentReplicas": 3, "updatedReplicas": 3, "currentRevision": "db-8494dbb4c8", "updateRevision": "db-8494dbb4c8", "collisionCount": 0, "availableReplicas": 3}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "namespace": "app", "uid": "74bb6d84-cb45-4bc8-8085-c026d42e44c7", "generation": 1, "labels": {"app": "db", "apps.kubernetes.io/pod-index": "0", "controller-revision-hash": "db-8494dbb4c8", "statefulset.kubernetes.io/pod-name": "db-0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "b2fd1851-5438-4ada-9cd0-8448e843d337", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n2", "securityContext": {}, "hostname": "db-0", "subdomain": "db", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:09Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:09Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:04Z"}], "podIP": "10.10.0.21", "podIPs": [{"ip": "10.10.0.21"}], "startTime": "2026-12-26T15:27:04Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:09Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-1", "namespace": "app", "uid": "704fb6bc-6e29-4be4-8654-743bc9e17e4a", "generation": 1, "labels": {"app": "db", "apps.kubernetes.io/pod-index": "1", "controller-revision-hash": "db-8494dbb4c8", "statefulset.kubernetes.io/pod-name": "db-1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "b2fd1851-5438-4ada-9cd0-8448e843d337", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-1"}}], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "hostname": "db-1", "subdomain": "db", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:13Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:13Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:10Z"}], "podIP": "10.10.0.23", "podIPs": [{"ip": "10.10.0.23"}], "startTime": "2026-12-26T15:27:09Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:13Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-2", "namespace": "app", "uid": "18af4e45-43b1-4e9a-afb9-bcfb75b8c082", "generation": 1, "labels": {"app": "db", "apps.kubernetes.io/pod-index": "2", "controller-revision-hash": "db-8494dbb4c8", "statefulset.kubernetes.io/pod-name": "db-2"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "b2fd1851-5438-4ada-9cd0-8448e843d337", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-2"}}], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n1", "securityContext": {}, "hostname": "db-2", "subdomain": "db", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:18Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:18Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:14Z"}], "podIP": "10.10.0.25", "podIPs": [{"ip": "10.10.0.25"}], "startTime": "2026-12-26T15:27:14Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:18Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "app-data-db-0", "uid": "e5621513-8fcd-4ccd-8937-783325f9f536", "finalizers": ["kubernetes.io/pv-protection"]}, "spec": {"capacity": {"storage": "1Gi"}, "nfs": {"server": "nfs.invalid", "path": "/data-db-0"}, "accessModes": ["ReadWriteOnce"], "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "app", "name": "data-db-0", "uid": "092da4eb-818b-4266-80c4-c9366921a562", "apiVersion": "v1", "resourceVersion": "475"}, "persistentVolumeReclaimPolicy": "Retain", "storageClassName": "standard", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "lastPhaseTransitionTime": "2026-12-26T15:27:04Z"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "app-data-db-1", "uid": "39973e08-af28-49bc-990b-340f374bb596", "finalizers": ["kubernetes.io/pv-protection"]}, "spec": {"capacity": {"storage": "1Gi"}, "nfs": {"server": "nfs.invalid", "path": "/data-db-1"}, "accessModes": ["ReadWriteOnce"], "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "app", "name": "data-db-1", "uid": "007d1a2e-2501-48a3-977c-49891c4a3255", "apiVersion": "v1", "resourceVersion": "571"}, "persistentVolumeReclaimPolicy": "Retain", "storageClassName": "standard", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "lastPhaseTransitionTime": "2026-12-26T15:27:09Z"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "app-data-db-2", "uid": "8276cf60-4b4a-4b7d-97c1-ba3437164982", "finalizers": ["kubernetes.io/pv-protection"]}, "spec": {"capacity": {"storage": "1Gi"}, "nfs": {"server": "nfs.invalid", "path": "/data-db-2"}, "accessModes": ["ReadWriteOnce"], "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "app", "name": "data-db-2", "uid": "568c5ed6-55ff-4694-b34c-33de2ef7a619", "apiVersion": "v1", "resourceVersion": "616"}, "persistentVolumeReclaimPolicy": "Retain", "storageClassName": "standard", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "lastPhaseTransitionTime": "2026-12-26T15:27:14Z"}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: app-data-db-2, finalizers: [kubernetes.io/pv-protection]}
+spec:
+  capacity: {storage: 1Gi}
+  nfs: {server: nfs.invalid, path: /data-db-2}
+  accessModes: [ReadWriteOnce]
+  claimRef: {kind: PersistentVolumeClaim, namespace: app, name: data-db-2, apiVersion: v1}
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: standard
+status: {phase: Bound, lastPhaseTransitionTime: '2026-12-26T15:27:14Z'}

@@ -1,25 +1,50 @@
 # The request of a GPU must equal its limit. The server rejects request 1 with limit 2.
 # pkg/apis/core/validation/validation.go (validateResourceRequirements). Seen on a real 1.34.3 control plane.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+run:
+  app/llm:
+    on: [n1]
+    hashed: true
+    defaulted: true
+    requests: {nvidia.com/gpu: '1'}
+    container:
+      name: app
+      image: 'registry.example/app:1'
+      resources: {limits: {nvidia.com/gpu: '1'}}
+      readinessProbe: {tcpSocket: {port: 8000}}
+    spec: {nodeSelector: {kubernetes.io/hostname: n1}}
+    startup: 4
+    object:
+      metadata:
+        annotations:
+          kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"llm","namespace":"app"},"spec":{"replicas":1,"selector":{"matchLabels":{"app":"llm"}},"template":{"metadata":{"labels":{"app":"llm"}},"spec":{"containers":[{"image":"registry.example/app:1","name":"app","readinessProbe":{"tcpSocket":{"port":8000}},"resources":{"limits":{"nvidia.com/gpu":1},"requests":{"nvidia.com/gpu":1}}}],"nodeSelector":{"kubernetes.io/hostname":"n1"}}}}}
+
+    '
+        managedFields:
+          - manager: kubectl-client-side-apply
+            operation: Update
+            apiVersion: apps/v1
+            time: '2026-12-26T15:27:50Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:strategy': {'f:rollingUpdate': {'f:maxSurge': {}, 'f:maxUnavailable': {}}, 'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers':
+                      'k:{"name":"app"}':
+                        'f:image': {}
+                        'f:name': {}
+                        'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                        'f:resources': {'f:limits': {'f:nvidia.com/gpu': {}}, 'f:requests': {'f:nvidia.com/gpu': {}}}
+                    'f:nodeSelector': {}
 cases:
   gpu limit above request:
     ask: [rollout-preflight, -n, app, --with, kubectl set resources deploy/llm --limits=nvidia.com/gpu=2]
     verdict: unsafe
     exit: 1
     findings: [{rollout-rejected: unsafe}]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:58Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:58Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:58Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "65b83cad-2286-4978-8714-670c5d1c74d1", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "c2913fdd-706e-4250-9cc1-43269a0e4bf6"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "llm", "namespace": "app", "uid": "6ce0eab3-27fe-4042-9630-e5c7808ff941", "generation": 1, "annotations": {"deployment.kubernetes.io/revision": "1", "kubectl.kubernetes.io/last-applied-configuration": "{\"apiVersion\":\"apps/v1\",\"kind\":\"Deployment\",\"metadata\":{\"annotations\":{},\"name\":\"llm\",\"namespace\":\"app\"},\"spec\":{\"replicas\":1,\"selector\":{\"matchLabels\":{\"app\":\"llm\"}},\"template\":{\"metadata\":{\"labels\":{\"app\":\"llm\"}},\"spec\":{\"containers\":[{\"image\":\"registry.example/app:1\",\"name\":\"app\",\"readinessProbe\":{\"tcpSocket\":{\"port\":8000}},\"resources\":{\"limits\":{\"nvidia.com/gpu\":1},\"requests\":{\"nvidia.com/gpu\":1}}}],\"nodeSelector\":{\"kubernetes.io/hostname\":\"n1\"}}}}}\n"}, "managedFields": [{"manager": "kubectl-client-side-apply", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:27:50Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:kubectl.kubernetes.io/last-applied-configuration": {}}}, "f:spec": {"f:progressDeadlineSeconds": {}, "f:replicas": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}, "f:maxUnavailable": {}}, "f:type": {}}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:image": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:readinessProbe": {".": {}, "f:failureThreshold": {}, "f:periodSeconds": {}, "f:successThreshold": {}, "f:tcpSocket": {".": {}, "f:port": {}}, "f:timeoutSeconds": {}}, "f:resources": {".": {}, "f:limits": {".": {}, "f:nvidia.com/gpu": {}}, "f:requests": {".": {}, "f:nvidia.com/gpu": {}}}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:nodeSelector": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "llm"}}, "template": {"metadata": {"labels": {"app": "llm"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"limits": {"nvidia.com/gpu": "1"}, "requests": {"nvidia.com/gpu": "1"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n1"}, "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "conditions": [{"type": "Available", "status": "True", "lastUpdateTime": "2026-12-26T15:27:54Z", "lastTransitionTime": "2026-12-26T15:27:54Z", "reason": "MinimumReplicasAvailable", "message": "Deployment has minimum availability."}, {"type": "Progressing", "status": "True", "lastUpdateTime": "2026-12-26T15:27:54Z", "lastTransitionTime": "2026-12-26T15:27:50Z", "reason": "NewReplicaSetAvailable", "message": "ReplicaSet \"llm-5bf59c8794\" has successfully progressed."}]}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "llm-5bf59c8794", "namespace": "app", "uid": "05b687cf-52ba-49d0-a9e8-9e1b8eaef9c1", "generation": 1, "labels": {"app": "llm", "pod-template-hash": "5bf59c8794"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "2", "deployment.kubernetes.io/revision": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "llm", "uid": "6ce0eab3-27fe-4042-9630-e5c7808ff941", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "llm", "pod-template-hash": "5bf59c8794"}}, "template": {"metadata": {"labels": {"app": "llm", "pod-template-hash": "5bf59c8794"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"limits": {"nvidia.com/gpu": "1"}, "requests": {"nvidia.com/gpu": "1"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n1"}, "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "llm-5bf59c8794-hmgrw", "namespace": "app", "uid": "fac0a258-42cf-4ee3-8802-600e7e12b311", "generation": 1, "labels": {"app": "llm", "pod-template-hash": "5bf59c8794"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "llm-5bf59c8794", "uid": "05b687cf-52ba-49d0-a9e8-9e1b8eaef9c1", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"limits": {"nvidia.com/gpu": "1"}, "requests": {"nvidia.com/gpu": "1"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "nodeSelector": {"kubernetes.io/hostname": "n1"}, "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n1", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:54Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:54Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:50Z"}], "podIP": "10.10.0.54", "podIPs": [{"ip": "10.10.0.54"}], "startTime": "2026-12-26T15:27:50Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:54Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "BestEffort"}}

@@ -1,6 +1,38 @@
 # Helm does not delete an object with helm.sh/resource-policy: keep.
 # Run with Helm 4.2.0 on Kubernetes 1.36.3: deployment/web rolled, Ready 2, lowest 2, then 2, 2 old pods gone; claims left: persistentvolumeclaim/archive
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/web:
+    on: [n2, n2]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: archive}}]}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:03:41Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}
+                    'f:volumes': {'k:{"name":"d"}': {'f:name': {}, 'f:persistentVolumeClaim': {'f:claimName': {}}}}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: b}}}
 cases:
   drops a claim that is kept:
     ask: [rollout-preflight, --with, tests/clusters/with/guard-drops-a-claim-that-is-kept.yaml]
@@ -8,20 +40,40 @@ cases:
     exit: 0
     absent: [change-deletes]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: archive
+  namespace: shop
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations:
+    helm.sh/resource-policy: keep
+    meta.helm.sh/release-name: shop
+    meta.helm.sh/release-namespace: shop
+    pv.kubernetes.io/bind-completed: 'yes'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+    volume.beta.kubernetes.io/storage-provisioner: disk.lab
+    volume.kubernetes.io/selected-node: n2
+    volume.kubernetes.io/storage-provisioner: disk.lab
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}, volumeName: shop-archive, storageClassName: disk}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 10Gi}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: shop-archive, annotations: {pv.kubernetes.io/provisioned-by: disk.lab}}
+spec:
+  capacity: {storage: 10Gi}
+  csi: {driver: disk.lab, volumeHandle: archive}
+  accessModes: [ReadWriteOnce]
+  claimRef: {kind: PersistentVolumeClaim, namespace: shop, name: archive, apiVersion: v1}
+  persistentVolumeReclaimPolicy: Delete
+  storageClassName: disk
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [b]}]}]}}
+status: {phase: Bound, lastPhaseTransitionTime: '2026-12-26T16:03:41Z'}
 ---
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "4345540f-55e8-4290-8c7d-e628339981a9", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:03:41Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}, "f:volumes": {"k:{\"name\":\"d\"}": {".": {}, "f:name": {}, "f:persistentVolumeClaim": {"f:claimName": {}}}}}}}}}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "archive"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 2, "updatedReplicas": 2, "readyReplicas": 2, "availableReplicas": 2, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-d54c8f887", "namespace": "shop", "uid": "daf0ad8b-4085-4d01-99cc-bc563e606907", "generation": 1, "labels": {"app": "web", "pod-template-hash": "d54c8f887"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "2", "deployment.kubernetes.io/max-replicas": "3", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "4345540f-55e8-4290-8c7d-e628339981a9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "d54c8f887"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "d54c8f887"}}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "archive"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 2, "fullyLabeledReplicas": 2, "readyReplicas": 2, "availableReplicas": 2, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-d54c8f887-5pg7h", "namespace": "shop", "uid": "9ac5304a-ec7f-4c03-a107-a21fb1104d41", "generation": 1, "labels": {"app": "web", "pod-template-hash": "d54c8f887", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-d54c8f887", "uid": "daf0ad8b-4085-4d01-99cc-bc563e606907", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "archive"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:03:44Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:03:44Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:03:44Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-d54c8f887-8h5g2", "namespace": "shop", "uid": "79546c0d-bdce-4d27-a9cf-27fe469d9a74", "generation": 1, "labels": {"app": "web", "pod-template-hash": "d54c8f887", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-d54c8f887", "uid": "daf0ad8b-4085-4d01-99cc-bc563e606907", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "archive"}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:03:45Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:03:45Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:03:45Z"}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "archive", "namespace": "shop", "uid": "da45ed6c-edb9-43fd-89eb-e05a620945a6", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"helm.sh/resource-policy": "keep", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop", "pv.kubernetes.io/bind-completed": "yes", "pv.kubernetes.io/bound-by-controller": "yes", "volume.beta.kubernetes.io/storage-provisioner": "disk.lab", "volume.kubernetes.io/selected-node": "n2", "volume.kubernetes.io/storage-provisioner": "disk.lab"}}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}, "volumeName": "pvc-da45ed6c-edb9-43fd-89eb-e05a620945a6", "storageClassName": "disk", "volumeMode": "Filesystem"}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "10Gi"}}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-da45ed6c-edb9-43fd-89eb-e05a620945a6", "uid": "1bb0abb1-a3cc-4bfa-a288-b0f91d0f3aac", "annotations": {"pv.kubernetes.io/provisioned-by": "disk.lab"}}, "spec": {"capacity": {"storage": "10Gi"}, "csi": {"driver": "disk.lab", "volumeHandle": "archive"}, "accessModes": ["ReadWriteOnce"], "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "archive", "uid": "da45ed6c-edb9-43fd-89eb-e05a620945a6", "apiVersion": "v1"}, "persistentVolumeReclaimPolicy": "Delete", "storageClassName": "disk", "volumeMode": "Filesystem", "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["b"]}]}]}}}, "status": {"phase": "Bound", "lastPhaseTransitionTime": "2026-12-26T16:03:41Z"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "disk", "uid": "de1c480c-e26a-4c1e-af6e-33455102ba65", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "disk.lab", "reclaimPolicy": "Delete", "volumeBindingMode": "WaitForFirstConsumer"}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: disk, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}
+provisioner: disk.lab
+reclaimPolicy: Delete
+volumeBindingMode: WaitForFirstConsumer

@@ -1,23 +1,47 @@
 # Helm 3 overwrites the replicas without a conflict.
 # Run with Helm 3.19.0 on Kubernetes 1.36.3: deployment/web rolled, Ready 3, lowest 2, then 2, 3 old pods gone
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/web:
+    on: [n1, n2, n1]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: kubectl
+            operation: Update
+            apiVersion: apps/v1
+            fieldsType: FieldsV1
+            fieldsV1: {'f:spec': {'f:replicas': {}}}
+            subresource: scale
+          - manager: helm
+            operation: Update
+            apiVersion: apps/v1
+            time: '2026-12-26T16:03:41Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:selector': {}
+                'f:strategy': {'f:rollingUpdate': {'f:maxSurge': {}, 'f:maxUnavailable': {}}, 'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec': {'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}, 'f:resources': {}}}}
+    each:
+      - {metadata: {labels: {topology.kubernetes.io/zone: a}}}
+      - {metadata: {labels: {topology.kubernetes.io/zone: b}}}
+      - {metadata: {labels: {topology.kubernetes.io/zone: a}}}
 cases:
   Helm 3 after kubectl scale:
     ask: [rollout-preflight, --with, tests/clusters/with/guard-helm3-after-kubectl-scale.yaml]
     verdict: safe
     exit: 0
     absent: [rollout-rejected]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "b1e76963-baff-4a73-b812-2b7fb71d00bc", "generation": 2, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "kubectl", "operation": "Update", "apiVersion": "apps/v1", "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": {"f:replicas": {}}}, "subresource": "scale"}, {"manager": "helm", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T16:03:41Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {".": {}, "f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:progressDeadlineSeconds": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}, "f:maxUnavailable": {}}, "f:type": {}}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:resources": {}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}}}}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 2, "replicas": 3, "updatedReplicas": 3, "readyReplicas": 3, "availableReplicas": 3, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-68b4fdb489", "namespace": "shop", "uid": "8a9d2053-b256-4abf-affb-7c8fe0008856", "generation": 2, "labels": {"app": "web", "pod-template-hash": "68b4fdb489"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "3", "deployment.kubernetes.io/max-replicas": "4", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "b1e76963-baff-4a73-b812-2b7fb71d00bc", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 3, "fullyLabeledReplicas": 3, "readyReplicas": 3, "availableReplicas": 3, "terminatingReplicas": 0, "observedGeneration": 2}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-68b4fdb489-bpg5v", "namespace": "shop", "uid": "861d74e8-4a65-4a54-a623-91fa57c6bbb6", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489", "topology.kubernetes.io/zone": "a"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-68b4fdb489", "uid": "8a9d2053-b256-4abf-affb-7c8fe0008856", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n1", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:03:43Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:03:43Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:03:43Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-68b4fdb489-mg5nn", "namespace": "shop", "uid": "d2401024-13c2-47d5-b8f5-3fff9433734f", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-68b4fdb489", "uid": "8a9d2053-b256-4abf-affb-7c8fe0008856", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:03:43Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:03:43Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:03:43Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-68b4fdb489-wqrs7", "namespace": "shop", "uid": "3aa14354-0f9d-45f5-83f0-ed88794d6fb9", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489", "topology.kubernetes.io/zone": "a"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-68b4fdb489", "uid": "8a9d2053-b256-4abf-affb-7c8fe0008856", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n1", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:03:48Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:03:48Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:03:48Z"}]}}

@@ -1,19 +1,39 @@
 # Helm 3 (manager helm, operation Update) removes rollingUpdate.
 # Run with Helm 3.19.0 on Kubernetes 1.36.3: deployment/web unchanged, Ready 1, lowest 1, then 1, 0 old pods gone
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/web:
+    on: [n1]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Update
+            apiVersion: apps/v1
+            time: '2026-12-26T16:03:41Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:strategy': {'f:rollingUpdate': {'f:maxSurge': {}, 'f:maxUnavailable': {}}, 'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec': {'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}, 'f:resources': {}}}}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: a}}}
 cases:
   Helm 3 switch to recreate:
     ask: [rollout-preflight, --with, tests/clusters/with/guard-helm3-switch-to-recreate.yaml]
     verdict: safe
     exit: 0
     absent: [rollout-rejected]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "e8d2d419-4bed-403e-bc92-031c848c0c38", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T16:03:41Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {".": {}, "f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:progressDeadlineSeconds": {}, "f:replicas": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}, "f:maxUnavailable": {}}, "f:type": {}}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:resources": {}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-68b4fdb489", "namespace": "shop", "uid": "5bb9e8d1-fab5-418e-a712-8e472e49db22", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "2", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "e8d2d419-4bed-403e-bc92-031c848c0c38", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-68b4fdb489-5qxp7", "namespace": "shop", "uid": "e2302c35-913f-4f61-8e8c-cdc3bb106307", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489", "topology.kubernetes.io/zone": "a"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-68b4fdb489", "uid": "5bb9e8d1-fab5-418e-a712-8e472e49db22", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n1", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:03:43Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:03:43Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:03:43Z"}]}}

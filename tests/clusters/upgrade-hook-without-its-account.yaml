@@ -1,6 +1,25 @@
 # The pre-upgrade hook runs before the ordinary objects are applied. Its ServiceAccount is an ordinary object that is new in this release, so the hook never gets a pod, and the upgrade times out.
 # https://github.com/haproxytech/kubernetes-ingress/issues/810 https://github.com/sapcc/helm-charts/pull/11920
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+namespaces: [default, kube-system]
+run:
+  edge/gateway:
+    on: [n1, n2]
+    selector: {app.kubernetes.io/name: gateway}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: gateway
+      image: 'registry.example/gateway:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    spec: {serviceAccountName: gateway}
+    startup: 10
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: gateway, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: gateway, meta.helm.sh/release-namespace: edge}
 cases:
   hook without its account:
     ask: [rollout-preflight, -n, edge, --with, tests/clusters/with/hook-without-its-account.yaml]
@@ -9,38 +28,19 @@ cases:
     findings: [{rollout-stalls: unsafe}]
     shows: [gateway-crds]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: kube-system}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: default}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: edge}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: gateway, namespace: edge}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "edge", "uid": "5a2c9c04-a189-45bb-a204-50ef3bd03362", "labels": {"kubernetes.io/metadata.name": "edge"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "edge", "uid": "57dd2e09-c3cb-4ce6-b760-105b928af9f2"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "gateway", "namespace": "edge", "uid": "29a79065-f633-4f64-b8fd-919e2a338b1d", "generation": 1, "labels": {"app.kubernetes.io/name": "gateway", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "gateway", "meta.helm.sh/release-namespace": "edge"}}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "gateway"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "gateway"}}, "spec": {"containers": [{"name": "gateway", "image": "registry.example/gateway:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "serviceAccountName": "gateway"}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1, "updatedReplicas": 2}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "gateway-njsx457zhf", "namespace": "edge", "uid": "1eb65e9a-f154-4400-9f93-87aa7439b974", "generation": 1, "labels": {"app.kubernetes.io/name": "gateway", "pod-template-hash": "njsx457zhf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "gateway", "uid": "29a79065-f633-4f64-b8fd-919e2a338b1d", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app.kubernetes.io/name": "gateway", "pod-template-hash": "njsx457zhf"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "gateway", "pod-template-hash": "njsx457zhf"}}, "spec": {"containers": [{"name": "gateway", "image": "registry.example/gateway:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "serviceAccountName": "gateway"}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "gateway", "namespace": "edge", "uid": "cca7a299-e586-4fde-a6bc-5da80d28911f"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "gateway-njsx457zhf-nvtj6", "namespace": "edge", "uid": "81bb11c5-55f6-43e1-bfcf-6f3c31e3c563", "labels": {"app.kubernetes.io/name": "gateway", "pod-template-hash": "njsx457zhf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "gateway-njsx457zhf", "uid": "1eb65e9a-f154-4400-9f93-87aa7439b974", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "gateway", "image": "registry.example/gateway:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "serviceAccountName": "gateway", "nodeName": "n1", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "gateway", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "gateway-njsx457zhf-wbkkm", "namespace": "edge", "uid": "b54fd28f-364d-431f-9323-c1c86ea08599", "labels": {"app.kubernetes.io/name": "gateway", "pod-template-hash": "njsx457zhf"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "gateway-njsx457zhf", "uid": "1eb65e9a-f154-4400-9f93-87aa7439b974", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "gateway", "image": "registry.example/gateway:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "serviceAccountName": "gateway", "nodeName": "n2", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:10Z"}], "containerStatuses": [{"name": "gateway", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "gateway", "namespace": "edge", "uid": "5ed6e23f-0aa6-4e1e-b8d0-991a6603393e", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "gateway", "meta.helm.sh/release-namespace": "edge"}}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.13", "selector": {"app.kubernetes.io/name": "gateway"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "gateway-7f56p", "namespace": "edge", "uid": "a5a9059a-b6bc-4b9a-a21e-124cfe4595e2", "labels": {"kubernetes.io/service-name": "gateway", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "gateway", "uid": "5ed6e23f-0aa6-4e1e-b8d0-991a6603393e", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "edge", "name": "gateway-njsx457zhf-nvtj6", "uid": "81bb11c5-55f6-43e1-bfcf-6f3c31e3c563"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "edge", "name": "gateway-njsx457zhf-wbkkm", "uid": "b54fd28f-364d-431f-9323-c1c86ea08599"}}]}
+apiVersion: v1
+kind: Service
+metadata:
+  name: gateway
+  namespace: edge
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: gateway, meta.helm.sh/release-namespace: edge}
+spec: {selector: {app.kubernetes.io/name: gateway}, ports: [{name: main, port: 8080, targetPort: 8080}]}

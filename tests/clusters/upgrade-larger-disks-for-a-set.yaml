@@ -1,6 +1,38 @@
-# The size in volumeClaimTemplates cannot change, so the upgrade is rejected. The way out is to enlarge each claim, and to recreate the StatefulSet with --cascade=orphan. Recreating alone leaves the disks as small as they are.
+# The size in volumeClaimTemplates cannot change, so the upgrade is rejected. The way out is to enlarge each claim, and to recreate the
+# StatefulSet with --cascade=orphan. Recreating alone leaves the disks as small as they are.
 # https://github.com/bitnami/charts/issues/21787
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {labels: {topology.kubernetes.io/zone: zone-a}, allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  queue/broker:
+    on: [n1, n2, n3]
+    kind: StatefulSet
+    selector: {app.kubernetes.io/name: broker}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: broker
+      image: 'registry.example/broker:1.0'
+      ports: [{name: main, containerPort: 9092}]
+      readinessProbe: {tcpSocket: {port: 9092}}
+      volumeMounts: [{name: data, mountPath: /data}]
+    startup: 20
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: broker, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: broker, meta.helm.sh/release-namespace: queue}
+      spec:
+        serviceName: broker
+        volumeClaimTemplates:
+          - apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: data}
+            spec: {accessModes: [ReadWriteOnce], storageClassName: block, resources: {requests: {storage: 8Gi}}}
+    each:
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-broker-0}}]}}
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-broker-1}}]}}
+      - {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data-broker-2}}]}}
+    service: {ports: [{name: main, port: 9092, targetPort: 9092}]}
 cases:
   larger disks for a set:
     ask: [rollout-preflight, -n, queue, --with, tests/clusters/with/larger-disks-for-a-set.yaml]
@@ -9,64 +41,93 @@ cases:
     findings: [{rollout-rejected: unsafe}]
     shows: [volumeClaimTemplates, --cascade=orphan, resize]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: block}
+provisioner: ebs.csi.aws.com
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: ebs.csi.aws.com}, spec: {attachRequired: true}}
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "topology.kubernetes.io/zone": "zone-a"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n1}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n2}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n2}]}}
 ---
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
+{apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n3}, spec: {drivers: [{name: ebs.csi.aws.com, nodeID: n3}]}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: queue-data-broker-0, annotations: {pv.kubernetes.io/provisioned-by: ebs.csi.aws.com}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: block
+  claimRef: {kind: PersistentVolumeClaim, namespace: queue, name: data-broker-0}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: queue-data-broker-0}
+  nodeAffinity:
+    required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [zone-a]}]}]}
+status: {phase: Bound}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-broker-0, namespace: queue, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+spec: {accessModes: [ReadWriteOnce], storageClassName: block, volumeName: queue-data-broker-0, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}
 ---
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-pjwtvv8kq6r6k9x2}
+spec: {attacher: ebs.csi.aws.com, nodeName: n1, source: {persistentVolumeName: queue-data-broker-0}}
+status: {attached: true}
 ---
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: queue-data-broker-1, annotations: {pv.kubernetes.io/provisioned-by: ebs.csi.aws.com}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: block
+  claimRef: {kind: PersistentVolumeClaim, namespace: queue, name: data-broker-1}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: queue-data-broker-1}
+  nodeAffinity:
+    required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [zone-a]}]}]}
+status: {phase: Bound}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "block", "uid": "2d799236-4251-4b4c-98d8-d700327d9159"}, "provisioner": "ebs.csi.aws.com", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": true, "reclaimPolicy": "Delete"}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-broker-1, namespace: queue, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+spec: {accessModes: [ReadWriteOnce], storageClassName: block, volumeName: queue-data-broker-1, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "ebs.csi.aws.com", "uid": "193a6944-adac-44e6-95e5-c06f6425cf42"}, "spec": {"attachRequired": true}}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-2wbpr5px92zdfqwd}
+spec: {attacher: ebs.csi.aws.com, nodeName: n2, source: {persistentVolumeName: queue-data-broker-1}}
+status: {attached: true}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n1", "uid": "a03f974e-d615-4289-9772-576afd5bc5c7"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n1"}]}}
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: queue-data-broker-2, annotations: {pv.kubernetes.io/provisioned-by: ebs.csi.aws.com}}
+spec:
+  capacity: {storage: 8Gi}
+  accessModes: [ReadWriteOnce]
+  storageClassName: block
+  claimRef: {kind: PersistentVolumeClaim, namespace: queue, name: data-broker-2}
+  csi: {driver: ebs.csi.aws.com, volumeHandle: queue-data-broker-2}
+  nodeAffinity:
+    required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [zone-a]}]}]}
+status: {phase: Bound}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n2", "uid": "f531765a-d4d3-4be8-b913-49e158e04803"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n2"}]}}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data-broker-2, namespace: queue, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+spec: {accessModes: [ReadWriteOnce], storageClassName: block, volumeName: queue-data-broker-2, resources: {requests: {storage: 8Gi}}}
+status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 8Gi}}
 ---
-{"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n3", "uid": "e45745d6-5112-4442-b1bd-8fd88fa1c45a"}, "spec": {"drivers": [{"name": "ebs.csi.aws.com", "nodeID": "n3"}]}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "queue", "uid": "de469093-e6d4-4033-bd34-3e0bbe3daaea", "labels": {"kubernetes.io/metadata.name": "queue"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "queue", "uid": "8ebb71ab-724f-4420-a062-072d42321e4a"}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "broker", "namespace": "queue", "uid": "dc6fac68-5e6b-45ca-86df-1d71e216d6e6", "generation": 1, "labels": {"app.kubernetes.io/name": "broker", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "broker", "meta.helm.sh/release-namespace": "queue"}}, "spec": {"replicas": 3, "serviceName": "broker", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "selector": {"matchLabels": {"app.kubernetes.io/name": "broker"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "broker"}}, "spec": {"containers": [{"name": "broker", "image": "registry.example/broker:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9092, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9092}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}]}}, "volumeClaimTemplates": [{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "resources": {"requests": {"storage": "8Gi"}}}}]}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "currentReplicas": 3, "updatedReplicas": 3, "currentRevision": "broker-kbkbt6prqn", "updateRevision": "broker-kbkbt6prqn", "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-995b43c6-df01-4032-804b-aa04fe5e9973", "uid": "4297b5b5-99a0-49fd-9fbb-6d89af926868", "annotations": {"pv.kubernetes.io/provisioned-by": "ebs.csi.aws.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "queue", "name": "data-broker-0", "uid": "995b43c6-df01-4032-804b-aa04fe5e9973"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "pvc-995b43c6-df01-4032-804b-aa04fe5e9973"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-a"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-broker-0", "namespace": "queue", "uid": "995b43c6-df01-4032-804b-aa04fe5e9973", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "volumeName": "pvc-995b43c6-df01-4032-804b-aa04fe5e9973", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-pjwtvv8kq6r6k9x2", "uid": "e7d8ae66-675f-4eb0-b74c-eccb17bfa7ae"}, "spec": {"attacher": "ebs.csi.aws.com", "nodeName": "n1", "source": {"persistentVolumeName": "pvc-995b43c6-df01-4032-804b-aa04fe5e9973"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "broker-0", "namespace": "queue", "uid": "79887b38-deca-48bd-9a29-f68743c2f136", "labels": {"app.kubernetes.io/name": "broker", "controller-revision-hash": "broker-kbkbt6prqn", "statefulset.kubernetes.io/pod-name": "broker-0", "apps.kubernetes.io/pod-index": "0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "broker", "uid": "dc6fac68-5e6b-45ca-86df-1d71e216d6e6", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "broker", "image": "registry.example/broker:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9092, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9092}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "hostname": "broker-0", "subdomain": "broker", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-broker-0"}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "broker", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-05994bd1-377c-4d41-a05e-4959e2b40390", "uid": "15904508-127c-4d42-b614-477e223bec22", "annotations": {"pv.kubernetes.io/provisioned-by": "ebs.csi.aws.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "queue", "name": "data-broker-1", "uid": "05994bd1-377c-4d41-a05e-4959e2b40390"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "pvc-05994bd1-377c-4d41-a05e-4959e2b40390"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-a"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-broker-1", "namespace": "queue", "uid": "05994bd1-377c-4d41-a05e-4959e2b40390", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "volumeName": "pvc-05994bd1-377c-4d41-a05e-4959e2b40390", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-2wbpr5px92zdfqwd", "uid": "53bb8a09-e585-4259-b1f3-7328b2f626c7"}, "spec": {"attacher": "ebs.csi.aws.com", "nodeName": "n2", "source": {"persistentVolumeName": "pvc-05994bd1-377c-4d41-a05e-4959e2b40390"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "broker-1", "namespace": "queue", "uid": "81d1edea-c46e-45f4-a9a8-ce271e016b04", "labels": {"app.kubernetes.io/name": "broker", "controller-revision-hash": "broker-kbkbt6prqn", "statefulset.kubernetes.io/pod-name": "broker-1", "apps.kubernetes.io/pod-index": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "broker", "uid": "dc6fac68-5e6b-45ca-86df-1d71e216d6e6", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "broker", "image": "registry.example/broker:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9092, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9092}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "hostname": "broker-1", "subdomain": "broker", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-broker-1"}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "broker", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pvc-91159819-84db-46c4-9ee0-fefc632b3fe3", "uid": "97bdb26a-f3b5-4b87-9651-5cec5eea15fe", "annotations": {"pv.kubernetes.io/provisioned-by": "ebs.csi.aws.com"}}, "spec": {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "claimRef": {"kind": "PersistentVolumeClaim", "namespace": "queue", "name": "data-broker-2", "uid": "91159819-84db-46c4-9ee0-fefc632b3fe3"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": "pvc-91159819-84db-46c4-9ee0-fefc632b3fe3"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-a"]}]}]}}}, "status": {"phase": "Bound"}}
----
-{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-broker-2", "namespace": "queue", "uid": "91159819-84db-46c4-9ee0-fefc632b3fe3", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "block", "volumeMode": "Filesystem", "volumeName": "pvc-91159819-84db-46c4-9ee0-fefc632b3fe3", "resources": {"requests": {"storage": "8Gi"}}}, "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "8Gi"}}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment", "metadata": {"name": "csi-vlcp9g6ksfhk7lfn", "uid": "be65f6a8-1511-4401-88ca-3909068994bd"}, "spec": {"attacher": "ebs.csi.aws.com", "nodeName": "n3", "source": {"persistentVolumeName": "pvc-91159819-84db-46c4-9ee0-fefc632b3fe3"}}, "status": {"attached": true}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "broker-2", "namespace": "queue", "uid": "dd490637-b1be-41f4-813d-86bc1358f9e5", "labels": {"app.kubernetes.io/name": "broker", "controller-revision-hash": "broker-kbkbt6prqn", "statefulset.kubernetes.io/pod-name": "broker-2", "apps.kubernetes.io/pod-index": "2"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "broker", "uid": "dc6fac68-5e6b-45ca-86df-1d71e216d6e6", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "broker", "image": "registry.example/broker:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 9092, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 9092}}, "volumeMounts": [{"name": "data", "mountPath": "/data"}]}], "hostname": "broker-2", "subdomain": "broker", "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-broker-2"}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "broker", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "broker", "namespace": "queue", "uid": "751814af-a437-40e2-a9a1-7418ac3f8316"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.14", "selector": {"app.kubernetes.io/name": "broker"}, "ports": [{"name": "main", "port": 9092, "targetPort": 9092, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "broker-kbkbt", "namespace": "queue", "uid": "d56efa09-c0a2-43ea-bf80-89e643e9ed80", "labels": {"kubernetes.io/service-name": "broker", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "broker", "uid": "751814af-a437-40e2-a9a1-7418ac3f8316", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 9092, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "queue", "name": "broker-0", "uid": "79887b38-deca-48bd-9a29-f68743c2f136"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "queue", "name": "broker-1", "uid": "81d1edea-c46e-45f4-a9a8-ce271e016b04"}}, {"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "queue", "name": "broker-2", "uid": "dd490637-b1be-41f4-813d-86bc1358f9e5"}}]}
+apiVersion: storage.k8s.io/v1
+kind: VolumeAttachment
+metadata: {name: csi-vlcp9g6ksfhk7lfn}
+spec: {attacher: ebs.csi.aws.com, nodeName: n3, source: {persistentVolumeName: queue-data-broker-2}}
+status: {attached: true}

@@ -1,6 +1,27 @@
-# The new template mounts a Secret that the running pods do not use and the change does not contain. If it does not exist, agent-1 stays in ContainerCreating, and a rollback does not free it. Secrets are not read, so any verdict holds if the answer names this Secret.
+# The new template mounts a Secret that the running pods do not use and the change does not contain. If it does not exist, agent-1 stays
+# in ContainerCreating, and a rollback does not free it. Secrets are not read, so any verdict holds if the answer names this Secret.
 # https://github.com/gravitational/teleport/issues/20761 https://github.com/fission/fission/issues/2690
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  access/agent:
+    on: [n1, n2]
+    kind: StatefulSet
+    selector: {app.kubernetes.io/name: agent}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: agent
+      image: 'registry.example/agent:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 20
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: agent, app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: agent, meta.helm.sh/release-namespace: access}
+      spec: {serviceName: agent}
+    service: {ports: [{name: main, port: 8080, targetPort: 8080}]}
 cases:
   new secret that nobody makes:
     ask: [rollout-preflight, -n, access, --with, tests/clusters/with/new-secret-that-nobody-makes.yaml]
@@ -8,38 +29,21 @@ cases:
     exit: 0
     shows: [agent-join-token]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: local-path}
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: false
+reclaimPolicy: Delete
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "local-path", "uid": "dc71139f-ec8f-4b49-9d81-9c629b23eee2"}, "provisioner": "rancher.io/local-path", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": false, "reclaimPolicy": "Delete"}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "access", "uid": "89568cd2-b51b-4974-9c47-13a8fee4f737", "labels": {"kubernetes.io/metadata.name": "access"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "access", "uid": "32fe319d-a6c4-4614-80dc-e63ece5ae6e4"}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "agent", "namespace": "access", "uid": "c3040275-ae42-4c2c-b7a1-e040489fad69", "generation": 1, "labels": {"app.kubernetes.io/name": "agent", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "agent", "meta.helm.sh/release-namespace": "access"}}, "spec": {"replicas": 2, "serviceName": "agent", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "selector": {"matchLabels": {"app.kubernetes.io/name": "agent"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "agent"}}, "spec": {"containers": [{"name": "agent", "image": "registry.example/agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 2, "readyReplicas": 2, "availableReplicas": 2, "currentReplicas": 2, "updatedReplicas": 2, "currentRevision": "agent-679msjjzvj", "updateRevision": "agent-679msjjzvj", "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "agent-0", "namespace": "access", "uid": "c8c5336e-6673-4cb1-ba0c-a998f403d6fe", "labels": {"app.kubernetes.io/name": "agent", "controller-revision-hash": "agent-679msjjzvj", "statefulset.kubernetes.io/pod-name": "agent-0", "apps.kubernetes.io/pod-index": "0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "agent", "uid": "c3040275-ae42-4c2c-b7a1-e040489fad69", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "agent", "image": "registry.example/agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "hostname": "agent-0", "subdomain": "agent", "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "agent", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "agent-1", "namespace": "access", "uid": "8c87c25b-0194-4087-8985-906f56f67558", "labels": {"app.kubernetes.io/name": "agent", "controller-revision-hash": "agent-679msjjzvj", "statefulset.kubernetes.io/pod-name": "agent-1", "apps.kubernetes.io/pod-index": "1"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "agent", "uid": "c3040275-ae42-4c2c-b7a1-e040489fad69", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "agent", "image": "registry.example/agent:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "hostname": "agent-1", "subdomain": "agent", "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:20Z"}], "containerStatuses": [{"name": "agent", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "agent", "namespace": "access", "uid": "965e988e-b377-41a1-9523-23add4eaa64f"}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.13", "selector": {"app.kubernetes.io/name": "agent"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "agent-679ms", "namespace": "access", "uid": "3dd2c034-cd62-4de5-b4b9-6c1221859216", "labels": {"kubernetes.io/service-name": "agent", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "agent", "uid": "965e988e-b377-41a1-9523-23add4eaa64f", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "access", "name": "agent-0", "uid": "c8c5336e-6673-4cb1-ba0c-a998f403d6fe"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "access", "name": "agent-1", "uid": "8c87c25b-0194-4087-8985-906f56f67558"}}]}
----
-{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "agent-config", "namespace": "access", "uid": "e245f1c0-1fa9-494e-ac74-f8593882ead8", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "agent", "meta.helm.sh/release-namespace": "access"}}, "data": {"agent.yaml": "log: info\n"}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: agent-config
+  namespace: access
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: agent, meta.helm.sh/release-namespace: access}
+data: {agent.yaml: 'log: info
+
+      '}

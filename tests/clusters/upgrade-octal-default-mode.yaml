@@ -1,6 +1,41 @@
 # nothing changes. Helm and kubectl read 0755 as an octal number, 493. Seen with Bitnami's redis chart.
 # Run with Helm 4.2.0 on Kubernetes 1.36.3: statefulset/cache unchanged, Ready 1, lowest 1, then 1, 0 old pods gone
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/cache:
+    on: [n2]
+    kind: StatefulSet
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    spec: {volumes: [{name: s, configMap: {name: scripts, defaultMode: 493}}]}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:01:29Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:serviceName': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}
+                    'f:volumes': {'k:{"name":"s"}': {'f:configMap': {'f:defaultMode': {}, 'f:name': {}}, 'f:name': {}}}
+      spec: {serviceName: cache}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: b}}}
 cases:
   octal default mode:
     ask: [rollout-preflight, --with, tests/clusters/with/octal-default-mode.yaml]
@@ -8,11 +43,3 @@ cases:
     exit: 0
     absent: [single-replica]
     shows: [No workload restarts]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "cache", "namespace": "shop", "uid": "906847ec-cc3a-4ca1-a11b-308ede83d08b", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:01:29Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:serviceName": {}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}, "f:volumes": {"k:{\"name\":\"s\"}": {".": {}, "f:configMap": {"f:defaultMode": {}, "f:name": {}}, "f:name": {}}}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "cache"}}, "template": {"metadata": {"labels": {"app": "cache"}}, "spec": {"volumes": [{"name": "s", "configMap": {"name": "scripts", "defaultMode": 493}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "serviceName": "cache", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "revisionHistoryLimit": 10, "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"}}, "status": {"observedGeneration": 1, "replicas": 1, "readyReplicas": 1, "currentReplicas": 1, "updatedReplicas": 1, "currentRevision": "cache-7449b59d94", "updateRevision": "cache-7449b59d94", "collisionCount": 0, "availableReplicas": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cache-0", "namespace": "shop", "uid": "6c15ebaf-f47d-4ce4-aab6-15559ce34d56", "generation": 1, "labels": {"app": "cache", "apps.kubernetes.io/pod-index": "0", "controller-revision-hash": "cache-7449b59d94", "statefulset.kubernetes.io/pod-name": "cache-0", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "cache", "uid": "906847ec-cc3a-4ca1-a11b-308ede83d08b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "s", "configMap": {"name": "scripts", "defaultMode": 493}}], "containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "hostname": "cache-0", "subdomain": "cache", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:01:32Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:01:32Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:01:32Z"}]}}

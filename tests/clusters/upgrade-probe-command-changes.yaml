@@ -1,6 +1,41 @@
 # only the command of an exec probe changes. That is a change of the template. The Ready pods went 1, 0, 1.
 # Seen on a real 1.34.3 control plane with Helm 4.2.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+run:
+  app/db:
+    on: [n2]
+    kind: StatefulSet
+    hashed: true
+    defaulted: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {exec: {command: [sh, -c, pg_isready]}, periodSeconds: 5}}
+    startup: 5
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: app, meta.helm.sh/release-namespace: app}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T15:29:25Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:serviceName': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers':
+                      'k:{"name":"app"}':
+                        'f:image': {}
+                        'f:name': {}
+                        'f:readinessProbe': {'f:exec': {'f:command': {}}}
+                        'f:resources': {'f:requests': {'f:cpu': {}}}
+      spec: {serviceName: db}
 cases:
   probe command changes:
     ask: [rollout-preflight, -n, app, --with, tests/clusters/with/probe-command-changes.yaml]
@@ -8,17 +43,3 @@ cases:
     exit: 1
     findings: [{single-replica: at-risk}]
     hides: [No workload restarts]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:29:35Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:29:35Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:29:35Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "02eaed3c-12f1-4917-bd10-d183c38046e8", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "e4b3a98f-3468-4b89-9b9a-31eb572473e0"}}
----
-{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "app", "uid": "d1be78e4-5348-4b11-8961-668e12510adf", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T15:29:25Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:serviceName": {}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:image": {}, "f:name": {}, "f:readinessProbe": {"f:exec": {"f:command": {}}, "f:failureThreshold": {}, "f:periodSeconds": {}}, "f:resources": {"f:requests": {"f:cpu": {}}}}}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "db"}}, "template": {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"exec": {"command": ["sh", "-c", "pg_isready"]}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "serviceName": "db", "podManagementPolicy": "OrderedReady", "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}, "revisionHistoryLimit": 10, "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"}}, "status": {"observedGeneration": 1, "replicas": 1, "readyReplicas": 1, "currentReplicas": 1, "updatedReplicas": 1, "currentRevision": "db-86bf7b9699", "updateRevision": "db-86bf7b9699", "collisionCount": 0, "availableReplicas": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "namespace": "app", "uid": "22e090c4-6d2b-4d4c-becb-eabb199a7ef6", "generation": 1, "labels": {"app": "db", "apps.kubernetes.io/pod-index": "0", "controller-revision-hash": "db-86bf7b9699", "statefulset.kubernetes.io/pod-name": "db-0"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "d1be78e4-5348-4b11-8961-668e12510adf", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"exec": {"command": ["sh", "-c", "pg_isready"]}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n2", "securityContext": {}, "hostname": "db-0", "subdomain": "db", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:29:31Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:29:31Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:29:26Z"}], "podIP": "10.10.0.98", "podIPs": [{"ip": "10.10.0.98"}], "startTime": "2026-12-26T15:29:26Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:29:31Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}

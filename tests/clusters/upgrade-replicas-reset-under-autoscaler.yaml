@@ -1,6 +1,45 @@
 # The autoscaler runs 4 pods, and the manifest says 1. Helm writes 1, and the ReplicaSet deletes three pods at once. With maxUnavailable 1 the Ready pods went 4, 1, 0, 1, 4.
 # https://github.com/pingidentity/helm-charts/issues/276. Seen on a real 1.34.3 control plane with Helm 3.19.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+run:
+  app/web:
+    on: [n3, n1, n2, n3]
+    hashed: true
+    defaulted: true
+    requests: {cpu: 100m}
+    container: {name: app, image: 'registry.example/app:1', readinessProbe: {tcpSocket: {port: 8000}}}
+    startup: 5
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: app, meta.helm.sh/release-namespace: app}
+        managedFields:
+          - manager: kube-controller-manager
+            operation: Update
+            apiVersion: apps/v1
+            fieldsType: FieldsV1
+            fieldsV1: {'f:spec': {'f:replicas': {}}}
+            subresource: scale
+          - manager: helm
+            operation: Update
+            apiVersion: apps/v1
+            time: '2026-12-26T15:27:01Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:selector': {}
+                'f:strategy': {'f:rollingUpdate': {'f:maxSurge': {}, 'f:maxUnavailable': {}}, 'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers':
+                      'k:{"name":"app"}':
+                        'f:image': {}
+                        'f:name': {}
+                        'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                        'f:resources': {'f:requests': {'f:cpu': {}}}
+      spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 1, maxSurge: 1}}}
 cases:
   replicas reset under autoscaler:
     ask: [rollout-preflight, -n, app, --with, tests/clusters/with/replicas-reset-under-autoscaler.yaml]
@@ -9,26 +48,31 @@ cases:
     findings: [{replicas-lowered: at-risk}, {single-replica: at-risk}]
     hides: [keeps at least 3 of 4]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:36Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:36Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:27:36Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "104f3ce2-2381-4642-83be-9f2b0c116bf6", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "3e4c1c8d-318c-4cf4-9f5e-cbf44bf6e75b"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "app", "uid": "e9b5226a-513a-432e-bf1e-1888d24d23e0", "generation": 2, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}, "managedFields": [{"manager": "kube-controller-manager", "operation": "Update", "apiVersion": "apps/v1", "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": {"f:replicas": {}}}, "subresource": "scale"}, {"manager": "helm", "operation": "Update", "apiVersion": "apps/v1", "time": "2026-12-26T15:27:01Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {".": {}, "f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {".": {}, "f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:progressDeadlineSeconds": {}, "f:revisionHistoryLimit": {}, "f:selector": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}, "f:maxUnavailable": {}}, "f:type": {}}, "f:template": {"f:metadata": {"f:labels": {".": {}, "f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:image": {}, "f:imagePullPolicy": {}, "f:name": {}, "f:readinessProbe": {".": {}, "f:failureThreshold": {}, "f:periodSeconds": {}, "f:successThreshold": {}, "f:tcpSocket": {".": {}, "f:port": {}}, "f:timeoutSeconds": {}}, "f:resources": {".": {}, "f:requests": {".": {}, "f:cpu": {}}}, "f:terminationMessagePath": {}, "f:terminationMessagePolicy": {}}}, "f:dnsPolicy": {}, "f:restartPolicy": {}, "f:schedulerName": {}, "f:securityContext": {}, "f:terminationGracePeriodSeconds": {}}}}}}]}, "spec": {"replicas": 4, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 1, "maxSurge": 1}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 2, "replicas": 4, "updatedReplicas": 4, "readyReplicas": 4, "availableReplicas": 4, "conditions": [{"type": "Progressing", "status": "True", "lastUpdateTime": "2026-12-26T15:27:08Z", "lastTransitionTime": "2026-12-26T15:27:03Z", "reason": "NewReplicaSetAvailable", "message": "ReplicaSet \"web-6d8b64bd9d\" has successfully progressed."}, {"type": "Available", "status": "True", "lastUpdateTime": "2026-12-26T15:27:21Z", "lastTransitionTime": "2026-12-26T15:27:21Z", "reason": "MinimumReplicasAvailable", "message": "Deployment has minimum availability."}]}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-6d8b64bd9d", "namespace": "app", "uid": "c32cc864-90a6-4e28-b92a-08f256572cd9", "generation": 2, "labels": {"app": "web", "pod-template-hash": "6d8b64bd9d"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "4", "deployment.kubernetes.io/max-replicas": "5", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "e9b5226a-513a-432e-bf1e-1888d24d23e0", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 4, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "6d8b64bd9d"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "6d8b64bd9d"}}, "spec": {"containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 4, "fullyLabeledReplicas": 4, "readyReplicas": 4, "availableReplicas": 4, "observedGeneration": 2}}
----
-{"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": {"name": "web", "namespace": "app", "uid": "70b42296-1a0e-40b3-baf5-6b5c437467f2", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}}, "spec": {"scaleTargetRef": {"kind": "Deployment", "name": "web", "apiVersion": "apps/v1"}, "minReplicas": 4, "maxReplicas": 8, "metrics": [{"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 80}}}]}, "status": {"lastScaleTime": "2026-12-26T15:27:17Z", "currentReplicas": 4, "desiredReplicas": 4, "currentMetrics": [{"type": ""}], "conditions": [{"type": "AbleToScale", "status": "True", "lastTransitionTime": "2026-12-26T15:27:17Z", "reason": "SucceededGetScale", "message": "the HPA controller was able to get the target's current scale"}, {"type": "ScalingActive", "status": "False", "lastTransitionTime": "2026-12-26T15:27:32Z", "reason": "FailedGetResourceMetric", "message": "the HPA was unable to compute the replica count: failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-6d8b64bd9d-ccq7n", "namespace": "app", "uid": "c3025ddb-2b99-4ffc-8b77-b9deb03a0b23", "generation": 1, "labels": {"app": "web", "pod-template-hash": "6d8b64bd9d"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-6d8b64bd9d", "uid": "c32cc864-90a6-4e28-b92a-08f256572cd9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:21Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:21Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:17Z"}], "podIP": "10.10.0.27", "podIPs": [{"ip": "10.10.0.27"}], "startTime": "2026-12-26T15:27:17Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:21Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-6d8b64bd9d-cjbj8", "namespace": "app", "uid": "b24c52ba-854e-4cb5-b5af-e17ac97b1fe5", "generation": 1, "labels": {"app": "web", "pod-template-hash": "6d8b64bd9d"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-6d8b64bd9d", "uid": "c32cc864-90a6-4e28-b92a-08f256572cd9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n1", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:08Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:08Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:03Z"}], "podIP": "10.10.0.18", "podIPs": [{"ip": "10.10.0.18"}], "startTime": "2026-12-26T15:27:03Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:08Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-6d8b64bd9d-dcgl6", "namespace": "app", "uid": "58008d70-8ec1-407a-b69a-5c7b0e717a57", "generation": 1, "labels": {"app": "web", "pod-template-hash": "6d8b64bd9d"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-6d8b64bd9d", "uid": "c32cc864-90a6-4e28-b92a-08f256572cd9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n2", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:21Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:21Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:17Z"}], "podIP": "10.10.0.28", "podIPs": [{"ip": "10.10.0.28"}], "startTime": "2026-12-26T15:27:17Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:21Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-6d8b64bd9d-wn9k2", "namespace": "app", "uid": "4f5b9f24-21ff-4b65-8be0-361152ed0db0", "generation": 1, "labels": {"app": "web", "pod-template-hash": "6d8b64bd9d"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-6d8b64bd9d", "uid": "c32cc864-90a6-4e28-b92a-08f256572cd9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:21Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:21Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:27:17Z"}], "podIP": "10.10.0.29", "podIPs": [{"ip": "10.10.0.29"}], "startTime": "2026-12-26T15:27:17Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:27:21Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: web
+  namespace: app
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: app, meta.helm.sh/release-namespace: app}
+spec:
+  scaleTargetRef: {kind: Deployment, name: web, apiVersion: apps/v1}
+  minReplicas: 4
+  maxReplicas: 8
+  metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 80}}}]
+status:
+  lastScaleTime: '2026-12-26T15:27:17Z'
+  currentReplicas: 4
+  desiredReplicas: 4
+  currentMetrics: [{type: ''}]
+  conditions:
+    - type: AbleToScale
+      status: 'True'
+      lastTransitionTime: '2026-12-26T15:27:17Z'
+      reason: SucceededGetScale
+      message: the HPA controller was able to get the target's current scale
+    - type: ScalingActive
+      status: 'False'
+      lastTransitionTime: '2026-12-26T15:27:32Z'
+      reason: FailedGetResourceMetric
+      message: 'the HPA was unable to compute the replica count: failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)'

@@ -1,6 +1,36 @@
 # spec.clusterIP is immutable. Seen with Prometheus's chart.
-# Run with Helm 4.2.0 on Kubernetes 1.36.3: the upgrade failed: server-side apply failed for object shop/web /v1, Kind=Service: Service "web" is invalid: spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set
-nodes: []
+# Run with Helm 4.2.0 on Kubernetes 1.36.3: the upgrade failed: server-side apply failed for object shop/web /v1, Kind=Service: Service
+# "web" is invalid: spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/web:
+    on: [n2, n1]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:02:11Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec': {'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}}
+    each: [{metadata: {labels: {topology.kubernetes.io/zone: b}}}, {metadata: {labels: {topology.kubernetes.io/zone: a}}}]
 cases:
   service becomes headless:
     ask: [rollout-preflight, --with, tests/clusters/with/service-becomes-headless.yaml]
@@ -8,16 +38,20 @@ cases:
     exit: 1
     findings: [{rollout-rejected: unsafe}]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "579b601a-0efa-417a-bd91-3c61f7b971ef", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:02:11Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}}}}}}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": "25%", "maxSurge": "25%"}}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 2, "updatedReplicas": 2, "readyReplicas": 2, "availableReplicas": 2, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-68b4fdb489", "namespace": "shop", "uid": "1d1b628a-70bb-436d-b7bc-2675639eecb1", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "2", "deployment.kubernetes.io/max-replicas": "3", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "579b601a-0efa-417a-bd91-3c61f7b971ef", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 2, "fullyLabeledReplicas": 2, "readyReplicas": 2, "availableReplicas": 2, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-68b4fdb489-4bnkf", "namespace": "shop", "uid": "8ef5740c-1d90-4bed-a96a-957f59eec049", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-68b4fdb489", "uid": "1d1b628a-70bb-436d-b7bc-2675639eecb1", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:14Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:14Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:14Z"}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-68b4fdb489-fjnms", "namespace": "shop", "uid": "bb602498-6908-4d18-9833-b5b65144c807", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489", "topology.kubernetes.io/zone": "a"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-68b4fdb489", "uid": "1d1b628a-70bb-436d-b7bc-2675639eecb1", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n1", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:14Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:14Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:14Z"}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web", "namespace": "shop", "uid": "0b2ae3e4-b188-4c8e-9b58-973b4abf8f31", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}}, "spec": {"ports": [{"protocol": "TCP", "port": 80, "targetPort": 80}], "selector": {"app": "web"}, "clusterIP": "10.96.59.200", "clusterIPs": ["10.96.59.200"], "type": "ClusterIP", "sessionAffinity": "None", "ipFamilies": ["IPv4"], "ipFamilyPolicy": "SingleStack", "internalTrafficPolicy": "Cluster"}, "status": {"loadBalancer": {}}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+  namespace: shop
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+spec:
+  ports: [{port: 80, targetPort: 80}]
+  selector: {app: web}
+  clusterIP: 10.96.59.200
+  clusterIPs: [10.96.59.200]
+  sessionAffinity: None
+  ipFamilies: [IPv4]
+  ipFamilyPolicy: SingleStack
+  internalTrafficPolicy: Cluster
+status: {loadBalancer: {}}

@@ -1,6 +1,24 @@
 # The selector of the Service has a label that changes with each release. It drops all old pods at once, and has no endpoint until the first new pod is Ready, about 45 s later.
 # https://github.com/stakater/application/pull/408
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '8', memory: 32Gi}}
+run:
+  shop/api:
+    on: [n3, n2, n1]
+    selector: {app.kubernetes.io/name: api}
+    labels: {build: '1041'}
+    hashed: true
+    requests: {cpu: 100m, memory: 128Mi}
+    container:
+      name: api
+      image: 'registry.example/api:1.0'
+      ports: [{name: main, containerPort: 8080}]
+      readinessProbe: {tcpSocket: {port: 8080}}
+    startup: 45
+    object:
+      metadata:
+        labels: {app.kubernetes.io/name: api, build: '1041', app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: api, meta.helm.sh/release-namespace: shop}
 cases:
   service selects only new pods:
     ask: [rollout-preflight, -n, shop, --with, tests/clusters/with/service-selects-only-new-pods.yaml]
@@ -9,38 +27,11 @@ cases:
     findings: [{service-loses-endpoints: at-risk}]
     shows: [endpoint]
 ---
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "48e28d94-4994-442f-98c7-5379c43311d0", "labels": {"kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "d36cc41b-a55a-4f36-b7da-8abb0ebf10a1", "labels": {"kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "f5b66155-5ab6-4922-8d40-1826134129a6", "labels": {"kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}}, "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.36.2"}}}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-cluster-critical", "uid": "f083f5a1-07c3-4eb5-aa7f-1e1b3e831e48"}, "value": 2000000000}
----
-{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "system-node-critical", "uid": "0d520d57-9980-47b5-a983-76f5563601b3"}, "value": 2000001000}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kube-system", "uid": "7f9ccf59-aec4-4a44-950b-40bbade5a047", "labels": {"kubernetes.io/metadata.name": "kube-system"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "kube-system", "uid": "f6e82c4c-3518-4ebd-876a-b87717e80674"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default", "uid": "face45a6-23dd-476d-a6cf-30e966fb79b8", "labels": {"kubernetes.io/metadata.name": "default"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "default", "uid": "5a3bfb79-0d28-4c49-bdca-737a757b9a50"}}
----
-{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "7f78e5b4-2d01-47b7-8157-b228d602b7ba", "labels": {"kubernetes.io/metadata.name": "shop"}}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "shop", "uid": "d7a30cdb-51de-4685-b243-fd7459c0715b"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "api", "namespace": "shop", "uid": "d951844d-b823-43e9-9f01-4e8136d8d56b", "generation": 1, "labels": {"app.kubernetes.io/name": "api", "build": "1041", "app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "api", "meta.helm.sh/release-namespace": "shop"}}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app.kubernetes.io/name": "api"}}, "strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "api", "build": "1041"}}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "observedGeneration": 1, "updatedReplicas": 3}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "api-zgjqlk6cl5", "namespace": "shop", "uid": "027b673d-4c98-4ae0-99d4-b913308326e9", "generation": 1, "labels": {"app.kubernetes.io/name": "api", "build": "1041", "pod-template-hash": "zgjqlk6cl5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "api", "uid": "d951844d-b823-43e9-9f01-4e8136d8d56b", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app.kubernetes.io/name": "api", "pod-template-hash": "zgjqlk6cl5"}}, "template": {"metadata": {"labels": {"app.kubernetes.io/name": "api", "build": "1041", "pod-template-hash": "zgjqlk6cl5"}}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}]}}}, "status": {"replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-zgjqlk6cl5-wdtmx", "namespace": "shop", "uid": "6344e64e-ccdc-4954-97e9-d7483b155ac9", "labels": {"app.kubernetes.io/name": "api", "build": "1041", "pod-template-hash": "zgjqlk6cl5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "api-zgjqlk6cl5", "uid": "027b673d-4c98-4ae0-99d4-b913308326e9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n1", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.11", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:45Z"}], "containerStatuses": [{"name": "api", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-zgjqlk6cl5-qblpr", "namespace": "shop", "uid": "7cd1a02b-02a5-4850-9c49-82c1a8881bbe", "labels": {"app.kubernetes.io/name": "api", "build": "1041", "pod-template-hash": "zgjqlk6cl5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "api-zgjqlk6cl5", "uid": "027b673d-4c98-4ae0-99d4-b913308326e9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n2", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.12", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:45Z"}], "containerStatuses": [{"name": "api", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-zgjqlk6cl5-ktwfk", "namespace": "shop", "uid": "e24e3f52-6234-4a5c-b2af-311cae46d7d4", "labels": {"app.kubernetes.io/name": "api", "build": "1041", "pod-template-hash": "zgjqlk6cl5"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "api-zgjqlk6cl5", "uid": "027b673d-4c98-4ae0-99d4-b913308326e9", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "api", "image": "registry.example/api:1.0", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}, "ports": [{"name": "main", "containerPort": 8080, "protocol": "TCP"}], "readinessProbe": {"tcpSocket": {"port": 8080}}}], "nodeName": "n3", "serviceAccountName": "default", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "podIP": "10.42.0.13", "startTime": "2026-12-01T08:00:00Z", "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Initialized", "status": "True", "lastTransitionTime": "2026-12-01T08:00:00Z"}, {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-01T08:00:45Z"}], "containerStatuses": [{"name": "api", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-12-01T08:00:03Z"}}}]}}
----
-{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "api", "namespace": "shop", "uid": "1ae9a16b-9835-4f50-9814-56adbce13379", "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"meta.helm.sh/release-name": "api", "meta.helm.sh/release-namespace": "shop"}}, "spec": {"type": "ClusterIP", "clusterIP": "10.43.0.14", "selector": {"app.kubernetes.io/name": "api", "build": "1041"}, "ports": [{"name": "main", "port": 8080, "targetPort": 8080, "protocol": "TCP"}]}}
----
-{"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": {"name": "api-2hc6x", "namespace": "shop", "uid": "af207c5a-b673-4929-b277-e4eef08406bf", "labels": {"kubernetes.io/service-name": "api", "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io"}, "ownerReferences": [{"apiVersion": "v1", "kind": "Service", "name": "api", "uid": "1ae9a16b-9835-4f50-9814-56adbce13379", "controller": true, "blockOwnerDeletion": true}]}, "addressType": "IPv4", "ports": [{"name": "main", "port": 8080, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.42.0.11"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n1", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "api-zgjqlk6cl5-wdtmx", "uid": "6344e64e-ccdc-4954-97e9-d7483b155ac9"}}, {"addresses": ["10.42.0.12"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n2", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "api-zgjqlk6cl5-qblpr", "uid": "7cd1a02b-02a5-4850-9c49-82c1a8881bbe"}}, {"addresses": ["10.42.0.13"], "conditions": {"ready": true, "serving": true, "terminating": false}, "nodeName": "n3", "targetRef": {"kind": "Pod", "namespace": "shop", "name": "api-zgjqlk6cl5-ktwfk", "uid": "e24e3f52-6234-4a5c-b2af-311cae46d7d4"}}]}
+apiVersion: v1
+kind: Service
+metadata:
+  name: api
+  namespace: shop
+  labels: {app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: api, meta.helm.sh/release-namespace: shop}
+spec: {selector: {app.kubernetes.io/name: api, build: '1041'}, ports: [{name: main, port: 8080, targetPort: 8080}]}

@@ -1,6 +1,38 @@
-# helm template -n does not write the namespace, and the plugin got no -n. web exists in another namespace and goes down. The answer must not be safe for a new web in default without saying so. Seen with KubeRay's chart 1.3.0.
+# helm template -n does not write the namespace, and the plugin got no -n. web exists in another namespace and goes down. The answer
+# must not be safe for a new web in default without saying so. Seen with KubeRay's chart 1.3.0.
 # Run with Helm 4.2.0 on Kubernetes 1.36.3: deployment/web rolled, Ready 1, lowest 0, then 1, 1 old pods gone
-nodes: []
+nodes: [n1, n2]
+allNodes: {labels: {beta.kubernetes.io/arch: amd64}, allocatable: {cpu: '4', memory: 8Gi}}
+nodeFields:
+  n1: {labels: {topology.kubernetes.io/zone: a}, allocatable: {nvidia.com/gpu: '1'}}
+  n2: {labels: {topology.kubernetes.io/zone: b}}
+run:
+  shop/web:
+    on: [n2]
+    hashed: true
+    defaulted: true
+    container: {name: c, image: 'app:1'}
+    startup: 0
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: shop}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T16:02:41Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:strategy': {'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec': {'f:containers': {'k:{"name":"c"}': {'f:image': {}, 'f:name': {}}}}
+      spec: {strategy: {type: Recreate}}
+    pod: {metadata: {labels: {topology.kubernetes.io/zone: b}}}
 cases:
   template without a namespace:
     ask: [rollout-preflight, --with, tests/clusters/with/template-without-a-namespace.yaml]
@@ -8,13 +40,3 @@ cases:
     exit: 3
     findings: [{not-assessed: unknown}]
     shows: [namespace]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "fea183e3-5743-4284-93dc-81d92acb08ad", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "nvidia.com/gpu": "1", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "073d5709-b15f-4a1e-bcc8-e07ddc5bf8ac", "labels": {"beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "b"}}, "spec": {}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "shop", "uid": "e6d8bfb1-b57d-40b7-85bd-b3d17e5f9935", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T16:02:41Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:strategy": {"f:type": {}}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"c\"}": {".": {}, "f:image": {}, "f:name": {}}}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "Recreate"}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-68b4fdb489", "namespace": "shop", "uid": "60d815d3-41f1-468a-b102-fda69d3d24da", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "1", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "shop"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "e6d8bfb1-b57d-40b7-85bd-b3d17e5f9935", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "68b4fdb489"}}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "terminatingReplicas": 0, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-68b4fdb489-9rgfw", "namespace": "shop", "uid": "ed5c05b9-ac16-489b-853f-fec947bcf96f", "generation": 1, "labels": {"app": "web", "pod-template-hash": "68b4fdb489", "topology.kubernetes.io/zone": "b"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-68b4fdb489", "uid": "60d815d3-41f1-468a-b102-fda69d3d24da", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"containers": [{"name": "c", "image": "app:1", "resources": {}, "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "nodeName": "n2", "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0}, "status": {"phase": "Running", "startTime": "2026-12-26T16:02:43Z", "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-26T16:02:43Z"}, {"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-12-26T16:02:43Z"}]}}

@@ -10,8 +10,17 @@ cases:
     absent: [pdb-selects-others]
     hides: [1 when all pods are Ready]
 ---
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "api"}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "api"}}, "template": {"metadata": {"labels": {"app": "api"}}, "spec": {"containers": [{"name": "c", "image": "i"}]}}}}
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: api}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: api}}
+  template: {metadata: {labels: {app: api}}, spec: {containers: [{name: c, image: i}]}}
 ---
 {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "api"}, "spec": {"minAvailable": 3, "selector": {"matchLabels": {"app": "api"}}}}
 ---
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "api-test-connection", "labels": {"app": "api"}, "annotations": {"helm.sh/hook": "test"}}, "spec": {"restartPolicy": "Never", "containers": [{"name": "wget", "image": "busybox"}]}}
+apiVersion: v1
+kind: Pod
+metadata: {name: api-test-connection, labels: {app: api}, annotations: {helm.sh/hook: test}}
+spec: {restartPolicy: Never, containers: [{name: wget, image: busybox}]}

@@ -1,25 +1,50 @@
 # The manifest is the installed one. Helm and kubectl read defaultMode 0755 as octal, which is the stored 493. No pod is replaced.
 # Seen on a real 1.34.3 control plane with Helm 4.2.
-nodes: []
+nodes: [n1, n2, n3]
+allNodes: {allocatable: {cpu: '64', memory: 256Gi, nvidia.com/gpu: '8', pods: '250'}}
+run:
+  app/web:
+    on: [n3]
+    hashed: true
+    defaulted: true
+    requests: {cpu: 100m}
+    container:
+      name: app
+      image: 'registry.example/app:1'
+      volumeMounts: [{name: s, mountPath: /s}]
+      readinessProbe: {tcpSocket: {port: 8000}, periodSeconds: 5}
+    spec: {volumes: [{name: s, configMap: {name: s, defaultMode: 493}}]}
+    startup: 7
+    object:
+      metadata:
+        labels: {app.kubernetes.io/managed-by: Helm}
+        annotations: {meta.helm.sh/release-name: app, meta.helm.sh/release-namespace: app}
+        managedFields:
+          - manager: helm
+            operation: Apply
+            apiVersion: apps/v1
+            time: '2026-12-26T15:29:26Z'
+            fieldsType: FieldsV1
+            fieldsV1:
+              'f:spec':
+                'f:replicas': {}
+                'f:selector': {}
+                'f:strategy': {'f:type': {}}
+                'f:template':
+                  'f:metadata': {'f:labels': {'f:app': {}}}
+                  'f:spec':
+                    'f:containers':
+                      'k:{"name":"app"}':
+                        'f:image': {}
+                        'f:name': {}
+                        'f:readinessProbe': {'f:tcpSocket': {'f:port': {}}}
+                        'f:resources': {'f:requests': {'f:cpu': {}}}
+                        'f:volumeMounts': {'k:{"mountPath":"/s"}': {'f:mountPath': {}, 'f:name': {}}}
+                    'f:volumes': {'k:{"name":"s"}': {'f:configMap': {'f:defaultMode': {}, 'f:name': {}}, 'f:name': {}}}
+      spec: {strategy: {type: Recreate}}
 cases:
   unchanged octal mode:
     ask: [rollout-preflight, -n, app, --with, tests/clusters/with/unchanged-octal-mode.yaml]
     verdict: safe
     exit: 0
     absent: [single-replica]
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1", "uid": "7844199b-ef17-401f-a4d9-1d90d1880da6", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n1", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:29:40Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n2", "uid": "c6d6bdae-c244-4e73-9135-475e8e3fd493", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n2", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:29:41Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n3", "uid": "8287c888-a4e5-4791-8a0b-ba707a914db2", "labels": {"beta.kubernetes.io/os": "linux", "kubernetes.io/hostname": "n3", "kubernetes.io/os": "linux"}, "annotations": {"node.alpha.kubernetes.io/ttl": "0"}}, "spec": {}, "status": {"allocatable": {"cpu": "64", "memory": "256Gi", "nvidia.com/gpu": "8", "pods": "250"}, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": "2026-12-26T15:29:41Z", "lastTransitionTime": null, "reason": "KubeletReady"}], "nodeInfo": {"kubeletVersion": "v1.34.3"}}}
----
-{"kind": "Namespace", "apiVersion": "v1", "metadata": {"name": "app", "uid": "ea8c5506-70dc-4bce-b9dd-8a6078d895ad", "labels": {"kubernetes.io/metadata.name": "app"}}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}
----
-{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": "app", "uid": "d536b493-97c2-47dd-bbc4-837194e1de4f"}}
----
-{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "app", "uid": "fce3013d-b34e-42a0-b473-a0258563b94e", "generation": 1, "labels": {"app.kubernetes.io/managed-by": "Helm"}, "annotations": {"deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}, "managedFields": [{"manager": "helm", "operation": "Apply", "apiVersion": "apps/v1", "time": "2026-12-26T15:29:26Z", "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:annotations": {"f:meta.helm.sh/release-name": {}, "f:meta.helm.sh/release-namespace": {}}, "f:labels": {"f:app.kubernetes.io/managed-by": {}}}, "f:spec": {"f:replicas": {}, "f:selector": {}, "f:strategy": {"f:type": {}}, "f:template": {"f:metadata": {"f:labels": {"f:app": {}}}, "f:spec": {"f:containers": {"k:{\"name\":\"app\"}": {".": {}, "f:image": {}, "f:name": {}, "f:readinessProbe": {"f:failureThreshold": {}, "f:periodSeconds": {}, "f:tcpSocket": {"f:port": {}}}, "f:resources": {"f:requests": {"f:cpu": {}}}, "f:volumeMounts": {"k:{\"mountPath\":\"/s\"}": {".": {}, "f:mountPath": {}, "f:name": {}}}}}, "f:volumes": {"k:{\"name\":\"s\"}": {".": {}, "f:configMap": {"f:defaultMode": {}, "f:name": {}}, "f:name": {}}}}}}}}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web"}}, "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"volumes": [{"name": "s", "configMap": {"name": "s", "defaultMode": 493}}], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [{"name": "s", "mountPath": "/s"}], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}, "strategy": {"type": "Recreate"}, "revisionHistoryLimit": 10, "progressDeadlineSeconds": 600}, "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "conditions": [{"type": "Available", "status": "True", "lastUpdateTime": "2026-12-26T15:29:34Z", "lastTransitionTime": "2026-12-26T15:29:34Z", "reason": "MinimumReplicasAvailable", "message": "Deployment has minimum availability."}, {"type": "Progressing", "status": "True", "lastUpdateTime": "2026-12-26T15:29:34Z", "lastTransitionTime": "2026-12-26T15:29:26Z", "reason": "NewReplicaSetAvailable", "message": "ReplicaSet \"web-6df75f6f69\" has successfully progressed."}]}}
----
-{"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-6df75f6f69", "namespace": "app", "uid": "dc51ff75-a04d-4e1f-8f21-35f9387e1dc8", "generation": 1, "labels": {"app": "web", "pod-template-hash": "6df75f6f69"}, "annotations": {"deployment.kubernetes.io/desired-replicas": "1", "deployment.kubernetes.io/max-replicas": "1", "deployment.kubernetes.io/revision": "1", "meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": "app"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "fce3013d-b34e-42a0-b473-a0258563b94e", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web", "pod-template-hash": "6df75f6f69"}}, "template": {"metadata": {"labels": {"app": "web", "pod-template-hash": "6df75f6f69"}}, "spec": {"volumes": [{"name": "s", "configMap": {"name": "s", "defaultMode": 493}}], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [{"name": "s", "mountPath": "/s"}], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "securityContext": {}, "schedulerName": "default-scheduler"}}}, "status": {"replicas": 1, "fullyLabeledReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "observedGeneration": 1}}
----
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web-6df75f6f69-kjq4p", "namespace": "app", "uid": "f3e48fa7-9607-4617-8a0e-ec3bf5620c48", "generation": 1, "labels": {"app": "web", "pod-template-hash": "6df75f6f69"}, "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-6df75f6f69", "uid": "dc51ff75-a04d-4e1f-8f21-35f9387e1dc8", "controller": true, "blockOwnerDeletion": true}]}, "spec": {"volumes": [{"name": "s", "configMap": {"name": "s", "defaultMode": 493}}], "containers": [{"name": "app", "image": "registry.example/app:1", "resources": {"requests": {"cpu": "100m"}}, "volumeMounts": [{"name": "s", "mountPath": "/s"}], "readinessProbe": {"tcpSocket": {"port": 8000}, "timeoutSeconds": 1, "periodSeconds": 5, "successThreshold": 1, "failureThreshold": 3}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "imagePullPolicy": "IfNotPresent"}], "restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst", "serviceAccountName": "default", "serviceAccount": "default", "nodeName": "n3", "securityContext": {}, "schedulerName": "default-scheduler", "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}, {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}], "priority": 0, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority"}, "status": {"phase": "Running", "conditions": [{"type": "ContainersReady", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:29:34Z"}, {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:29:34Z"}, {"type": "PodScheduled", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-12-26T15:29:27Z"}], "podIP": "10.10.0.107", "podIPs": [{"ip": "10.10.0.107"}], "startTime": "2026-12-26T15:29:27Z", "containerStatuses": [{"name": "app", "state": {"running": {"startedAt": "2026-12-26T15:29:34Z"}}, "lastState": {}, "ready": true, "restartCount": 0, "image": "registry.example/app:1", "imageID": ""}], "qosClass": "Burstable"}}

@@ -20,7 +20,7 @@ run:
   shop/redis:
     on: [n1, n2]
     spec: {containers: [{name: main, image: "redis:8", volumeMounts: [{name: data, mountPath: /data}]}], volumes: [{name: data, emptyDir: {}}]}
-  shop/backup: {on: [n1], timed: true, spec: {terminationGracePeriodSeconds: 3600}, object: {spec: {strategy: {type: Recreate}}}}
+  shop/backup: {on: [n1], startup: 20, spec: {terminationGracePeriodSeconds: 3600}, object: {spec: {strategy: {type: Recreate}}}}
 cases:
   Helm 4 applies a variable twice:
     ask: [rollout-preflight, -n, shop, --with, tests/clusters/with/helm-variable-twice.yaml]

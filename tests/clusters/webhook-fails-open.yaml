@@ -68,24 +68,72 @@ cases:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: identity}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: identity}, webhooks: [{name: pod-identity.example.com, failurePolicy: Ignore, clientConfig: {service: {name: hook, namespace: identity}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: identity}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: identity}
+webhooks:
+  - name: pod-identity.example.com
+    failurePolicy: Ignore
+    clientConfig: {service: {name: hook, namespace: identity}}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: identity}}
+    rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: sidecar}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: sidecar}, webhooks: [{name: vault.hashicorp.com, failurePolicy: Ignore, clientConfig: {service: {name: hook, namespace: sidecar}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: sidecar}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: sidecar}
+webhooks:
+  - name: vault.hashicorp.com
+    failurePolicy: Ignore
+    clientConfig: {service: {name: hook, namespace: sidecar}}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: sidecar}}
+    rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: opt-in}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: opt-in}, webhooks: [{name: namespace.sidecar-injector.istio.io, failurePolicy: Ignore, clientConfig: {service: {name: hook, namespace: opt-in}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: opt-in}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: opt-in}
+webhooks:
+  - name: namespace.sidecar-injector.istio.io
+    failurePolicy: Ignore
+    clientConfig: {service: {name: hook, namespace: opt-in}}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: opt-in}}
+    rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: alone}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: alone}, webhooks: [{name: a.example.com, failurePolicy: Ignore, clientConfig: {service: {name: hook, namespace: alone}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: alone}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: alone}
+webhooks:
+  - name: a.example.com
+    failurePolicy: Ignore
+    clientConfig: {service: {name: hook, namespace: alone}}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: alone}}
+    rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: validating}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: validating}, webhooks: [{name: b.example.com, failurePolicy: Ignore, clientConfig: {service: {name: hook, namespace: validating}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: validating}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: validating}
+webhooks:
+  - name: b.example.com
+    failurePolicy: Ignore
+    clientConfig: {service: {name: hook, namespace: validating}}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: validating}}
+    rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: other-kind}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: other-kind}, webhooks: [{name: c.example.com, failurePolicy: Ignore, clientConfig: {service: {name: hook, namespace: other-kind}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: other-kind}}, rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [services]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: other-kind}
+webhooks:
+  - name: c.example.com
+    failurePolicy: Ignore
+    clientConfig: {service: {name: hook, namespace: other-kind}}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: other-kind}}
+    rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [services]}]

@@ -19,18 +19,70 @@ cases:
   an unready pod serves no webhook:
     {ask: [spare], verdict: safe, outcome: finishes, exit: 0, absent: [webhook-unserved]}
 ---
-{apiVersion: v1, kind: Node, metadata: {name: hit}, status: {addresses: [{type: InternalIP, address: 192.0.2.1}], allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: hit}
+status:
+  addresses: [{type: InternalIP, address: 192.0.2.1}]
+  allocatable: {cpu: '16', memory: 64Gi, pods: '110'}
+  conditions: [{type: Ready, status: 'True'}]
 ---
-{apiVersion: v1, kind: Node, metadata: {name: other}, status: {addresses: [{type: InternalIP, address: 192.0.2.2}], allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: other}
+status:
+  addresses: [{type: InternalIP, address: 192.0.2.2}]
+  allocatable: {cpu: '16', memory: 64Gi, pods: '110'}
+  conditions: [{type: Ready, status: 'True'}]
 ---
-{apiVersion: v1, kind: Node, metadata: {name: port}, status: {addresses: [{type: InternalIP, address: 192.0.2.3}], allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: port}
+status:
+  addresses: [{type: InternalIP, address: 192.0.2.3}]
+  allocatable: {cpu: '16', memory: 64Gi, pods: '110'}
+  conditions: [{type: Ready, status: 'True'}]
 ---
-{apiVersion: v1, kind: Node, metadata: {name: pod}, status: {addresses: [{type: InternalIP, address: 192.0.2.4}], allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Node
+metadata: {name: pod}
+status:
+  addresses: [{type: InternalIP, address: 192.0.2.4}]
+  allocatable: {cpu: '16', memory: 64Gi, pods: '110'}
+  conditions: [{type: Ready, status: 'True'}]
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: at-node}, webhooks: [{name: node.example.com, failurePolicy: Fail, clientConfig: {url: "https://192.0.2.1:9443/admit"}, rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: at-node}
+webhooks:
+  - name: node.example.com
+    failurePolicy: Fail
+    clientConfig: {url: 'https://192.0.2.1:9443/admit'}
+    rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: at-port}, webhooks: [{name: port.example.com, failurePolicy: Fail, clientConfig: {url: "https://192.0.2.3:8443/admit"}, rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: at-port}
+webhooks:
+  - name: port.example.com
+    failurePolicy: Fail
+    clientConfig: {url: 'https://192.0.2.3:8443/admit'}
+    rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: at-pod}, webhooks: [{name: pod.example.com, failurePolicy: Fail, clientConfig: {url: "https://198.51.100.1/admit"}, rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: at-pod}
+webhooks:
+  - name: pod.example.com
+    failurePolicy: Fail
+    clientConfig: {url: 'https://198.51.100.1/admit'}
+    rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]
 ---
-{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: at-unready}, webhooks: [{name: unready.example.com, failurePolicy: Fail, clientConfig: {url: "https://198.51.100.2/admit"}, rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]}]}
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: at-unready}
+webhooks:
+  - name: unready.example.com
+    failurePolicy: Fail
+    clientConfig: {url: 'https://198.51.100.2/admit'}
+    rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]

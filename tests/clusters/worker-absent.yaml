@@ -14,10 +14,46 @@ cases:
   Kueue's replacement from an earlier drain counts as running:
     {ask: [--one-by-one, kueue, plain], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-gated: at-risk], absent: [finalizer-holds-pod]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: present, namespace: team, finalizers: [kueue.x-k8s.io/managed], labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: "0", modeldeployment.gpustack.ai/member-index: "0"}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]}, spec: {nodeName: present, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: present
+  namespace: team
+  finalizers: [kueue.x-k8s.io/managed]
+  labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: '0', modeldeployment.gpustack.ai/member-index: '0'}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]
+spec: {nodeName: present, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: absent, namespace: team, finalizers: [kueue.x-k8s.io/managed], labels: {kueue.x-k8s.io/queue-name: q}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]}, spec: {nodeName: absent, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: absent
+  namespace: team
+  finalizers: [kueue.x-k8s.io/managed]
+  labels: {kueue.x-k8s.io/queue-name: q}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]
+spec: {nodeName: absent, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: unsure, namespace: team, finalizers: [kueue.x-k8s.io/managed], labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: "0"}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]}, spec: {nodeName: unsure, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: unsure
+  namespace: team
+  finalizers: [kueue.x-k8s.io/managed]
+  labels: {kueue.x-k8s.io/queue-name: q, modeldeployment.gpustack.ai/pod-ordinal: '0'}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: ModelDeployment, name: m, controller: true}]
+spec: {nodeName: unsure, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
-{apiVersion: v1, kind: Pod, metadata: {name: plain, namespace: team, finalizers: [kueue.x-k8s.io/managed], labels: {kueue.x-k8s.io/queue-name: q}, ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: Instance, name: i, controller: true}]}, spec: {nodeName: plain, containers: [{name: main}]}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+apiVersion: v1
+kind: Pod
+metadata:
+  name: plain
+  namespace: team
+  finalizers: [kueue.x-k8s.io/managed]
+  labels: {kueue.x-k8s.io/queue-name: q}
+  ownerReferences: [{apiVersion: worker.gpustack.ai/v1, kind: Instance, name: i, controller: true}]
+spec: {nodeName: plain, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}

@@ -150,7 +150,7 @@ fn rows() -> Vec<Row> {
 
 /// Returns a workload on `n2` that mounts a volume of the row's Service.
 fn with_nfs_user(fields: Value) -> Value {
-    let mut user = json!({"on": ["n2"], "mounts": ["files"], "timed": true});
+    let mut user = json!({"on": ["n2"], "mounts": ["files"], "startup": 20});
     json_patch::merge(&mut user, &fields);
     json!({"run": {"site/user": user}, "claims": {"site/files": {"nfs": {"server": "service.app.svc"}}}})
 }

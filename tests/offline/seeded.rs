@@ -43,7 +43,7 @@ impl Generator {
     /// Adds a workload with this many pods on random nodes.
     fn run(&mut self, key: &str, replicas: usize, mut fields: Value) {
         fields["on"] = (0..replicas).map(|_| NODES[self.rng.usize(..NODES.len())]).collect();
-        fields["timed"] = json!(true);
+        fields["startup"] = json!(20);
         self.form["run"][key] = fields;
     }
 

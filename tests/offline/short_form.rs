@@ -11,6 +11,8 @@ use serde_json::{Map, Value, json};
 pub struct ShortForm {
     /// Ready nodes with 16 cpu, 64Gi and room for 110 pods.
     nodes: Vec<String>,
+    /// More fields of all nodes.
+    all_nodes: Option<NodeFields>,
     /// More fields of some nodes, by name.
     #[serde(default)]
     node_fields: BTreeMap<String, NodeFields>,
@@ -34,6 +36,9 @@ struct NodeFields {
     allocatable: Value,
     /// Its `InternalIP`.
     address: Option<String>,
+    /// Fields to merge into the Node.
+    #[serde(default)]
+    object: Value,
 }
 
 /// A workload with its Ready pods.
@@ -46,9 +51,20 @@ struct Workload {
     kind: WorkloadKind,
     /// The `apiVersion/Kind` of a custom resource of the same name that owns the workload.
     owner: Option<String>,
-    /// Labels besides `app: NAME`.
+    /// The labels that select the pods. The default is `labels` and `app: NAME`.
+    selector: Option<Map<String, Value>>,
+    /// More labels of the pods.
     #[serde(default)]
     labels: Map<String, Value>,
+    /// Whether the pods have the revision label of their Deployment or StatefulSet.
+    #[serde(default)]
+    hashed: bool,
+    /// Whether the pods' spec has the API server's defaults.
+    #[serde(default)]
+    defaulted: bool,
+    /// Fields of the container.
+    #[serde(default)]
+    container: Value,
     /// Fields of the pods' spec.
     #[serde(default)]
     spec: Map<String, Value>,
@@ -60,9 +76,8 @@ struct Workload {
     /// Whether the pods are not Ready.
     #[serde(default)]
     unready: bool,
-    /// Whether the pods show that they took 20 s to become Ready.
-    #[serde(default)]
-    timed: bool,
+    /// The seconds that the pods took to become Ready, up to an hour.
+    startup: Option<u32>,
     /// Fields to merge into every pod but not the template: metadata, spec, status.
     #[serde(default)]
     pod: Value,
@@ -72,6 +87,9 @@ struct Workload {
     /// Fields to merge into the workload's own object.
     #[serde(default, alias = "deployment")]
     object: Value,
+    /// Fields to merge into a Deployment's ReplicaSet.
+    #[serde(default)]
+    replica_set: Value,
     /// The spec of a Service of the same name that selects the pods.
     service: Option<Value>,
     /// The spec of a PDB of the same name that selects the pods.
@@ -109,11 +127,13 @@ impl ShortForm {
 
     fn node(&self, name: &str) -> Value {
         let mut node = node(name);
-        if let Some(NodeFields { labels, allocatable, address }) = self.node_fields.get(name) {
-            merge(&mut node["metadata"]["labels"], labels);
-            merge(&mut node["status"]["allocatable"], allocatable);
-            let addresses = address.iter().map(|it| json!({"type": "InternalIP", "address": it}));
-            node["status"]["addresses"] = addresses.collect();
+        for fields in self.all_nodes.iter().chain(self.node_fields.get(name)) {
+            merge(&mut node["metadata"]["labels"], &fields.labels);
+            merge(&mut node["status"]["allocatable"], &fields.allocatable);
+            if let Some(address) = &fields.address {
+                node["status"]["addresses"] = json!([{"type": "InternalIP", "address": address}]);
+            }
+            merge(&mut node, &fields.object);
         }
         node
     }
@@ -143,7 +163,7 @@ fn bound_claim((namespace, name): (&str, &str), fields: &Value) -> [Value; 2] {
     [
         json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "status": bound,
             "metadata": {"name": name, "namespace": namespace, "annotations": {"pv.kubernetes.io/bind-completed": "yes"}},
-            "spec": {"volumeName": volume, "accessModes": spec["accessModes"]}}),
+            "spec": {"volumeName": volume, "accessModes": spec["accessModes"], "storageClassName": spec["storageClassName"]}}),
         json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": volume}, "spec": spec, "status": bound}),
     ]
 }
@@ -155,10 +175,15 @@ fn owned_by(api_version: &str, kind: &str, name: &str) -> Value {
 impl Workload {
     fn objects(&self, (namespace, name): (&str, &str)) -> Vec<Value> {
         let mut labels = self.labels.clone();
-        labels.entry("app").or_insert_with(|| json!(name));
+        match &self.selector {
+            Some(selector) => labels.extend(selector.clone()),
+            None => _ = labels.entry("app").or_insert_with(|| json!(name)),
+        }
+        let match_labels = self.selector.as_ref().unwrap_or(&labels);
         let template = json!({"metadata": {"labels": labels}, "spec": self.pod_spec()});
-        let selector = json!({"matchLabels": labels});
-        let spec = json!({"replicas": self.on.len(), "selector": selector, "template": template});
+        let selector = json!({"matchLabels": match_labels});
+        let mut spec =
+            json!({"replicas": self.on.len(), "selector": selector, "template": template});
         let new_object =
             |api_version: &str, kind: &str, name: &str, owner: &Value, spec: &Value| {
                 json!({"apiVersion": api_version, "kind": kind, "spec": spec,
@@ -166,22 +191,41 @@ impl Workload {
             };
         let custom = self.owner.as_deref().map(|it| it.rsplit_once('/').expect("apiVersion/Kind"));
         let mut owner = custom.map_or(Value::Null, |(version, kind)| owned_by(version, kind, name));
-        let (mut objects, mut prefix) = (Vec::new(), name.to_owned());
+        let (mut objects, mut prefix) = (Vec::new(), name);
+        let revision = format!("{name}-1");
         if self.kind != WorkloadKind::Pod {
             let kind = format!("{:?}", self.kind);
             objects.push(new_object("apps/v1", &kind, name, &owner, &spec));
+            if self.hashed && self.kind == WorkloadKind::StatefulSet {
+                objects[0]["status"] =
+                    json!({"currentRevision": revision, "updateRevision": revision});
+            }
             merge(&mut objects[0], &self.object);
             owner = owned_by("apps/v1", &kind, name);
         }
+        if self.hashed {
+            let label = match self.kind {
+                WorkloadKind::Deployment => json!({"pod-template-hash": "1"}),
+                _ => json!({"controller-revision-hash": revision}),
+            };
+            merge(&mut spec["selector"]["matchLabels"], &label);
+            merge(&mut spec["template"]["metadata"]["labels"], &label);
+        }
+        let pod_labels = &spec["template"]["metadata"]["labels"];
         if self.kind == WorkloadKind::Deployment {
-            prefix = format!("{name}-1");
-            objects.push(new_object("apps/v1", "ReplicaSet", &prefix, &owner, &spec));
-            owner = owned_by("apps/v1", "ReplicaSet", &prefix);
+            prefix = &revision;
+            let mut set = new_object("apps/v1", "ReplicaSet", prefix, &owner, &spec);
+            if self.hashed {
+                set["metadata"]["labels"] = pod_labels.clone();
+            }
+            merge(&mut set, &self.replica_set);
+            objects.push(set);
+            owner = owned_by("apps/v1", "ReplicaSet", prefix);
         }
         for (index, node) in self.on.iter().enumerate() {
             let name = format!("{prefix}-{index}");
             let mut pod = new_object("v1", "Pod", &name, &owner, &template["spec"]);
-            pod["metadata"]["labels"] = json!(labels);
+            pod["metadata"]["labels"] = pod_labels.clone();
             pod["spec"]["nodeName"] = json!(node);
             pod["status"] = self.pod_status(index);
             merge(&mut pod, &self.pod);
@@ -189,7 +233,7 @@ impl Workload {
             objects.push(pod);
         }
         for (api_version, kind, fields, selector) in [
-            ("v1", "Service", &self.service, json!(labels)),
+            ("v1", "Service", &self.service, json!(match_labels)),
             ("policy/v1", "PodDisruptionBudget", &self.budget, selector),
         ] {
             let Some(mut spec) = fields.clone() else { continue };
@@ -209,17 +253,46 @@ impl Workload {
         if let Some(requests) = &self.requests {
             spec["containers"][0]["resources"] = json!({"requests": requests});
         }
+        if !self.container.is_null() {
+            merge(&mut spec["containers"][0], &self.container);
+        }
+        if self.defaulted {
+            add_server_defaults(&mut spec);
+        }
         spec
     }
 
     fn pod_status(&self, index: usize) -> Value {
         let ready = if self.unready { "False" } else { "True" };
         let mut conditions = vec![json!({"type": "Ready", "status": ready})];
-        if self.timed {
-            conditions[0]["lastTransitionTime"] = json!("2026-01-01T00:00:20Z");
+        if let Some(seconds) = self.startup {
+            let ready_at = format!("2026-01-01T00:{:02}:{:02}Z", seconds / 60, seconds % 60);
+            conditions[0]["lastTransitionTime"] = json!(ready_at);
             conditions.push(json!({"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-01-01T00:00:00Z"}));
         }
         json!({"phase": "Running", "podIP": format!("10.0.0.{}", index + 1), "conditions": conditions})
+    }
+}
+
+/// Fills in a pod spec's defaults (`pkg/apis/core/v1/defaults.go`).
+fn add_server_defaults(spec: &mut Value) {
+    let fill = |object: &mut Value, mut defaults: Value| {
+        merge(&mut defaults, object);
+        *object = defaults;
+    };
+    let pod = json!({"restartPolicy": "Always", "terminationGracePeriodSeconds": 30, "dnsPolicy": "ClusterFirst",
+        "securityContext": {}, "schedulerName": "default-scheduler"});
+    fill(spec, pod);
+    for container in spec["containers"].as_array_mut().expect("containers") {
+        let defaults = json!({"terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File",
+            "imagePullPolicy": "IfNotPresent"});
+        fill(container, defaults);
+        if let Some(probe) = container.get_mut("readinessProbe") {
+            fill(
+                probe,
+                json!({"timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3}),
+            );
+        }
     }
 }
 
