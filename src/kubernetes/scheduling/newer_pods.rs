@@ -1,13 +1,16 @@
 //! An index of the pods that a simulation has bound or modified.
 
+use std::hash::BuildHasher;
 use std::sync::Arc;
 
 use foldhash::HashMap;
+use foldhash::fast::FixedState;
 
 use super::Occupant;
 use super::inter_pod_affinity::{repels_other_namespaces, required_anti_affinity};
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::StringMap;
+use crate::cluster::objects::{LabelSelector, StringMap};
+use crate::kubernetes::selectors::matches;
 
 /// A pod and its node.
 pub(super) type BoundPod<'a> = (NodeId, Occupant<'a>);
@@ -23,28 +26,46 @@ pub(super) struct NewerPods<'a> {
 }
 
 #[derive(Clone, Debug, Default)]
-struct ByNamespace<'a>(HashMap<&'a str, Arc<Vec<BoundPod<'a>>>>);
+struct ByNamespace<'a>(HashMap<&'a str, Arc<Vec<(LabelMask, BoundPod<'a>)>>>);
+
+/// A Bloom filter of labels, which rules out most pods without comparing strings.
+#[derive(Clone, Copy, Debug)]
+struct LabelMask(u64);
+
+impl LabelMask {
+    fn new(labels: &StringMap) -> Self {
+        let bits = labels.into_iter().map(|(key, value)| {
+            let hash = FixedState::default().hash_one((key.as_str(), value.as_str()));
+            (1 << (hash % 64)) | (1 << (hash / 64 % 64))
+        });
+        Self(bits.fold(0, |all, bits| all | bits))
+    }
+
+    fn may_contain(self, other: Self) -> bool {
+        self.0 & other.0 == other.0
+    }
+}
 
 impl<'a> ByNamespace<'a> {
     fn insert(&mut self, node: NodeId, pod: Occupant<'a>) {
-        Arc::make_mut(self.0.entry(pod.namespace).or_default()).push((node, pod));
+        Arc::make_mut(self.0.entry(pod.namespace).or_default())
+            .push((LabelMask::new(pod.labels), (node, pod)));
     }
 
     /// Removes a pod. Returns whether it was there.
     fn remove(&mut self, node: NodeId, pod: &Occupant<'_>) -> bool {
         let Some(pods) = self.0.get_mut(pod.namespace) else { return false };
-        let index = position(pods, node, pod);
+        let index = pods.iter().position(|(_, it)| is_same(it, node, pod));
         index.map(|index| Arc::make_mut(pods).remove(index)).is_some()
     }
 
-    fn get(&self, namespace: &str) -> &[BoundPod<'a>] {
+    fn get(&self, namespace: &str) -> &[(LabelMask, BoundPod<'a>)] {
         self.0.get(namespace).map_or(&[], |pods| pods)
     }
 }
 
-fn position(pods: &[BoundPod<'_>], node: NodeId, pod: &Occupant<'_>) -> Option<usize> {
-    let is_same = |other: &Occupant<'_>| other.name == pod.name && other.namespace == pod.namespace;
-    pods.iter().position(|(own, other)| *own == node && is_same(other))
+fn is_same((own, other): &BoundPod<'_>, node: NodeId, pod: &Occupant<'_>) -> bool {
+    *own == node && other.name == pod.name && other.namespace == pod.namespace
 }
 
 impl<'a> NewerPods<'a> {
@@ -62,23 +83,37 @@ impl<'a> NewerPods<'a> {
     pub(super) fn remove(&mut self, node: NodeId, pod: &Occupant<'_>) {
         if self.all.remove(node, pod)
             && self.repelling.remove(node, pod)
-            && let Some(index) = position(&self.far_reaching, node, pod)
+            && let Some(index) = self.far_reaching.iter().position(|it| is_same(it, node, pod))
         {
             self.far_reaching.remove(index);
         }
     }
 
-    /// Returns the pods in a namespace whose labels match.
+    /// Returns the pods in a namespace that match any of the selectors.
     pub(super) fn matching(
         &self,
         namespace: &str,
-        matches: impl Fn(&StringMap) -> bool,
-    ) -> impl Iterator<Item = &BoundPod<'a>> {
-        self.all.get(namespace).iter().filter(move |(_, pod)| matches(pod.labels))
+        selectors: &[&LabelSelector],
+    ) -> Vec<BoundPod<'a>> {
+        let (pods, mut matching) = (self.all.get(namespace), Vec::new());
+        if pods.is_empty() {
+            return matching;
+        }
+        let wanted =
+            Vec::from_iter(selectors.iter().map(|it| (LabelMask::new(&it.match_labels), *it)));
+        for (mask, pod) in pods {
+            for (needed, selector) in &wanted {
+                if mask.may_contain(*needed) && matches(selector, pod.1.labels) {
+                    matching.push(*pod);
+                    break;
+                }
+            }
+        }
+        matching
     }
 
     /// Returns a superset of the pods whose anti-affinity applies to a namespace.
     pub(super) fn may_repel(&self, namespace: &str) -> impl Iterator<Item = &BoundPod<'a>> {
-        self.repelling.get(namespace).iter().chain(&self.far_reaching)
+        self.repelling.get(namespace).iter().map(|(_, pod)| pod).chain(&self.far_reaching)
     }
 }

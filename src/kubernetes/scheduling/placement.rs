@@ -15,7 +15,6 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::cache::Cache;
 use crate::kubernetes::label_index::LabelIndex;
 use crate::kubernetes::node_lifecycle::NodeHealth;
-use crate::kubernetes::selectors::matches;
 use crate::kubernetes::versions::{KubernetesVersion, NUMERIC_TOLERATIONS};
 
 use super::inter_pod_affinity::AntiAffinityIndex;
@@ -363,10 +362,7 @@ impl<'a> Placement<'a> {
                 pods.extend(node.map(|node| (node, Occupant::from_pod(pod))));
             }
         }
-        let newer = self.newer.matching(namespace, |labels| {
-            selectors.iter().any(|selector| matches(selector, labels))
-        });
-        pods.extend(newer);
+        pods.append(&mut self.newer.matching(namespace, selectors));
         pods
     }
 
@@ -392,8 +388,8 @@ impl<'a> Placement<'a> {
                 }
             }
         }
-        let newer = self.newer.matching(namespace, |labels| matches(selector, labels));
-        nodes.extend(newer.filter(|(_, pod)| !pod.terminating).map(|(node, _)| *node));
+        let newer = self.newer.matching(namespace, &[selector]).into_iter();
+        nodes.extend(newer.filter(|(_, pod)| !pod.terminating).map(|(node, _)| node));
         nodes
     }
 

@@ -406,7 +406,13 @@ fn count_soft_taints(
 /// Returns the minimum and maximum.
 fn min_max(raw: &[i64]) -> (i64, i64) {
     let first = raw.first().copied().unwrap_or(0);
-    raw.iter().fold((first, first), |(least, most), score| (least.min(*score), most.max(*score)))
+    let (mut least, mut most) = (first, first);
+    // `Ord::min` and `Ord::max` are not inlined at the optimization level of `cargo install`.
+    for score in raw {
+        least = if *score < least { *score } else { least };
+        most = if *score > most { *score } else { most };
+    }
+    (least, most)
 }
 
 /// Normalizes scores relative to the highest (`plugins/helper/normalize_score.go`).
@@ -433,7 +439,7 @@ fn normalize_min_max(score: i64, least: i64, most: i64) -> i64 {
 
 /// Returns the nodes that score within `leeway` points of the best.
 pub(crate) fn best_nodes(nodes: &[NodeId], scores: &[i64], leeway: i64) -> Vec<NodeId> {
-    let enough = scores.iter().fold(i64::MIN, |best, it| best.max(*it)).saturating_sub(leeway);
+    let enough = min_max(scores).1.saturating_sub(leeway);
     // Without a branch, because the processor cannot predict which nodes are kept.
     let (mut best, mut count) = (nodes.to_vec(), 0);
     for (node, score) in nodes.iter().zip(scores) {

@@ -4,14 +4,18 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::audit::PermanentFix;
 use crate::document::risk::Cure;
 use crate::what_if;
 
 use super::cures::SimulatedFix;
-use super::events::{Depth, weight};
+use super::events::{Depth, Event, Outcomes, weight};
 use super::proof::{Prover, harmed_objects, is_gone};
+
+/// The number of batches in which the events of a large cluster are checked.
+const BATCHES: usize = 4;
 
 /// Lists the fixes. Each cure was proven alone, so those with commands are checked together, and
 /// the list is shortened until they harm nothing.
@@ -27,7 +31,7 @@ pub(super) fn build(prover: &Prover<'_>, simulated: Vec<SimulatedFix>) -> Vec<Pe
             None => fixes.push((cure, PermanentFix { text, commands, values, warnings, prevents })),
         }
     }
-    let events = BTreeSet::from_iter(prover.before.keys().cloned());
+    let mut batches = batches(prover);
     loop {
         let with_commands = Vec::from_iter(fixes.iter().filter(|(_, it)| !it.commands.is_empty()));
         let cures = BTreeSet::from_iter(with_commands.iter().map(|(cure, _)| cure));
@@ -36,9 +40,10 @@ pub(super) fn build(prover: &Prover<'_>, simulated: Vec<SimulatedFix>) -> Vec<Pe
         }
         let commands: Vec<&PlanCommand> =
             with_commands.iter().flat_map(|(_, it)| &it.commands).collect();
-        let after = what_if::apply_actions(prover.snapshot.clone(), commands, 0)
-            .map(|cluster| prover.evaluator.evaluate(&cluster, &events, Depth::Full).0);
-        if let Some(after) = after.ok().filter(|it| harmed_objects(&prover.before, it).is_empty()) {
+        let cluster = what_if::apply_actions(prover.snapshot.clone(), commands, 0).ok();
+        if let Some(after) =
+            cluster.and_then(|it| evaluate_unless_harmed(prover, &it, &mut batches))
+        {
             for (_, fix) in fixes.iter_mut().filter(|(_, it)| !it.commands.is_empty()) {
                 fix.prevents.retain(|it| is_gone(it, &after));
             }
@@ -50,6 +55,32 @@ pub(super) fn build(prover: &Prover<'_>, simulated: Vec<SimulatedFix>) -> Vec<Pe
         });
     }
     fixes.into_iter().map(|(_, it)| it).filter(|it| !it.prevents.is_empty()).collect()
+}
+
+/// Splits all events into batches, each with some of every kind.
+fn batches(prover: &Prover<'_>) -> Vec<BTreeSet<Event>> {
+    let count = if prover.is_small() { 1 } else { BATCHES };
+    let batch = |first| prover.before.keys().skip(first).step_by(count).cloned().collect();
+    (0..count).map(batch).collect()
+}
+
+/// Evaluates all events, and stops at the first batch with a worse outcome than before. That batch
+/// moves to the front, because a shorter list of fixes is most likely to fail there, too.
+fn evaluate_unless_harmed(
+    prover: &Prover<'_>,
+    cluster: &Snapshot,
+    batches: &mut [BTreeSet<Event>],
+) -> Option<Outcomes> {
+    let mut after = Outcomes::new();
+    for index in 0..batches.len() {
+        let mut outcomes = prover.evaluator.evaluate(cluster, &batches[index], Depth::Full).0;
+        if !harmed_objects(&prover.before, &outcomes).is_empty() {
+            batches.swap(0, index);
+            return None;
+        }
+        after.append(&mut outcomes);
+    }
+    Some(after)
 }
 
 /// Merges settings such as `worker.replicas: 2` into one YAML document.
