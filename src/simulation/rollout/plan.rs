@@ -144,10 +144,15 @@ impl Workload {
     }
 
     /// Returns whether a pod that crashes counts as available for a moment at each start
-    /// (`pkg/api/v1/pod/util.go`, IsPodAvailable). Only a Deployment's rollout goes on after that.
+    /// (`pkg/api/v1/pod/util.go`, IsPodAvailable). The controller then deletes an old pod.
     pub(crate) fn counts_crashing_pods(&self) -> bool {
-        matches!(self, Self::Deployment(it) if it.spec.min_ready_seconds == 0)
-            && startup::is_ready_once_started(&self.template().spec)
+        let counts_at_once = match self {
+            Self::Deployment(it) => it.spec.min_ready_seconds == 0,
+            // Its `minReadySeconds` is not read, so the worse case is assumed.
+            Self::DaemonSet(_) => self.surges(),
+            Self::StatefulSet(_) => false,
+        };
+        counts_at_once && startup::is_ready_once_started(&self.template().spec)
     }
 
     pub(crate) fn is_paused(&self) -> bool {

@@ -11,7 +11,7 @@ use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
 use super::controllers::Controller;
 use super::model::{self, GroupModel, PodModel, PodRequest, RolloutModel};
-use super::plan::REVISION_HASH;
+use super::plan::{REVISION_HASH, Workload};
 use super::{RunResult, Stall, Step, daemon_set};
 
 /// The time that the timeline gives a pod to stop. Few use their whole grace period.
@@ -125,7 +125,12 @@ impl<'a> GroupRun<'a> {
             // The scheduler and the controllers retry with a backoff, so others may get ahead.
             let backs_off = seed > 0 && run.rng.u8(..4) == 0;
             run.settle(backs_off);
-            if !run.advance() && !backs_off && !run.restart_crashing_pods() {
+            // A DaemonSet moves to the next node while the old pod still stops on this one.
+            let is_daemon_set = |it: &Workload| matches!(it, Workload::DaemonSet(_));
+            if run.luck == Luck::Worst && run.restart_crashing_pods(is_daemon_set) {
+                continue;
+            }
+            if !run.advance() && !backs_off && !run.restart_crashing_pods(|_| true) {
                 return run;
             }
         }
@@ -268,10 +273,11 @@ impl<'a> GroupRun<'a> {
 
     /// Restarts the pods that crash-loop on a port. Without a probe, each is Ready for a moment, in
     /// which its controller may delete an old pod. Returns whether a controller did something.
-    fn restart_crashing_pods(&mut self) -> bool {
+    fn restart_crashing_pods(&mut self, applies: impl Fn(&Workload) -> bool) -> bool {
         for index in self.in_phase(Phase::Starting) {
             let Some(rollout) = self.model.pods[index].rollout else { continue };
-            if !self.model.rollouts[rollout].plan.rollout.workload.counts_crashing_pods() {
+            let workload = &self.model.rollouts[rollout].plan.rollout.workload;
+            if !applies(workload) || !workload.counts_crashing_pods() {
                 continue;
             }
             let blocker = self.start_blocker(index, self.pods[index].node);
