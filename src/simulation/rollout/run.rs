@@ -274,6 +274,7 @@ impl<'a> GroupRun<'a> {
     /// Restarts the pods that crash-loop on a port. Without a probe, each is Ready for a moment, in
     /// which its controller may delete an old pod. Returns whether a controller did something.
     fn restart_crashing_pods(&mut self, applies: impl Fn(&Workload) -> bool) -> bool {
+        let mut crashing = Vec::new();
         for index in self.in_phase(Phase::Starting) {
             let Some(rollout) = self.model.pods[index].rollout else { continue };
             let workload = &self.model.rollouts[rollout].plan.rollout.workload;
@@ -283,19 +284,25 @@ impl<'a> GroupRun<'a> {
             let blocker = self.start_blocker(index, self.pods[index].node);
             let Some(conflict @ Stall::HostPort { .. }) = blocker else { continue };
             self.crash_loops[rollout].get_or_insert(conflict);
-            if self.notices_brief_readiness {
-                // The pod serves nothing, so it enters neither the timeline nor the endpoints.
-                self.pods[index].phase = Phase::Ready;
-                let acted = self.reconcile(rollout);
-                if self.pods[index].phase == Phase::Ready {
-                    self.pods[index].phase = Phase::Starting;
-                }
-                if acted {
-                    return true;
-                }
+            crashing.push((rollout, index));
+        }
+        // Pods that were created together also restart together, which is the worst case.
+        let together = self.luck == Luck::Worst;
+        self.notices_brief_readiness
+            && crashing.chunk_by(|a, b| together && a.0 == b.0).any(|pods| self.flash_ready(pods))
+    }
+
+    /// Shows pods of one rollout to their controller as Ready, and returns whether it acts on that.
+    /// They serve nothing, so they enter neither the timeline nor the endpoints.
+    fn flash_ready(&mut self, pods: &[(usize, usize)]) -> bool {
+        pods.iter().for_each(|(_, pod)| self.pods[*pod].phase = Phase::Ready);
+        let acted = pods.first().is_some_and(|(rollout, _)| self.reconcile(*rollout));
+        for (_, pod) in pods {
+            if self.pods[*pod].phase == Phase::Ready {
+                self.pods[*pod].phase = Phase::Starting;
             }
         }
-        false
+        acted
     }
 
     /// Records a claim that a starting pod shares with an old pod which still runs on its node.
