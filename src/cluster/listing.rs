@@ -115,6 +115,8 @@ pub(super) struct ListingStorage<T> {
     pub(super) by_node: OnceLock<HashMap<Shared<String>, Vec<u32>>>,
     /// Indexes by the hash of namespace and name. Built on first use.
     by_key: OnceLock<HashMap<u64, u32>>,
+    /// The index range of each namespace. Built on first use.
+    by_namespace: OnceLock<HashMap<Shared<String>, Range<usize>>>,
     /// Indexes of controlled objects, sorted by namespace and controller name. Built on first use.
     by_controller: OnceLock<Vec<u32>>,
     pub(super) derived: DerivedCache,
@@ -122,8 +124,8 @@ pub(super) struct ListingStorage<T> {
 
 impl<T> ListingStorage<T> {
     fn new(items: Vec<T>, coverage: BTreeMap<Scope, Result<(), NotRead>>) -> Self {
-        let (by_node, by_key, by_controller, derived) = Default::default();
-        Self { items, coverage, by_node, by_key, by_controller, derived }
+        let (by_node, by_key, by_namespace, by_controller, derived) = Default::default();
+        Self { items, coverage, by_node, by_key, by_namespace, by_controller, derived }
     }
 }
 
@@ -142,6 +144,7 @@ impl<T: Object> Listing<T> {
         let storage = Arc::make_mut(&mut self.storage);
         storage.by_node.take();
         storage.by_key.take();
+        storage.by_namespace.take();
         storage.derived = DerivedCache::default();
         storage.by_controller.take();
         &mut storage.items
@@ -268,11 +271,17 @@ impl<T: Object> Listing<T> {
 
     /// Returns the index range of a namespace's objects in [`Listing::loaded`].
     pub(crate) fn namespace_range(&self, namespace: &str) -> Range<usize> {
-        let start =
-            self.storage.items.partition_point(|item| item.meta().namespace.as_str() < namespace);
-        let end =
-            self.storage.items.partition_point(|item| item.meta().namespace.as_str() <= namespace);
-        start..end
+        let by_namespace = self.storage.by_namespace.get_or_init(|| {
+            let (items, mut ranges, mut start) = (&self.storage.items, HashMap::default(), 0);
+            while let Some(name) = items.get(start).map(|item| &item.meta().namespace) {
+                let count = items[start..].partition_point(|item| item.meta().namespace <= *name);
+                let end = start + count.max(1);
+                ranges.insert(name.clone(), start..end);
+                start = end;
+            }
+            ranges
+        });
+        by_namespace.get(namespace).cloned().unwrap_or_default()
     }
 
     /// Returns the indexes of the stored objects whose controller is called `name`, or has a name

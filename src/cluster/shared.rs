@@ -238,7 +238,11 @@ impl<T: Pooled + PartialOrd> PartialOrd for Shared<T> {
 
 impl<T: Pooled + Ord> Ord for Shared<T> {
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
-        (**self).cmp(&**other)
+        // Equal values are usually one allocation, which then need not be read.
+        match std::ptr::eq(&**self, &**other) {
+            true => std::cmp::Ordering::Equal,
+            false => (**self).cmp(&**other),
+        }
     }
 }
 

@@ -536,15 +536,15 @@ fn workload_coverage(snapshot: &Snapshot, scope: &Scope) -> [(Kind, Result<(), N
 /// Fails if workloads of this kind in `scope` were inferred from their pods.
 fn check_not_inferred(snapshot: &Snapshot, scope: &Scope, kind: Kind) -> Result<(), NotRead> {
     let in_scope = |namespace: &str| !matches!(scope, Scope::Namespace(it) if it != namespace);
+    if !snapshot.inferred.iter().any(|it| it.0 == kind && in_scope(&it.1)) {
+        return Ok(());
+    }
     let reason = if snapshot.has_forbidden_lists() {
         NotReadReason::Forbidden
     } else {
         NotReadReason::NotInFiles
     };
-    match snapshot.inferred.iter().any(|it| it.0 == kind && in_scope(&it.1)) {
-        true => Err(NotRead { kind, scope: scope.clone(), reason }),
-        false => Ok(()),
-    }
+    Err(NotRead { kind, scope: scope.clone(), reason })
 }
 
 fn count_range(range: &RangeInclusive<usize>) -> CountRange {
