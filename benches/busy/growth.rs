@@ -26,13 +26,28 @@ const AUDIT: usize = 4;
 /// Each round runs every question on every cluster, so that other load affects all of them.
 const ROUNDS: usize = 3;
 
+/// A quick command is repeated for this long, because the machine's speed changes within seconds.
+const MIN_SECONDS: f64 = 8.0;
+
 #[derive(Clone, Copy)]
 struct Usage {
     seconds: f64,
     megabytes: f64,
 }
 
+/// Returns the mean time and the peak memory of as many runs as `MIN_SECONDS` needs.
 fn measure(words: &[&str], file: &Path) -> Usage {
+    let (mut total, mut runs) = (Usage { seconds: 0.0, megabytes: 0.0 }, 0.0);
+    while total.seconds < MIN_SECONDS {
+        let usage = measure_once(words, file);
+        total.seconds += usage.seconds;
+        total.megabytes = total.megabytes.max(usage.megabytes);
+        runs += 1.0;
+    }
+    Usage { seconds: total.seconds / runs, ..total }
+}
+
+fn measure_once(words: &[&str], file: &Path) -> Usage {
     let mut command = Command::new(TOOL);
     command.args(words).args(["--complete", "-f"]).arg(file).stdout(Stdio::null());
     let usage = command.spawn().unwrap().wait4().unwrap();

@@ -130,10 +130,7 @@ struct Table;
 
 impl Table {
     fn begin() -> Self {
-        println!(
-            "| what | time, as a multiple of | at most | memory | at most | \
-                |\n|---|---|---|---|---|---|"
-        );
+        println!("| what | time, as a multiple of | memory | |\n|---|---|---|---|");
         Self
     }
 
@@ -142,16 +139,11 @@ impl Table {
         label: &str,
         (took, baseline): (Measurement, Measurement),
         baseline_name: &str,
-        max_ratio: f64,
-        memory: Option<u64>,
         note: &str,
     ) {
         let ratio = took.time.as_secs_f64() / baseline.time.as_secs_f64();
-        let memory = memory.map_or_else(String::new, |memory| format!("{memory} MB"));
-        println!(
-            "| {label} | {ratio:.2} x {baseline_name} | {max_ratio} x | {} MB | {memory} | {note} |",
-            took.memory / 1024
-        );
+        let megabytes = took.memory / 1024;
+        println!("| {label} | {ratio:.2} x {baseline_name} | {megabytes} MB | {note} |");
     }
 }
 
@@ -222,7 +214,7 @@ fn bench_live_preflight(table: &Table, control_plane: &ControlPlane, label: &str
         REPETITIONS,
     );
     let note = format!("asks for {} MB, unpacked", bytes / 1_000_000);
-    table.print_row(label, both, "curl of all pods", 1.0, Some(64), &note);
+    table.print_row(label, both, "curl of all pods", &note);
 }
 
 fn bench(nodes: usize, pods: usize) {
@@ -235,7 +227,7 @@ fn bench(nodes: usize, pods: usize) {
         &mut || help_command(programs.join("kubectl")),
         2 * REPETITIONS,
     );
-    table.print_row("`--help`", both, "kubectl --help", 0.1, None, "");
+    table.print_row("`--help`", both, "kubectl --help", "");
     let control_plane = ControlPlane::start(&programs, size(3, 60, false));
     let both = measure_with_baseline(
         &mut || live_preflight_command(&control_plane),
@@ -243,7 +235,7 @@ fn bench(nodes: usize, pods: usize) {
         REPETITIONS,
     );
     let label = "live preflight of a node, 3 nodes, 60 pods";
-    table.print_row(label, both, "kubectl get pods -A", 0.5, None, "");
+    table.print_row(label, both, "kubectl get pods -A", "");
     drop(control_plane);
     bench_yaml(&table, pods / 10);
 
@@ -257,22 +249,9 @@ fn bench(nodes: usize, pods: usize) {
         &mut || self_command(&["skip-json", &file]),
         REPETITIONS,
     );
-    table.print_row(
-        &format!("JSON of {pods} pods"),
-        both,
-        "serde_json skipping it",
-        1.5,
-        Some(128),
-        "",
-    );
-    bench_all_nodes(
-        &table,
-        nodes,
-        [lists.path(), fewer.path()],
-        &["drain-preflight", "--each"],
-        (3.0, 1.5),
-    );
-    bench_all_nodes(&table, nodes, [lists.path(), fewer.path()], &["drain-plan"], (10.0, 2.5));
+    table.print_row(&format!("JSON of {pods} pods"), both, "serde_json skipping it", "");
+    bench_all_nodes(&table, nodes, [lists.path(), fewer.path()], &["drain-preflight", "--each"]);
+    bench_all_nodes(&table, nodes, [lists.path(), fewer.path()], &["drain-plan"]);
 
     bench_live_preflight(
         &table,
@@ -296,7 +275,7 @@ fn bench(nodes: usize, pods: usize) {
         );
         let note = format!("{} lists, {} MB", paths.len(), bytes / 1_000_000);
         let label = format!("`{}`", words.join(" "));
-        table.print_row(&label, both, "curl of the lists it needs", 1.0, None, &note);
+        table.print_row(&label, both, "curl of the lists it needs", &note);
     }
 }
 
@@ -317,26 +296,15 @@ fn measure_on_files(words: &[&str], lists: &Path) -> (Measurement, Measurement) 
 }
 
 /// Measures a command that covers every node of a snapshot, and again on a tenth of the nodes.
-/// `max_ratio` is the time limit as a multiple of reading the files. `max_growth` is the limit for
-/// the cost per node, relative to the smaller cluster.
-fn bench_all_nodes(
-    table: &Table,
-    nodes: usize,
-    [lists, fewer]: [&Path; 2],
-    words: &[&str],
-    (max_ratio, max_growth): (f64, f64),
-) {
+fn bench_all_nodes(table: &Table, nodes: usize, [lists, fewer]: [&Path; 2], words: &[&str]) {
     let (both, few) = (measure_on_files(words, lists), measure_on_files(words, fewer));
     let cost = |(whole, read): (Measurement, Measurement), nodes: usize| {
         whole.time.saturating_sub(read.time).as_secs_f64() / nodes as f64
     };
     let growth = cost(both, nodes) / cost(few, nodes / 10);
-    let note = format!(
-        "cost per node {growth:.2} x that of {} nodes (at most {max_growth} x)",
-        nodes / 10
-    );
+    let note = format!("cost per node {growth:.2} x that of {} nodes", nodes / 10);
     let label = format!("`{}` of {nodes} nodes", words.join(" "));
-    table.print_row(&label, both, "reading the snapshot", max_ratio, None, &note);
+    table.print_row(&label, both, "reading the snapshot", &note);
 }
 
 /// Writes pods as `kubectl get -o yaml` prints them.
@@ -367,14 +335,7 @@ fn bench_yaml(table: &Table, pods: usize) {
         REPETITIONS,
     );
     let note = format!("{:.1} ms per MB", both.0.time.as_secs_f64() * 1e3 / megabytes);
-    table.print_row(
-        &format!("YAML of {pods} pods"),
-        both,
-        "serde-saphyr skipping it",
-        1.5,
-        None,
-        &note,
-    );
+    table.print_row(&format!("YAML of {pods} pods"), both, "serde-saphyr skipping it", &note);
 }
 
 fn help_command(program: impl AsRef<OsStr>) -> Command {
