@@ -103,7 +103,7 @@ impl Report for Verification {
         let has_outage = self.components.iter().any(|it| it.node_loss_causing_outage().is_some());
         let is_ungraded =
             self.survives_any_node.is_none() && has_outage && self.header.install.is_none();
-        let note = "This verdict leaves such outages out. `audit` grades them.";
+        let note = "This verdict omits outages after a node failure. `audit` grades them.";
         headline.notes.extend(is_ungraded.then(|| Prose::text(note)));
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();

@@ -171,7 +171,7 @@ impl Row {
         let is_deployment = self.kind == "Deployment";
         let since = |kind: &str, time: &str| json!({"type": kind, "status": "True", "lastTransitionTime": time});
         let mut pod = json!({"apiVersion": "v1", "kind": "Pod", "spec": template["spec"],
-            "metadata": {"name": "it-0", "namespace": "app", "labels": labels,
+            "metadata": {"name": "it-0", "namespace": "app", "labels": template["metadata"]["labels"],
                 "ownerReferences": owner(if is_deployment { "ReplicaSet" } else { self.kind })},
             "status": {"phase": "Running", "podIP": "10.0.0.1",
                 "conditions": [since("PodScheduled", "2026-01-01T00:00:00Z"), since("Ready", "2026-01-01T00:00:20Z")]}});

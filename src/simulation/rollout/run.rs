@@ -286,7 +286,7 @@ impl<'a> GroupRun<'a> {
             self.crash_loops[rollout].get_or_insert(conflict);
             crashing.push((rollout, index));
         }
-        // Pods that were created together also restart together, which is the worst case.
+        // At worst, all crashing pods of a rollout are Ready in the same moment.
         let together = self.luck == Luck::Worst;
         self.notices_brief_readiness
             && crashing.chunk_by(|a, b| together && a.0 == b.0).any(|pods| self.flash_ready(pods))
