@@ -397,7 +397,11 @@ impl<'a> GroupRun<'a> {
 
     pub(super) fn result(&self, index: usize) -> RunResult {
         let rollout = &self.model.rollouts[index];
-        let stall = self.stall(index);
+        // A user can look up the pods that held a port first, but not a new pod that replaced them.
+        let stall = self.stall(index).map(|stall| match &self.crash_loops[index] {
+            Some(first) if stall.is_crash_loop_among_new_pods() => first.clone(),
+            _ => stall,
+        });
         let ready = self.pods[rollout.old.start..rollout.new.end]
             .iter()
             .zip(&self.model.pods[rollout.old.start..]);

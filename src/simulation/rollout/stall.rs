@@ -123,6 +123,11 @@ impl fmt::Display for Stall {
 }
 
 impl Stall {
+    /// Returns whether a pod crash-loops on a port that only other new pods hold.
+    pub(super) fn is_crash_loop_among_new_pods(&self) -> bool {
+        matches!(self, Self::HostPort { crashes: true, holders } if holders.iter().all(|it| it.pod.is_none()))
+    }
+
     /// Returns the facts behind the stall that its message leaves out.
     pub(crate) fn evidence(&self) -> Vec<String> {
         match self {
