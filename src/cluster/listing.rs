@@ -493,3 +493,34 @@ fn hash_key(key: (&str, &str)) -> u64 {
 pub(crate) fn sort_key<T: Object>(object: &T) -> (&str, &str) {
     (&object.meta().namespace, &object.meta().name)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn service(namespace: &str, name: &str) -> Service {
+        let mut service = Service::default();
+        service.metadata.namespace = namespace.to_owned().into();
+        name.clone_into(&mut service.metadata.name);
+        service
+    }
+
+    fn ranges(listing: &Listing<Service>) -> [Range<usize>; 4] {
+        ["a", "a-b", "b", "c"].map(|namespace| listing.namespace_range(namespace))
+    }
+
+    #[test]
+    fn namespace_ranges_follow_changes_to_the_listing() {
+        let mut listing = Listing::new(Kind::Service);
+        assert_eq!(ranges(&listing), [0..0, 0..0, 0..0, 0..0]);
+
+        let keys = [("c", "x"), ("a", "y"), ("a-b", "x"), ("a", "x")];
+        listing.upsert_all(keys.map(|(namespace, name)| service(namespace, name)).into());
+        assert_eq!(ranges(&listing), [0..2, 2..3, 0..0, 3..4]);
+
+        let before = listing.clone();
+        listing.upsert(service("b", "x"));
+        assert_eq!(ranges(&listing), [0..2, 2..3, 3..4, 4..5]);
+        assert_eq!(ranges(&before), [0..2, 2..3, 0..0, 3..4]);
+    }
+}

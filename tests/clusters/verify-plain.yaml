@@ -10,6 +10,7 @@ cases:
     exit: 0
     findings: [install-not-found: info, pdb-missing: info]
     document: {/install: null, /survivesAnyNode: null, /survives: "app/cache has only one replica. It would be down for about 6 min", /checks/0/component: 2 workloads, /checks/0/state: ok}
+    shows: [This verdict omits outages after a node failure]
   verify summarizes the checks as unknown for a partial capture:
     {ask: [verify], without: [Lease, EndpointSlice], verdict: unknown, exit: 3, document: {/checks/0/component: 2 workloads, /checks/0/state: unknown}}
   control-plane is unknown without EndpointSlices, as an API server may have no pod:
