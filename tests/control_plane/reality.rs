@@ -49,12 +49,15 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
         state.probe.iter().map(|probe| start_probe(&cluster.kubeconfig, probe, &stop)).collect();
 
     let (ended, output, late_output) = run_drain(cluster, api, state, drain, &missing_before);
-    settling::settle(
-        api,
-        settle_period(api, state, &missing_before),
-        Duration::from_secs(60),
-        || has_recovered(api, &missing_before),
-    );
+    let settle = || {
+        let quiet_period = settle_period(api, state, &missing_before);
+        let has_recovered = || has_recovered(api, &missing_before);
+        settling::settle(api, quiet_period, Duration::from_secs(60), has_recovered);
+        has_recovered()
+    };
+    if !settle() && settling::skip_backoff(api) {
+        settle();
+    }
     stop.store(true, Ordering::Relaxed);
 
     let after = api.list("/api/v1/pods");
@@ -196,9 +199,9 @@ fn run_drain(
             length_at_last_change = read_log().len();
         }
         let quiet = QUIET_PERIOD + timeout(drain);
-        if (since.elapsed() > quiet && since.elapsed() > settle_period(api, state, missing_before))
-            || start.elapsed() > deadline
-        {
+        let is_quiet =
+            since.elapsed() > quiet && since.elapsed() > settle_period(api, state, missing_before);
+        if start.elapsed() > deadline || is_quiet && !settling::skip_backoff(api) {
             child.kill().expect("kubectl");
             child.wait().expect("kubectl");
             break false;

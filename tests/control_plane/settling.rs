@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::api::{Api, has_condition, namespace, str_at};
 use crate::observed;
@@ -36,6 +36,31 @@ pub fn settle(api: &Api, quiet_period: Duration, deadline: Duration, done: impl 
             return;
         }
     }
+}
+
+/// Makes the controllers that lack pods try again now, and returns whether that created a pod.
+///
+/// Each rejected pod doubles a controller's backoff, so a short outage of a webhook can delay the
+/// next attempt by minutes (`pkg/controller/replicaset/replica_set.go`, processNextWorkItem). An
+/// update of the object ends the wait.
+pub fn skip_backoff(api: &Api) -> bool {
+    let missing = || missing_pods(api).iter().map(|(_, count)| count).sum::<usize>();
+    let (before, mut is_retrying) = (missing(), false);
+    for resource in ["replicasets", "statefulsets"] {
+        for owner in api.list_cached(&format!("/apis/apps/v1/{resource}")) {
+            if owner["status"]["replicas"].as_u64() < owner["spec"]["replicas"].as_u64() {
+                let (namespace, name) = (namespace(&owner), str_at(&owner, "/metadata/name"));
+                let path = format!("/apis/apps/v1/namespaces/{namespace}/{resource}/{name}");
+                let mark = json!({"test.gpustack-ha/retry": owner["metadata"]["resourceVersion"]});
+                let patch = json!({"metadata": {"annotations": mark}});
+                is_retrying |= api.merge_patch(&path, &patch).is_ok();
+            }
+        }
+    }
+    if is_retrying {
+        std::thread::sleep(Duration::from_secs(2));
+    }
+    missing() < before
 }
 
 /// Returns whether every APIService is Available.
