@@ -1,6 +1,10 @@
 //! A bitset of nodes.
+//!
+//! The loops over words use indexes, because iterator adapters are not inlined at the optimization
+//! level of `cargo install`.
 
 use crate::cluster::ids::NodeId;
+
 /// A set of nodes in a placement, stored as a bitset. In a large cluster most nodes get the same
 /// result for a pod, and listing them individually would dominate the run time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -30,7 +34,8 @@ impl NodeSet {
     #[inline]
     pub fn contains(&self, node: NodeId) -> bool {
         let node = usize::from(node);
-        self.words.get(node / BITS).is_some_and(|word| word >> (node % BITS) & 1 == 1)
+        let words = self.words.as_slice();
+        node / BITS < words.len() && words[node / BITS] >> (node % BITS) & 1 == 1
     }
 
     #[inline]
@@ -62,7 +67,7 @@ impl NodeSet {
 
     /// Returns up to `limit` nodes, starting at position `first` and wrapping around at the end.
     pub(crate) fn window(&self, first: usize, limit: usize) -> Vec<NodeId> {
-        let mut nodes = vec![NodeId::default(); limit];
+        let mut nodes = [NodeId::default()].repeat(limit);
         let mut rest = self.iter();
         first.checked_sub(1).and_then(|skipped| rest.nth(skipped));
         let filled = rest.fill(&mut nodes);
@@ -74,49 +79,61 @@ impl NodeSet {
 
     /// Adds all nodes of another set.
     pub(crate) fn union_with(&mut self, other: &Self) {
-        if self.words.len() < other.words.len() {
-            self.words.resize(other.words.len(), 0);
+        let (words, other) = (self.words.as_mut_slice(), other.words.as_slice());
+        let mut index = 0;
+        while index < words.len() && index < other.len() {
+            words[index] |= other[index];
+            index += 1;
         }
-        for (word, other) in self.words.iter_mut().zip(&other.words) {
-            *word |= other;
-        }
+        self.words.extend_from_slice(&other[index..]);
     }
 
     /// Removes all nodes of another set.
     pub(crate) fn subtract(&mut self, other: &Self) {
-        self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= !other);
+        self.mask(other, u64::MAX);
+    }
+
+    /// Removes all nodes that another set lacks.
+    fn intersect(&mut self, other: &Self) {
+        self.words.truncate(other.words.len());
+        self.mask(other, 0);
+    }
+
+    /// Masks each word with that of another set, in which the bits of `flip` are inverted.
+    fn mask(&mut self, other: &Self, flip: u64) {
+        let (words, other) = (self.words.as_mut_slice(), other.words.as_slice());
+        let mut index = 0;
+        while index < words.len() && index < other.len() {
+            words[index] &= other[index] ^ flip;
+            index += 1;
+        }
         self.trim();
     }
 
     /// Returns the difference and the intersection with another set, in that order.
     pub fn split(&self, other: &Self) -> (Self, Self) {
         let (mut without, mut with) = (self.clone(), self.clone());
-        with.words.truncate(other.words.len());
-        for (index, other) in other.words.iter().enumerate().take(self.words.len()) {
-            without.words[index] &= !other;
-            with.words[index] &= other;
-        }
-        without.trim();
-        with.trim();
+        with.intersect(other);
+        without.subtract(&with);
         (without, with)
     }
 
     /// Keeps the nodes whose membership in `other` is the same as that of `node`.
     pub(crate) fn retain_same_membership(mut self, node: NodeId, other: &Self) -> Self {
-        if other.contains(node) {
-            self.words.truncate(other.words.len());
-            self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= other);
-        } else {
-            self.subtract(other);
+        match other.contains(node) {
+            true => self.intersect(other),
+            false => self.subtract(other),
         }
-        self.trim();
         self
     }
 
     fn trim(&mut self) {
-        while self.words.last() == Some(&0) {
-            self.words.pop();
+        let words = self.words.as_slice();
+        let mut count = words.len();
+        while count > 0 && words[count - 1] == 0 {
+            count -= 1;
         }
+        self.words.truncate(count);
     }
 }
 
@@ -133,16 +150,20 @@ impl NodeSetIter<'_> {
     /// Writes the remaining nodes to the start of `slots`. Returns how many it wrote.
     fn fill(self, slots: &mut [NodeId]) -> usize {
         let Self { words, mut index, mut word } = self;
-        for (filled, slot) in slots.iter_mut().enumerate() {
+        let mut filled = 0;
+        while filled < slots.len() {
             while word == 0 {
                 index += 1;
-                let Some(next) = words.get(index) else { return filled };
-                word = *next;
+                if index >= words.len() {
+                    return filled;
+                }
+                word = words[index];
             }
-            *slot = NodeId::from(index * BITS + word.trailing_zeros() as usize);
+            slots[filled] = NodeId::from(index * BITS + word.trailing_zeros() as usize);
             word &= word - 1;
+            filled += 1;
         }
-        slots.len()
+        filled
     }
 
     /// Advances to the next word. Returns false at the end.

@@ -4,6 +4,9 @@
 //!
 //! Image locality and the preferred affinity of existing pods are omitted, because they rarely
 //! change the result.
+//!
+//! The loops over nodes use indexes, because iterator adapters are not inlined at the optimization
+//! level of `cargo install`.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -93,24 +96,29 @@ impl TopologyTerm {
                 for domain in placed_since.iter().filter_map(|node| by_node[usize::from(*node)]) {
                     scores[domain as usize] += self.weight;
                 }
-                for (sum, node) in sums.iter_mut().zip(nodes) {
-                    if let Some(domain) = by_node[usize::from(*node)] {
-                        *sum += scores[domain as usize];
+                let (scores, mut index) = (scores.as_slice(), 0);
+                while index < nodes.len() {
+                    if let Some(domain) = by_node[usize::from(nodes[index])] {
+                        sums[index] += scores[domain as usize];
                     }
+                    index += 1;
                 }
             }
             DomainCounts::OnNodes(occupied, pods) => {
                 let mut occupied = occupied.clone();
                 placed_since.iter().for_each(|node| occupied.insert(*node));
-                for (sum, node) in sums.iter_mut().zip(nodes) {
-                    *sum += self.offset;
+                let mut index = 0;
+                while index < nodes.len() {
+                    let node = &nodes[index];
+                    sums[index] += self.offset;
                     if occupied.contains(*node) {
                         let earlier = pods[pods.partition_point(|other| other < node)..]
                             .iter()
                             .take_while(|other| *other == node);
                         let here = earlier.chain(placed_since.iter().filter(|it| *it == node));
-                        *sum += here.map(|_| self.weight).sum::<i64>();
+                        sums[index] += here.map(|_| self.weight).sum::<i64>();
                     }
+                    index += 1;
                 }
             }
         }
@@ -291,7 +299,15 @@ impl ScoringInputs {
             placement,
             || placement.resource_scores(self.requests).to_vec(),
             |by_node, node, state| by_node[node] = resource_score(state, self.requests),
-            |by_node| nodes.iter().map(|node| i64::from(by_node[*node])).collect(),
+            |by_node| {
+                let mut scores = vec![0; nodes.len()];
+                let (slots, by_node, mut index) = (scores.as_mut_slice(), &by_node[..], 0);
+                while index < nodes.len() {
+                    slots[index] = i64::from(by_node[usize::from(nodes[index])]);
+                    index += 1;
+                }
+                scores
+            },
         )
     }
 }
@@ -326,13 +342,16 @@ fn add_weighted(scores: &mut [i64], weight: i64, raw: &[i64], normalize: fn(i64,
     let (least, most) = min_max(raw);
     // There are few distinct scores, and normalizing one takes several divisions.
     let mut known = [(least, weight * normalize(least, least, most)); 64];
-    for (score, raw) in scores.iter_mut().zip(raw) {
+    let mut index = 0;
+    while index < raw.len() {
+        let raw = raw[index];
         let hash = raw.cast_unsigned().wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 58;
         let slot = &mut known[hash as usize];
-        if slot.0 != *raw {
-            *slot = (*raw, weight * normalize(*raw, least, most));
+        if slot.0 != raw {
+            *slot = (raw, weight * normalize(raw, least, most));
         }
-        *score += slot.1;
+        scores[index] += slot.1;
+        index += 1;
     }
 }
 
@@ -441,10 +460,12 @@ fn normalize_min_max(score: i64, least: i64, most: i64) -> i64 {
 pub(crate) fn best_nodes(nodes: &[NodeId], scores: &[i64], leeway: i64) -> Vec<NodeId> {
     let enough = min_max(scores).1.saturating_sub(leeway);
     // Without a branch, because the processor cannot predict which nodes are kept.
-    let (mut best, mut count) = (nodes.to_vec(), 0);
-    for (node, score) in nodes.iter().zip(scores) {
-        best[count] = *node;
-        count += usize::from(*score >= enough);
+    let mut best = nodes.to_vec();
+    let (slots, mut count, mut index) = (best.as_mut_slice(), 0, 0);
+    while index < nodes.len() {
+        slots[count] = nodes[index];
+        count += usize::from(scores[index] >= enough);
+        index += 1;
     }
     best.truncate(count);
     best
