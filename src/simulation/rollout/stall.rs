@@ -379,3 +379,32 @@ impl GroupRun<'_> {
         holders
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn port_stall(crashes: bool, pods: &[Option<&str>]) -> Stall {
+        let port = BoundPort {
+            port: 9809,
+            protocol: "TCP".to_owned(),
+            address: String::new(),
+            source: "probe".to_owned(),
+            declared: false,
+        };
+        let holder = |pod: &Option<&str>| PortHolder {
+            node: "n1".to_owned(),
+            pod: pod.map(str::to_owned),
+            port: port.clone(),
+        };
+        Stall::HostPort { crashes, holders: pods.iter().map(holder).collect() }
+    }
+
+    #[test]
+    fn crash_loop_is_among_new_pods_only_if_no_old_pod_holds_the_port() {
+        assert!(port_stall(true, &[None, None]).is_crash_loop_among_new_pods());
+        assert!(!port_stall(true, &[None, Some("old")]).is_crash_loop_among_new_pods());
+        assert!(!port_stall(false, &[None]).is_crash_loop_among_new_pods());
+        assert!(!Stall::Paused.is_crash_loop_among_new_pods());
+    }
+}
