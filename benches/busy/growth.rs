@@ -24,10 +24,10 @@ const EACH_ZONE: usize = 3;
 const AUDIT: usize = 4;
 
 /// Each round runs every question on every cluster, so that other load affects all of them.
-const ROUNDS: usize = 3;
+const ROUNDS: usize = 5;
 
 /// A quick command is repeated for this long, because the machine's speed changes within seconds.
-const MIN_SECONDS: f64 = 8.0;
+const MIN_SECONDS: f64 = 3.0;
 
 #[derive(Clone, Copy)]
 struct Usage {
@@ -58,37 +58,49 @@ fn measure_once(words: &[&str], file: &Path) -> Usage {
     }
 }
 
-/// Returns the median usage of each question on each file.
-fn measure_all(files: &[PathBuf; 3]) -> [[Usage; 3]; 5] {
-    let round = |_| QUESTIONS.map(|words| files.each_ref().map(|file| measure(words, file)));
-    let rounds: [_; ROUNDS] = std::array::from_fn(round);
-    std::array::from_fn(|question| {
-        std::array::from_fn(|file| {
-            let mut usages = rounds.map(|round| round[question][file]);
-            usages.sort_by(|left, right| left.seconds.total_cmp(&right.seconds));
-            usages[ROUNDS / 2]
-        })
+/// The usage of each question on each file.
+type Round = [[Usage; 3]; 5];
+
+/// Measures 300 nodes before and after 3,000, so that a drift of the machine's speed cancels out.
+fn measure_round([fewer, more, small]: &[PathBuf; 3]) -> Round {
+    QUESTIONS.map(|words| {
+        let [before, more, after, small] = [fewer, more, fewer, small].map(|it| measure(words, it));
+        [Usage { seconds: before.seconds.midpoint(after.seconds), ..before }, more, small]
     })
 }
 
 pub fn bench(folder: &TempDir) {
     let busy = |nodes| write_cluster(folder, BusyCluster { nodes, percent_full: 70, seed: 1 });
     let small = std::env::var_os("CLUSTER").map_or_else(|| EXAMPLE.into(), PathBuf::from);
-    let usages = measure_all(&[busy(300), busy(3000), small]);
-    println!("| question | 300 nodes | 3,000 nodes | time ratio | memory ratio |");
+    let files = [busy(300), busy(3000), small];
+    let rounds: [Round; ROUNDS] = std::array::from_fn(|_| measure_round(&files));
+    // A ratio is taken within a round, because the machine's speed differs between rounds.
+    let sorted = |figure: &dyn Fn(&Round) -> f64| {
+        let mut all = rounds.each_ref().map(figure);
+        all.sort_by(f64::total_cmp);
+        all
+    };
+    let median = |figure: &dyn Fn(&Round) -> f64| sorted(figure)[ROUNDS / 2];
+    println!("| question | 300 nodes | 3,000 nodes | time ratio (range) | memory ratio |");
     println!("|---|---|---|---|---|");
-    for (words, [fewer, more, _]) in QUESTIONS.iter().zip(usages) {
-        let [first, second] =
-            [fewer, more].map(|it| format!("{:.2} s, {:.0} MB", it.seconds, it.megabytes));
-        let (time, memory) = (more.seconds / fewer.seconds, more.megabytes / fewer.megabytes);
-        println!("| `{}` | {first} | {second} | {time:.1} | {memory:.1} |", words.join(" "));
+    for (index, words) in QUESTIONS.iter().enumerate() {
+        let [first, second] = [0, 1].map(|file| {
+            let seconds = median(&|it| it[index][file].seconds);
+            format!("{seconds:.2} s, {:.0} MB", median(&|it| it[index][file].megabytes))
+        });
+        let times = sorted(&|it| it[index][1].seconds / it[index][0].seconds);
+        let time =
+            format!("{:.1} ({:.1} to {:.1})", times[ROUNDS / 2], times[0], times[ROUNDS - 1]);
+        let memory = median(&|it| it[index][1].megabytes / it[index][0].megabytes);
+        println!("| `{}` | {first} | {second} | {time} | {memory:.1} |", words.join(" "));
     }
     println!("\n| cluster | `--each-zone` / `--each` | `audit` / its three questions |");
     println!("|---|---|---|");
     for (file, label) in ["300 nodes", "3,000 nodes", "small"].into_iter().enumerate() {
-        let seconds = usages.map(|usage| usage[file].seconds);
-        let zones = seconds[EACH_ZONE] / seconds[EACH_NODE];
-        let audit = seconds[AUDIT] / seconds[..3].iter().sum::<f64>();
+        let zones = median(&|it| it[EACH_ZONE][file].seconds / it[EACH_NODE][file].seconds);
+        let audit = median(&|it| {
+            it[AUDIT][file].seconds / it[..3].iter().map(|usage| usage[file].seconds).sum::<f64>()
+        });
         println!("| {label} | {zones:.1} | {audit:.1} |");
     }
     println!();
