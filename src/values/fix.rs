@@ -46,16 +46,25 @@ pub fn fix_all(
         if fixes.is_empty() {
             break;
         }
-        for (file, source) in sources.iter().enumerate() {
-            let mut edits = fixes.iter().flat_map(|fault| &fault.edits);
-            let changed = edits.any(|edit| edit.span.file == file);
-            if let Some(raw) = unrendered::detect_unrendered(source).filter(|_| changed) {
-                return Err(raw.fix_refusal(source));
-            }
-        }
+        check_writable(&sources, &fixes)?;
         sources = apply_fixes(&sources, &fixes);
     }
     Ok(FixResult { sources, withheld })
+}
+
+/// Checks that `fixes` edit only plain YAML.
+///
+/// # Errors
+/// Fails if a fix would modify a template or an encrypted file.
+pub(crate) fn check_writable(sources: &[SourceFile], fixes: &[&Fault]) -> Result<(), ReadError> {
+    for (file, source) in sources.iter().enumerate() {
+        let mut edits = fixes.iter().flat_map(|fault| &fault.edits);
+        let changed = edits.any(|edit| edit.span.file == file);
+        if let Some(raw) = unrendered::detect_unrendered(source).filter(|_| changed) {
+            return Err(raw.fix_refusal(source));
+        }
+    }
+    Ok(())
 }
 
 /// Returns the faults whose fixes introduce no new harmful fault. Tries all fixes together first,

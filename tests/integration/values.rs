@@ -556,6 +556,38 @@ fn lint_and_generate_read_the_live_release_and_nodes() {
 }
 
 #[test]
+fn lint_suggests_fix_only_for_input_that_it_can_write() {
+    let values = "worker: {podDisruptionBudget: {enable: true}, replicas: 3}\n";
+    let folder = tempfile::tempdir().unwrap();
+    let [plain, template] = ["plain.yaml", "template.yaml"].map(|name| folder.path().join(name));
+    fs::write(&plain, values).unwrap();
+    fs::write(&template, format!("{values}global: {{imageRegistry: \"${{REGISTRY}}\"}}\n"))
+        .unwrap();
+    let config = serde_json::json!({"worker": {"podDisruptionBudget": {"enable": true}}});
+    let address = start_api_server(Some(serde_json::json!({"name": "ours", "config": config})), "");
+
+    let suggests_fix = |input: &[&str]| {
+        let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+            .env("KUBECONFIG", "/nonexistent")
+            .args(["values", "lint"])
+            .args(input)
+            .stdin(fs::File::open(&plain).unwrap())
+            .output()
+            .unwrap();
+        let text = stdout_of(&output);
+        assert!(text.contains("values-wrong-key"), "{text}");
+        text.contains("To do: --fix")
+    };
+    let inputs: [&[&str]; 4] = [
+        &[plain.to_str().unwrap()],
+        &[template.to_str().unwrap()],
+        &["-"],
+        &["--installed", "-s", &address],
+    ];
+    assert_eq!(inputs.map(suggests_fix), [true, false, false, false]);
+}
+
+#[test]
 fn worker_outside_the_cluster_is_a_single_endpoint() {
     let address = start_api_server(None, "https://127.0.0.1:31443/");
     let text = stdout_of(&run(&[

@@ -87,7 +87,7 @@ pub(super) async fn installed_values(
         ReleaseError::Connect(error) => error.into(),
         error => Failure::unreadable(
             format!("cannot read the values of release {release}: {error}"),
-            Some(format!("whoever may can ask: {helm_command}")),
+            Some(format!("if Helm can read the release, run: {helm_command}")),
         ),
     })?;
     let mut text = Vec::new();

@@ -22,7 +22,7 @@ use crate::document::values_lint::{LintCoverage, LintSummary, ValuesLint};
 use crate::gpustack::install::Install;
 use crate::gpustack::setting::{ValuesLocation, parse_chart_version};
 use crate::values::chart::{ChartEvidence, ChartKind, ReleaseInfo};
-use crate::values::fix::{fix_all, safe_fixes};
+use crate::values::fix::{check_writable, fix_all, safe_fixes};
 use crate::values::lint::{Fault, NodeInfo, lint_all};
 use crate::values::reader::Values;
 use crate::values::releases::read_releases;
@@ -201,9 +201,9 @@ fn fix_files(
     known: &ReleaseInfo,
     nodes: NodeInfo<'_>,
 ) -> Result<u8, Failure> {
-    if args.files.iter().any(|file| !Path::is_file(file)) {
+    if !reads_only_files(args) {
         let hint = "save it to a file first".to_owned();
-        return Err(Failure::usage("--fix changes files alone", Some(hint)));
+        return Err(Failure::usage("--fix can only change regular files", Some(hint)));
     }
     let new = fix_all(sources.clone(), known, nodes)?;
     let done = fix::offer_fixes(&args.files, &sources, &new, args.yes)?;
@@ -211,6 +211,11 @@ fn fix_files(
     let releases = read_releases(if done { new } else { sources }, known)?;
     let findings = faults_to_findings(args, &releases, lint_all(&releases, nodes));
     Ok(exit(Verdict::from_findings(&findings), Some(args.fail_on)))
+}
+
+/// Returns whether every input is a regular file, as opposed to a pipe or the running release.
+fn reads_only_files(args: &LintArgs) -> bool {
+    !args.installed && args.files.iter().all(|file| Path::is_file(file))
 }
 
 fn no_file_error(args: &LintArgs) -> Failure {
@@ -270,7 +275,10 @@ fn build_document(
     install: Option<&Install<'_>>,
 ) -> ValuesLint {
     let faults = lint_all(releases, nodes);
-    let fixable = safe_fixes(shared_sources(releases), known, nodes, &faults).len();
+    let sources = shared_sources(releases);
+    let fixes = safe_fixes(sources, known, nodes, &faults);
+    let can_fix = reads_only_files(args) && check_writable(sources, &fixes).is_ok();
+    let fixable = if can_fix { fixes.len() } else { 0 };
     let findings = faults_to_findings(args, releases, faults);
     let mut not_assessed = Vec::new();
     let more: BTreeSet<&String> =
@@ -300,7 +308,7 @@ fn build_document(
     let header = results::build_header("ValuesLint", snapshot.unwrap_or(&empty), install);
     let document = ValuesLint {
         header,
-        files: shared_sources(releases).iter().map(|source| source.name.clone()).collect(),
+        files: sources.iter().map(|source| source.name.clone()).collect(),
         headline: LintSummary::default(),
         verdict: Verdict::from_findings(&findings),
         findings,
