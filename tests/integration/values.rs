@@ -563,7 +563,8 @@ fn lint_suggests_fix_only_for_input_that_it_can_write() {
     fs::write(&plain, values).unwrap();
     fs::write(&template, format!("{values}global: {{imageRegistry: \"${{REGISTRY}}\"}}\n"))
         .unwrap();
-    let config = serde_json::json!({"worker": {"podDisruptionBudget": {"enable": true}}});
+    let config =
+        serde_json::json!({"worker": {"podDisruptionBudget": {"enable": true}, "replicas": 3}});
     let address = start_api_server(Some(serde_json::json!({"name": "ours", "config": config})), "");
 
     let suggests_fix = |input: &[&str]| {
