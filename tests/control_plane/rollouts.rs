@@ -10,7 +10,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
@@ -26,9 +26,6 @@ pub const ROLLOUTS_ENV_VAR: &str = "CONTROL_PLANE_ROLLOUTS";
 
 /// How long nothing may change until a rollout counts as stalled.
 const PATIENCE: Duration = Duration::from_secs(20);
-
-/// The same after a fix. A ReplicaSet whose pods were rejected has backed off for long by then.
-const FIX_PATIENCE: Duration = Duration::from_secs(90);
 
 const DEADLINE: Duration = Duration::from_secs(240);
 
@@ -129,9 +126,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         // Like Helm, `replace` removes the fields that a manifest omits.
         let all = write_list(scene, "all.json", manifests.iter());
         scene.cluster.run_kubectl(&["replace", "--validate=false", "-f", &all].map(str::to_owned));
-        settling::settle(&scene.api, PATIENCE, DEADLINE, || {
-            manifests.iter().all(|it| has_finished(&live(scene, it)))
-        });
+        wait_for_rollouts(scene, || manifests.iter().all(|it| has_finished(&live(scene, it))));
         let mut rollouts = Vec::new();
         for ((manifest, generation), before) in manifests.iter().zip(generations).zip(before) {
             let (object, document) = (live(scene, manifest), &documents[namespace(manifest)]);
@@ -155,6 +150,18 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         let unfixed = run_fixes(scene, &rollouts);
         summarize(&rollouts, &unfixed)
     })
+}
+
+/// Waits until the rollouts are `done` or have stalled. A controller's backoff is not a stall, but
+/// a full quota makes it longer than `PATIENCE`.
+fn wait_for_rollouts(scene: &Harness, done: impl Fn() -> bool) {
+    let start = Instant::now();
+    loop {
+        settling::settle(&scene.api, PATIENCE, DEADLINE, &done);
+        if done() || start.elapsed() > DEADLINE || !settling::skip_backoff(&scene.api) {
+            return;
+        }
+    }
 }
 
 fn write_list<'a>(scene: &Harness, name: &str, objects: impl Iterator<Item = &'a Value>) -> String {
@@ -340,7 +347,7 @@ fn run_fixes<'a>(scene: &Harness, rollouts: &'a [Observed<'a>]) -> Vec<&'a Obser
     let unfixed = || {
         rollouts.iter().filter(|it| it.fix().is_some() && !has_finished(&live(scene, it.manifest)))
     };
-    settling::settle(&scene.api, FIX_PATIENCE, DEADLINE, || unfixed().count() == 0);
+    wait_for_rollouts(scene, || unfixed().count() == 0);
     unfixed().collect()
 }
 

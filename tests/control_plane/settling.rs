@@ -1,6 +1,6 @@
 //! Waits for a cluster to settle.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
@@ -44,8 +44,11 @@ pub fn settle(api: &Api, quiet_period: Duration, deadline: Duration, done: impl 
 /// next attempt by minutes (`pkg/controller/replicaset/replica_set.go`, processNextWorkItem). An
 /// update of the object ends the wait.
 pub fn skip_backoff(api: &Api) -> bool {
-    let missing = || missing_pods(api).iter().map(|(_, count)| count).sum::<usize>();
-    let (before, mut is_retrying) = (missing(), false);
+    let pod_uids = || {
+        let pods = api.list_cached("/api/v1/pods");
+        BTreeSet::from_iter(pods.iter().map(|pod| str_at(pod, "/metadata/uid").to_owned()))
+    };
+    let (before, mut is_retrying) = (pod_uids(), false);
     for resource in ["replicasets", "statefulsets"] {
         for owner in api.list_cached(&format!("/apis/apps/v1/{resource}")) {
             if owner["status"]["replicas"].as_u64() < owner["spec"]["replicas"].as_u64() {
@@ -60,7 +63,7 @@ pub fn skip_backoff(api: &Api) -> bool {
     if is_retrying {
         std::thread::sleep(Duration::from_secs(2));
     }
-    missing() < before
+    !pod_uids().is_subset(&before)
 }
 
 /// Returns whether every APIService is Available.
