@@ -91,8 +91,10 @@ impl Observation {
         (self.predicted.after.least..=self.predicted.after.most).contains(&self.after)
     }
 
+    /// Returns whether the prediction names one outcome, and that outcome happened.
     fn is_exact(&self) -> bool {
-        self.recovery == self.predicted.recovery && self.has_predicted_count()
+        let after = &self.predicted.after;
+        self.predicted.certainty == "certain" && after.least == after.most && self.is_allowed()
     }
 
     /// Returns whether this is one of the outcomes that the prediction allows.
@@ -100,7 +102,8 @@ impl Observation {
         let is_better =
             self.predicted.certainty == "possible" && self.recovery < self.predicted.recovery;
         (self.before, self.lowest) == (self.predicted.before, self.predicted.lowest)
-            && (self.is_exact() || is_better && self.has_predicted_count())
+            && (self.recovery == self.predicted.recovery || is_better)
+            && self.has_predicted_count()
     }
 
     /// Returns whether a predicted recovery came in time, or `None` if none was predicted.
@@ -146,11 +149,8 @@ pub fn print_totals() {
     }
     let count = |is: fn(&Observation) -> bool| all.iter().filter(|one| is(one)).count();
     println!("workloads that lost a pod with a node: {}", all.len());
-    println!("  predicted kind of recovery and final count: {}", count(Observation::is_exact));
-    println!(
-        "  better than the worst possible outcome: {}",
-        count(|it| it.is_allowed() && !it.is_exact())
-    );
+    println!("  exact: {}", count(Observation::is_exact));
+    println!("  among the possible outcomes: {}", count(|it| it.is_allowed() && !it.is_exact()));
     println!(
         "  recovered later than predicted, or never: {}",
         count(|it| it.recovery > it.predicted.recovery)
