@@ -158,3 +158,26 @@ fn apply_edits<'a>(text: &str, edits: impl Iterator<Item = &'a TextEdit>) -> Str
     }
     changed
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MISSPELT: &str = "worker: {podDisruptionBudget: {enable: true}, replicas: 3}\n";
+    const TEMPLATE: &str = "global: {imageRegistry: \"${REGISTRY}\"}\n";
+
+    fn is_writable(texts: &[&str]) -> bool {
+        let sources = Vec::from_iter(texts.iter().map(|text| SourceFile::from_text("f", *text)));
+        let (known, nodes) = (ReleaseInfo::default(), NodeInfo::Unknown);
+        let faults = lint_all(&read_releases(sources.clone(), &known).unwrap(), nodes);
+        let fixes = safe_fixes(&sources, &known, nodes, &faults);
+        assert!(!fixes.is_empty());
+        check_writable(&sources, &fixes).is_ok()
+    }
+
+    #[test]
+    fn a_template_blocks_only_the_fixes_that_edit_it() {
+        assert!(is_writable(&[MISSPELT, TEMPLATE]));
+        assert!(!is_writable(&[&format!("{MISSPELT}{TEMPLATE}")]));
+    }
+}
