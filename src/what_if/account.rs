@@ -72,11 +72,15 @@ fn changes_bundle(manifests: &Manifests, snapshot: &Snapshot, object: &Value) ->
 
 /// Returns whether the server or its imitation decided that an object is accepted.
 fn admission_coverage(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> Coverage {
-    let may_be_left_over =
-        manifests.lifecycle(object).is_some_and(|it| !it.is_recreated && !it.is_removed)
-            && !manifests.is_install
-            && manifests.applier(object) == Applier::HelmClient;
+    // Helm's client fails to create a hook that still exists.
+    let kept_hook = manifests.lifecycle(object).filter(|hook| {
+        !hook.is_recreated && !hook.is_removed && manifests.applier(object) == Applier::HelmClient
+    });
+    let may_be_left_over = kept_hook.is_some() && !manifests.is_install;
     let why = match answer(snapshot, object) {
+        _ if kept_hook.is_some_and(|hook| hook.phase == Phase::Both) => {
+            "Helm creates this hook twice, and no delete policy removes it in between".to_owned()
+        }
         Some(ServerAnswer::NotValidated(NotValidated::Secret)) if may_be_left_over => {
             "Helm fails if this hook still exists, and Secrets are not read".to_owned()
         }
@@ -174,7 +178,7 @@ impl Account {
         // An apply calls admission even if it changes nothing.
         let is_sent = changes || matches!(manifests.applier(object), Applier::Server { .. });
         let is_late = (other_kinds::is_custom_resource(&id) || id.kind == "Ingress")
-            && manifests.lifecycle(object).is_none_or(|it| it.phase == Phase::After);
+            && manifests.lifecycle(object).is_none_or(|it| it.phase.includes(Phase::After));
         if let Some(release) = manifests.release_of(object).filter(|_| is_sent && is_late) {
             self.effects.late_writes.push(LateWrite {
                 api_version: str_or_empty(&object["apiVersion"]).to_owned(),
@@ -291,7 +295,11 @@ impl Account {
         deleted: &[Deleted],
         (before, after): (&Snapshot, &Snapshot),
     ) {
-        for (hook, lifecycle) in manifests.running_hooks() {
+        let runs = Phase::MOMENTS.into_iter().flat_map(|moment| {
+            let hooks = manifests.running_hooks().filter(move |(_, hook)| hook.phase.includes(moment));
+            hooks.map(move |(hook, lifecycle)| (hook, lifecycle, moment))
+        });
+        for (hook, lifecycle, moment) in runs {
             let (mut key, id) = (key_of(hook), ObjectId::of(hook));
             // Helm applies over such a hook, which does not run again.
             if !lifecycle.is_recreated && deletions::exists(before, &id) {
@@ -300,9 +308,9 @@ impl Account {
                 continue;
             }
             // A hook that runs first sees only the objects that are hooks, too.
-            let runs_first = lifecycle.phase == Phase::Before;
+            let runs_first = moment == Phase::Before;
             let in_phase =
-                |it: &Value| manifests.lifecycle(it).is_some_and(|it| it.phase == lifecycle.phase);
+                |it: &Value| manifests.lifecycle(it).is_some_and(|it| it.phase.includes(moment));
             let peers =
                 manifests.objects.iter().filter(|it| it.object.as_ref().is_some_and(in_phase));
             let base = if runs_first { before } else { after };

@@ -82,7 +82,7 @@ impl Manifests {
         // Helm deletes an object that becomes a hook, unless it creates that hook afterwards.
         let kept = self
             .written()
-            .filter(|it| self.lifecycle(it).is_none_or(|it| it.phase == Phase::After));
+            .filter(|it| self.lifecycle(it).is_none_or(|it| it.phase.includes(Phase::After)));
         let kept = Vec::from_iter(kept.map(ObjectId::of));
         let dropped = self.releases.iter().flat_map(|it| it.deletions(snapshot, &kept));
         let mut deleted =

@@ -20,8 +20,20 @@ pub(super) enum Phase {
     /// Before the ordinary objects are applied.
     Before,
     After,
+    /// Helm creates the hook again in each phase that it names.
+    Both,
     /// Only for another operation, such as a test or a rollback.
     Never,
+}
+
+impl Phase {
+    /// The two moments at which hooks run, in order.
+    pub(super) const MOMENTS: [Self; 2] = [Self::Before, Self::After];
+
+    /// Returns whether a hook with this phase is created at one of [`Self::MOMENTS`].
+    pub(super) fn includes(self, moment: Self) -> bool {
+        self == moment || self == Self::Both
+    }
 }
 
 /// The life cycle of a hook in one operation.
@@ -45,12 +57,13 @@ pub(super) fn lifecycle(object: &Value, is_install: bool) -> Option<Lifecycle> {
     let events = annotations[HELM_HOOK].as_str().or(annotations[ARGO_HOOK].as_str())?;
     let (before, after) =
         if is_install { ("pre-install", "post-install") } else { ("pre-upgrade", "post-upgrade") };
-    let phase = if lists(events, &[before, "PreSync"]) {
-        Phase::Before
-    } else if lists(events, &[after, "Sync", "PostSync"]) {
-        Phase::After
-    } else {
-        Phase::Never
+    let runs_before = lists(events, &[before, "PreSync"]);
+    let runs_after = lists(events, &[after, "Sync", "PostSync"]);
+    let phase = match (runs_before, runs_after) {
+        (true, true) => Phase::Both,
+        (true, false) => Phase::Before,
+        (false, true) => Phase::After,
+        (false, false) => Phase::Never,
     };
     let policies = DELETE_POLICIES.iter().find_map(|it| annotations[*it].as_str());
     let policies = policies.unwrap_or("before-hook-creation");
@@ -99,5 +112,12 @@ mod tests {
         assert_eq!(of("Job", "post-upgrade", Some("hook-succeeded")), (Phase::After, false, true));
         assert_eq!(of("Job", "pre-install", Some("hook-failed")), (Phase::Never, false, false));
         assert_eq!(of(definitions::KIND, "pre-upgrade", None), (Phase::Before, false, false));
+    }
+
+    #[test]
+    fn a_hook_runs_in_every_phase_that_it_names() {
+        let (phase, ..) = of("ServiceAccount", "pre-install,pre-upgrade,post-upgrade", None);
+        assert!(Phase::MOMENTS.iter().all(|moment| phase.includes(*moment)));
+        assert!(!of("ServiceAccount", "pre-upgrade", None).0.includes(Phase::After));
     }
 }

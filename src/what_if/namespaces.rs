@@ -15,7 +15,7 @@ impl Manifests {
     pub(super) fn creates_namespace_for(&self, object: &Value) -> bool {
         let name = str_or_empty(&object["metadata"]["namespace"]);
         let runs_first =
-            |it: &Value| self.lifecycle(it).is_some_and(|it| it.phase == Phase::Before);
+            |it: &Value| self.lifecycle(it).is_some_and(|it| it.phase.includes(Phase::Before));
         if let Some(release) = self.releases.iter().find(|it| it.namespace == name) {
             // The flags of a piped dry run are not known.
             if release.previous.is_some() || !self.documents().any(|it| is_namespace(it, name)) {
