@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use tokio::process::Child;
 
-use crate::checks::acceptance;
 use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::checks::{acceptance, workload_ref};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::live::ApiReader;
 use crate::cluster::objects::LabelSelector;
@@ -20,16 +20,19 @@ use crate::commands::common::nodes;
 use crate::commands::common::output::print;
 use crate::commands::reading;
 use crate::document::accepted::AcceptRule;
-use crate::document::drain_report::{CordonState, DrainReport, RealDrainOutcome};
+use crate::document::drain_report::{
+    CordonState, DrainReport, RealDrainOutcome, RecoveringWorkload,
+};
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::Verdict;
 use crate::document::kubectl;
 use crate::document::outcome::DrainOutcome;
-use crate::document::phrasing::singular_or_plural;
-use crate::document::preflight::DrainPreflight;
+use crate::document::phrasing::{capitalize_clause, singular_or_plural, with_period};
+use crate::document::preflight::{DrainPreflight, WorkloadLoss};
 use crate::gpustack::install;
 use crate::inference;
 use crate::kubernetes::drain::DrainFlags;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::shell::escape_command;
 
 use crate::commands::common::rbac;
@@ -148,16 +151,18 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         print(&report, &args.output)?;
         return Ok(if current.document.verdict == Verdict::Unknown { 3 } else { 1 });
     }
-    let agrees = confirm_drain(&current, plan.as_ref(), args.yes)?;
+    let agrees = confirm_drain(&current, plan.as_ref(), args)?;
     // Whoever declines an optional plan may still want the plain drain.
     let asks_again = !agrees && !is_required && plan.is_some();
     let plan = plan.filter(|_| agrees);
-    if !(agrees || asks_again && confirm_drain(&current, None, args.yes)?) {
+    if !(agrees || asks_again && confirm_drain(&current, None, args)?) {
         report.outcome = RealDrainOutcome::Declined;
         report.because = Some("you said no".to_owned());
         print(&report, &args.output)?;
         return Ok(1);
     }
+    // The preparation may add replicas, which the undo removes again.
+    let losses = current.document.losses.clone();
     let kubectl = KubectlRunner::new(connection, current.snapshot.context.as_deref());
     let guard = RestoreGuard::install(kubectl, current.request.kubectl.clone(), CordonPolicy::Keep);
     if let Some(plan) = &plan {
@@ -207,6 +212,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
     };
     if report.outcome == RealDrainOutcome::Drained && !args.restore {
         report.restore_commands = guard.keep_changes();
+        report.helm_conflict = plan.and_then(|plan| plan.helm_conflict);
     }
     // The node stays cordoned, but no further eviction is sent.
     guard.restore()?;
@@ -214,7 +220,8 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
     let final_poll = monitor.poll().await.ok();
     let is_reachable = final_poll.is_some();
     if let Some(poll) = final_poll.or(monitor.last.take()) {
-        record_poll(&mut report, document, &poll);
+        record_poll(&mut report, &current, &poll);
+        report.not_back = workloads_not_back(&losses, &poll);
     }
     report.leaders = std::mem::take(&mut monitor.leaders);
     let drain_failed = match result {
@@ -302,9 +309,9 @@ impl CurrentPreflight {
 fn confirm_drain(
     current: &CurrentPreflight,
     plan: Option<&ExecutablePlan>,
-    yes: bool,
+    args: &DrainArgs,
 ) -> Result<bool, Failure> {
-    let snapshot = &current.snapshot;
+    let (snapshot, yes) = (&current.snapshot, args.yes);
     let cluster =
         snapshot.context.as_deref().or(snapshot.server.as_deref()).unwrap_or("this cluster");
     let nodes = current.request.nodes.join(", ");
@@ -315,8 +322,11 @@ fn confirm_drain(
     crate::tell!("\nThe plan, before the drain:");
     plan.preparation_commands().for_each(|line| crate::tell!("  {}", escape_command(&line, false)));
     let down = plan.downtime.iter().map(|down| format!("{down}."));
-    let lost: Vec<String> =
-        describe_permanent_losses(&current.document).into_iter().chain(down).collect();
+    let is_avoided = |effect: &String| args.restore && plan.helm_conflict.as_ref() == Some(effect);
+    let effects = plan.side_effects.iter().filter(|effect| !is_avoided(effect));
+    let effects = effects.map(|effect| with_period(&capitalize_clause(effect)));
+    let permanent = describe_permanent_losses(&current.document).into_iter();
+    let lost: Vec<String> = permanent.chain(down).chain(effects).collect();
     let lost = (!lost.is_empty()).then(|| lost.join(" "));
     confirm(lost.as_deref(), &format!("Do this and drain {nodes} of {cluster}?"), yes)
 }
@@ -350,16 +360,43 @@ fn initial_report(current: &CurrentPreflight) -> DrainReport {
         commands: Vec::new(),
         undo_command: request.kubectl.command_line(words),
         restore_commands: Vec::new(),
+        helm_conflict: None,
+        not_back: Vec::new(),
     }
 }
 
-fn record_poll(report: &mut DrainReport, document: &DrainPreflight, poll: &PollResult) {
+fn record_poll(report: &mut DrainReport, current: &CurrentPreflight, poll: &PollResult) {
     // Count only the pods from the preflight: kubectl does not remove pods that arrived later.
-    let names = document.removed_pods().map(|row| format!("{}/{}", row.namespace, row.pod));
-    (report.left, report.evicted) = names.partition(|name| poll.remaining_pods.contains(name));
+    for row in current.document.removed_pods() {
+        let name = format!("{}/{}", row.namespace, row.pod);
+        // The old pods of a restart were already terminating.
+        let was_terminating =
+            row.find_pod(&current.snapshot).is_some_and(|pod| pod.metadata.is_terminating());
+        if poll.remaining_pods.contains(&name) {
+            report.left.push(name);
+        } else if !was_terminating {
+            report.evicted.push(name);
+        }
+    }
     for cordon in &mut report.cordoned {
         cordon.after = !poll.uncordoned.contains(&cordon.node);
     }
+}
+
+/// Returns the workloads that have fewer Ready pods than before the drain, those without any first.
+fn workloads_not_back(losses: &[WorkloadLoss], poll: &PollResult) -> Vec<RecoveringWorkload> {
+    let recovering = losses.iter().filter_map(|loss| {
+        let key = WorkloadKey::new(&loss.kind, &loss.namespace, &loss.name);
+        let ready = poll.ready_pods.get(&key).copied().unwrap_or(0);
+        (ready < loss.before).then(|| RecoveringWorkload {
+            object: workload_ref(&key),
+            ready,
+            before: loss.before,
+        })
+    });
+    let mut recovering: Vec<RecoveringWorkload> = recovering.collect();
+    recovering.sort_by_key(|workload| workload.ready > 0);
+    recovering
 }
 
 /// Cordons all nodes, then drains them one at a time. A single `kubectl drain` would continue with

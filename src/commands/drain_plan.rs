@@ -21,7 +21,6 @@ use crate::gpustack::install::Installations;
 use crate::maintenance::drain_plan;
 use crate::maintenance::drainer_run::{self, RunOptions};
 use crate::remediation;
-use crate::remediation::step::StepPlanner;
 use crate::render::page::{Page, Report};
 
 use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
@@ -239,11 +238,10 @@ impl ReadOnlyCommand for DrainPlanArgs {
             let verdict = document.verdict;
             return Ok((DrainPlanOutput::Run(Box::new(document)), verdict));
         }
-        let shows_plans = self.output.output.shows_plans();
+
         let max_unavailable = self.max_unavailable.unwrap_or(1);
-        let mut document =
-            drain_plan::assess(snapshot, &request, max_unavailable, StepPlanner::new(shows_plans));
-        if shows_plans {
+        let mut document = drain_plan::assess(snapshot, &request, max_unavailable);
+        if self.output.output.shows_plans() {
             remediation::attach_to_drain_plan(&mut document, snapshot, installations, &request);
         }
         document.other_drainers =

@@ -18,6 +18,7 @@ use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::accepted::AcceptRule;
 use crate::document::audit::EventKind;
+use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::each::PerNodePreflights;
@@ -78,6 +79,11 @@ pub struct DrainPreflightArgs {
     /// Show what goes down in each namespace
     #[arg(long, conflicts_with = "each")]
     pub by_namespace: bool,
+
+    /// Omit the notes that the script of drain-plan causes itself
+    // It cordons the nodes first, and accepts the findings of all its steps.
+    #[arg(long, hide = true)]
+    pub in_plan: bool,
 
     /// kubectl drain's flags.
     #[command(flatten)]
@@ -253,6 +259,10 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         }
     }
 
+    fn expects_unmatched_accepts(&self) -> bool {
+        self.in_plan
+    }
+
     fn max_downtime(&self) -> Option<Duration> {
         self.downtime.max_downtime
     }
@@ -373,6 +383,10 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             }
             document.other_drainers =
                 drainer_flag::predict_other_drainers(snapshot, installations, &request, self.by);
+            if self.in_plan {
+                document.cordoned.clear();
+                document.findings.retain(|finding| finding.code != Code::NodeAlreadyCordoned);
+            }
             let (verdict, document) = (document.verdict, Box::new(document));
             match self.by_namespace {
                 true => (PreflightOutput::Namespaces(document), verdict),

@@ -137,6 +137,19 @@ impl PlanAction {
         self.argv().filter(|_| !matches!(self, Self::Inspect(_) | Self::Kubectl(_) | Self::Run(_)))
     }
 
+    /// Returns the namespace and `KIND/NAME` of each object in which kubectl then owns a field.
+    pub(crate) fn edited_objects(&self) -> Vec<(String, String)> {
+        match self {
+            Self::Scale { targets: WorkloadTargets { namespace, references }, .. } => {
+                references.iter().map(|reference| (namespace.clone(), reference.clone())).collect()
+            }
+            Self::Patch { object, .. } => {
+                vec![(object.namespace.clone(), format!("{}/{}", object.resource, object.name))]
+            }
+            _ => Vec::new(),
+        }
+    }
+
     /// Returns whether the action only shows objects.
     pub(crate) fn is_read_only(&self) -> bool {
         match self {
@@ -270,6 +283,11 @@ impl PlanCommand {
         actions: impl IntoIterator<Item = PlanAction>,
     ) -> Vec<Self> {
         actions.into_iter().map(|action| Self::new(kubectl, action)).collect()
+    }
+
+    /// Returns `kubectl` followed by the shell-quoted connection flags.
+    pub(crate) fn program(&self) -> String {
+        self.kubectl.prefix().join(" ")
     }
 
     pub fn is_manual(&self) -> bool {

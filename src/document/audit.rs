@@ -7,6 +7,7 @@ use crate::document::codes::Code;
 use crate::document::coverage::Coverage;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
+use crate::document::helm_values::HelmSetting;
 use crate::document::risk::{Cause, Risk};
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -96,7 +97,8 @@ pub struct PermanentFix {
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub commands: Vec<PlanCommand>,
     /// The fix as GPUStack's Helm values, each written as `KEY: VALUE`.
-    pub values: Vec<String>,
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub values: Vec<HelmSetting>,
     /// Warnings about the commands, one sentence each.
     pub warnings: Vec<String>,
     /// The problems that it prevents after the commands of the earlier fixes, worst first.

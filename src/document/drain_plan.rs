@@ -61,8 +61,11 @@ pub struct PlanStep {
     pub number: usize,
     /// Names of the nodes.
     pub nodes: Vec<String>,
-    /// Verdict for this drain, starting from the state that the previous step leaves.
+    /// Verdict for this drain with its plan, starting from the state that the previous step leaves.
     pub verdict: Verdict,
+    /// Whether the drain is unsafe only until the restarts and extra replicas of its plan are done.
+    #[serde(skip)]
+    pub is_unsafe_unprepared: bool,
     /// Whether the verdict excludes findings that the user accepted.
     pub accepted: bool,
     /// Whether the drain may hang, fail or be refused.
@@ -80,8 +83,10 @@ pub struct PlanStep {
     pub pending_pods: CountRange,
     /// Names of the Leases whose leader changes.
     pub leaders: Vec<String>,
-    /// Workloads that have no Ready pod at some point of the step.
-    #[serde(skip)]
+    /// Workloads that have no Ready pod at some point of the step, one sentence each; absent if
+    /// there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub down: Vec<Downtime>,
     /// Workloads that must recover before the next step.
     pub wait_for: Vec<AwaitedWorkload>,
@@ -94,12 +99,12 @@ pub struct PlanStep {
     pub model_loads: usize,
     /// Whether the API is unavailable while these nodes restart.
     pub api_away: bool,
-    /// Commands that drain the nodes, and that uncordon them after the maintenance.
+    /// Two shell lines: one prepares and drains the nodes, and one ends their maintenance.
     pub commands: Vec<String>,
     /// Commands that wait until the evicted workloads are Ready again.
     pub waits: Vec<String>,
     /// A simulated plan that avoids some outages of this step by restarts or extra replicas;
-    /// absent if none helps or none was searched for. `verdict` and `commands` do not include it.
+    /// absent if none helps. `verdict` and `commands` include it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<Plan>,
     /// The findings above `info` that are expected when this step runs, with its plan if it has

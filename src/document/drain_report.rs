@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::document::finding::Verdict;
+use crate::document::finding::{ObjectRef, Verdict};
 use crate::document::header::Header;
 
 /// The result of a real drain.
@@ -37,6 +37,24 @@ pub(crate) struct DrainReport {
     pub undo_command: String,
     /// Commands that revert the changes made to prepare the drain.
     pub restore_commands: Vec<String>,
+    /// What those commands leave behind for Helm 4.
+    #[serde(skip)]
+    pub helm_conflict: Option<String>,
+    /// Workloads that still have fewer Ready pods than before the drain; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub not_back: Vec<RecoveringWorkload>,
+}
+
+/// A workload that has not recovered from the drain yet.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RecoveringWorkload {
+    /// The workload.
+    pub object: ObjectRef,
+    /// Number of its Ready pods when the command ended.
+    pub ready: i64,
+    /// Number of its Ready pods before the drain.
+    pub before: i64,
 }
 
 /// The outcome of a real drain.

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::document::codes::Code;
 use crate::document::fix::Fix;
 use crate::document::harm::{Harm, HarmClass, NotTolerated};
+use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::risk::Cause;
 use crate::document::script::Script;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -139,7 +140,12 @@ pub struct Remedy {
     #[cfg_attr(test, schemars(with = "Option<String>"))]
     pub undo: Option<Script>,
     /// The chart's values key with its value, such as `kueue.controllerManager.replicas: 3`.
-    pub values_key: Option<String>,
+    #[cfg_attr(test, schemars(with = "Option<String>"))]
+    pub values_key: Option<HelmSetting>,
+    /// The values to set along with `valuesKey`, in the same form; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub more_values: Vec<HelmSetting>,
     /// When to apply the remedy.
     #[serde(skip)]
     pub timing: RemedyTiming,
@@ -210,8 +216,13 @@ impl Remedy {
     }
 
     /// Sets the Helm values key that applies the remedy, if there is one.
-    pub(crate) fn with_values_key(self, values_key: impl Into<Option<String>>) -> Self {
+    pub(crate) fn with_values_key(self, values_key: impl Into<Option<HelmSetting>>) -> Self {
         Self { values_key: values_key.into(), ..self }
+    }
+
+    /// Returns the Helm values that apply the remedy.
+    pub(crate) fn releases(&self) -> Vec<ReleaseValues> {
+        ReleaseValues::merge(self.values_key.iter().chain(&self.more_values))
     }
 
     /// Returns the text, with a colon if a command follows it.

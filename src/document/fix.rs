@@ -6,6 +6,7 @@ use crate::kubernetes::workloads::WorkloadKey;
 
 use super::action::{PlanAction, PlanCommand};
 use super::finding::Remedy;
+use super::helm_values::HelmSetting;
 use super::kubectl::CommandBuilder;
 use super::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, capitalize_clause};
 use super::script::Script;
@@ -34,6 +35,8 @@ pub enum Cost {
     Git { program: &'static str, application: String },
     /// The next upgrade of the Helm release with this name applies the object again.
     Helm(String),
+    /// Helm applies this object on the server, and another manager owns the field already.
+    TakenFromHelm(String),
 }
 
 impl Cost {
@@ -45,6 +48,7 @@ impl Cost {
                 Self::Trade(_) | Self::Result(_) | Self::Manifest => (cost.clone(), ""),
                 Self::Restarts(name) => (Self::Restarts(String::new()), name.as_str()),
                 Self::Helm(name) => (Self::Helm(String::new()), name.as_str()),
+                Self::TakenFromHelm(name) => (Self::TakenFromHelm(String::new()), name.as_str()),
                 Self::Git { program, application } => {
                     (Self::Git { program, application: String::new() }, application.as_str())
                 }
@@ -66,6 +70,9 @@ impl Cost {
                 Self::Git { program, .. } => {
                     format!("Set that in git, too, or {program} undoes it ({names})")
                 }
+                Self::TakenFromHelm(_) => format!(
+                    "This upgrade needs --force-conflicts, because an edit took that field of {names} from Helm"
+                ),
                 Self::Helm(_) if all.len() == 1 => {
                     format!("Set that in Helm release {names}, too, or its next upgrade undoes it")
                 }
@@ -95,10 +102,12 @@ pub struct Fix {
     pub undo: Vec<PlanAction>,
     /// The actions that simulate the fix, if its own are missing or `--with` does not accept them.
     pub stand_in: Option<Vec<PlanAction>>,
-    /// The change as GPUStack's Helm values, each written as `KEY: VALUE`.
-    pub values: Vec<String>,
-    /// The change as a Helm value of the GPUStack server, if it has a separate release.
-    pub server_value: Option<String>,
+    /// The change as values of the release that has GPUStack's operator.
+    pub values: Vec<HelmSetting>,
+    /// The change as values of any other release, such as that of a separate GPUStack server.
+    pub other_values: Vec<HelmSetting>,
+    /// Whether the actions only imitate the chart, so that `--with` can try the values.
+    pub needs_chart: bool,
     pub costs: Vec<Cost>,
 }
 
@@ -107,11 +116,16 @@ impl Fix {
         self.stand_in.as_deref().unwrap_or(&self.actions)
     }
 
+    pub(crate) fn settings(&self) -> impl Iterator<Item = &HelmSetting> {
+        self.values.iter().chain(&self.other_values)
+    }
+
     /// Returns the actions for people. A PDB that the chart renders, too, would select the same
     /// pods, and every eviction would then fail.
     pub(crate) fn shown_actions(&self) -> impl Iterator<Item = &PlanAction> {
-        let is_rendered = |it: &PlanAction| matches!(it, PlanAction::CreateBudget { .. });
-        self.actions.iter().filter(move |it| self.values.is_empty() || !is_rendered(it))
+        let is_rendered = |action: &PlanAction| matches!(action, PlanAction::CreateBudget { .. });
+        let actions = if self.needs_chart { &[] } else { self.actions.as_slice() };
+        actions.iter().filter(move |action| self.values.is_empty() || !is_rendered(action))
     }
 
     /// Keeps the actions only for the simulation.
@@ -129,6 +143,7 @@ impl Fix {
         }
         self.undo.extend(first.undo);
         self.values.extend(first.values);
+        self.other_values.extend(first.other_values);
         self.costs.extend(first.costs);
         self
     }
@@ -143,20 +158,18 @@ impl Fix {
 
     /// Converts a fix for one maintenance, which no Helm upgrade is expected to interrupt.
     pub(crate) fn into_temporary_remedy(mut self, kubectl: &CommandBuilder) -> Remedy {
-        self.costs.retain(|it| !matches!(it, Cost::Helm(_)));
+        self.costs.retain(|it| !matches!(it, Cost::Helm(_) | Cost::TakenFromHelm(_)));
         Remedy { fix: None, ..self.into_remedy(kubectl) }
     }
 
     pub(crate) fn into_remedy(self, kubectl: &CommandBuilder) -> Remedy {
         let command = script_of(kubectl, self.shown_actions().cloned());
-        // A remedy has one values key.
-        let more_values = self.values.iter().skip(1).map(|it| format!("In Helm, also set {it}"));
-        let sentences = std::iter::once(self.describe()).chain(Cost::describe_all(&self.costs));
-        let text = Vec::from_iter(sentences.chain(more_values)).join(". ");
-        let remedy = Remedy::new(text)
-            .with_command(command)
-            .with_values_key(self.values.first().or(self.server_value.as_ref()).cloned());
-        Remedy { fix: Some(Box::new(self)), ..remedy }
+        let mut sentences = vec![self.describe()];
+        sentences.extend(Cost::describe_all(&self.costs));
+        let values_key = self.settings().next().cloned();
+        let more_values = self.settings().skip(1).cloned().collect();
+        let remedy = Remedy::new(sentences.join(". ")).with_command(command);
+        Remedy { values_key, more_values, fix: Some(Box::new(self)), ..remedy }
     }
 }
 
@@ -192,7 +205,7 @@ mod tests {
         let object = ActionObject { resource: "pdb", namespace, name };
         let actions = vec![PlanAction::CreateBudget { object, selector: "app=web".to_owned() }];
         let plain = Fix { actions, ..Fix::default() };
-        let of_chart = Fix { values: vec!["pdb: true".to_owned()], ..plain.clone() };
+        let of_chart = Fix { values: vec![HelmSetting::new("pdb", true)], ..plain.clone() };
         let command = |fix: Fix| fix.into_remedy(&CommandBuilder::default()).command;
         assert!(command(plain).is_some() && command(of_chart).is_none());
     }

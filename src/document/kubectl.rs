@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{PlanAction, WorkloadTargets};
+use crate::document::action::PlanAction;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::text::shell::shell_quote;
 
@@ -23,17 +23,19 @@ impl CommandBuilder {
         Self { flags, ..Self::default() }
     }
 
-    /// Records the workloads that Helm applies on the server.
+    /// Records the workloads and PDBs that Helm applies on the server.
     pub(crate) fn with_helm_workloads(mut self, snapshot: &Snapshot) -> Self {
-        for kind in [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet] {
+        for (kind, resource) in [
+            (Kind::Deployment, "deployment"),
+            (Kind::StatefulSet, "statefulset"),
+            (Kind::DaemonSet, "daemonset"),
+            (Kind::PodDisruptionBudget, "pdb"),
+        ] {
             let metas = snapshot.objects.metas(kind);
+            let applied = metas.filter(|meta| meta.managed_fields.is_applied_by_helm());
             self.applied_by_helm.extend(
-                metas.filter(|it| it.managed_fields.is_applied_by_helm()).map(|it| {
-                    (
-                        it.namespace.to_string(),
-                        format!("{}/{}", kind.info().kind.to_lowercase(), it.name),
-                    )
-                }),
+                applied
+                    .map(|meta| (meta.namespace.to_string(), format!("{resource}/{}", meta.name))),
             );
         }
         self
@@ -44,15 +46,7 @@ impl CommandBuilder {
         &self,
         actions: impl IntoIterator<Item = &'a PlanAction>,
     ) -> Option<String> {
-        let edited = actions.into_iter().flat_map(|action| match action {
-            PlanAction::Scale { targets: WorkloadTargets { namespace, references }, .. } => {
-                references.iter().map(|it| (namespace.clone(), it.clone())).collect()
-            }
-            PlanAction::Patch { object, .. } => {
-                vec![(object.namespace.clone(), format!("{}/{}", object.resource, object.name))]
-            }
-            _ => Vec::new(),
-        });
+        let edited = actions.into_iter().flat_map(PlanAction::edited_objects);
         let edited = BTreeSet::from_iter(edited.filter(|it| self.applied_by_helm.contains(it)));
         let names = Vec::from_iter(edited.into_iter().map(|(_, it)| it));
         (!names.is_empty()).then(|| {

@@ -27,6 +27,7 @@ pub mod fix;
 pub(crate) mod gap;
 pub mod harm;
 pub mod header;
+pub mod helm_values;
 pub mod kubectl;
 pub(crate) mod leases;
 pub(crate) mod models;

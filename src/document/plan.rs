@@ -7,6 +7,7 @@ use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, FindingKey, Severity, Verdict};
+use crate::document::helm_values::HelmSetting;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
 use crate::document::preflight::DrainPreflight;
@@ -120,6 +121,15 @@ impl Serialize for FewerReplicas {
     }
 }
 
+/// A change of Helm values that makes a part of a plan permanent.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(untagged)]
+pub enum LastingChange {
+    Setting(HelmSetting),
+    /// The change in words, for a chart whose keys are not known.
+    InWords(String),
+}
+
 impl Plan {
     /// Returns the number of commands up to and including the drain.
     pub(crate) fn command_count_through_drain(&self) -> usize {
@@ -145,6 +155,7 @@ impl Plan {
             fewer_replicas: Vec::new(),
             steps: Vec::new(),
             side_effects: Vec::new(),
+            helm_conflict: None,
             failed_requests: None,
             is_unchanged_drain: false,
             restarted: Vec::new(),
@@ -182,6 +193,9 @@ pub struct Plan {
     /// The plan's other costs, such as interrupted Jobs and deleted data, one clause each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub side_effects: Vec<String>,
+    /// The side effect on Helm 4, which `drain --restore` and the scripts avoid.
+    #[serde(skip)]
+    pub helm_conflict: Option<String>,
     /// The few requests that may fail although nothing goes down, as a clause.
     #[serde(skip)]
     pub failed_requests: Option<String>,
@@ -223,7 +237,8 @@ pub struct Plan {
     pub after: Vec<PlanCommand>,
     /// Helm values that make the changes permanent.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub lasting: Vec<String>,
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub lasting: Vec<LastingChange>,
     /// Outcome of the drain with this plan.
     pub outcome: DrainOutcome,
     /// Verdict for the drain with this plan.

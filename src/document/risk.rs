@@ -7,6 +7,7 @@ use super::audit::{EventKind, Problem};
 use super::codes::Code;
 use super::finding::{Certainty, Finding, FindingKey, ObjectRef, Remedy, Severity};
 use super::fix::{Applicability, Cost, Fix, script_of};
+use super::helm_values::{HelmSetting, ReleaseValues};
 use super::kubectl::CommandBuilder;
 use super::phrasing::{abbreviated_sentence_list, with_period};
 use super::script::Script;
@@ -252,7 +253,11 @@ pub struct Cure {
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub commands: Vec<PlanCommand>,
     /// GPUStack's Helm values for a lasting fix, each written as `KEY: VALUE`.
-    pub values: Vec<String>,
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub values: Vec<HelmSetting>,
+    /// The Helm values for a lasting fix, by release; absent if none are known.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub releases: Vec<ReleaseValues>,
     /// Its side effects and conditions, one sentence each.
     pub costs: Vec<String>,
     /// For a step in words: the steps of the risk's other workloads, where they differ.
@@ -285,7 +290,8 @@ impl Cure {
         let remedy = &finding.remedy;
         Self {
             advised_by: Some(finding.key()),
-            values: Vec::from_iter(remedy.values_key.clone()),
+            values: remedy.values_key.iter().chain(&remedy.more_values).cloned().collect(),
+            releases: remedy.releases(),
             shown: remedy.command.clone(),
             ..Self::in_words(&remedy.text)
         }
@@ -294,9 +300,9 @@ impl Cure {
     /// Returns the cure for a remedy that describes a lasting fix, with its costs apart.
     pub(crate) fn from_lasting_remedy(remedy: &Remedy) -> Option<Self> {
         let fix = remedy.fix.as_deref()?;
-        let more_values = fix.values.iter().skip(1);
+
         Some(Self {
-            values: remedy.values_key.iter().chain(more_values).cloned().collect(),
+            releases: remedy.releases(),
             costs: Cost::describe_all(&fix.costs),
             shown: remedy.command.clone(),
             ..Self::in_words(fix.describe())
@@ -309,19 +315,16 @@ impl Cure {
         let accepted = fixes.iter().filter(|it| it.stand_in.is_none());
         let actions = PlanAction::merge_all(accepted.flat_map(|it| it.actions.clone()));
         let shown = PlanAction::merge_all(fixes.iter().flat_map(|it| it.shown_actions().cloned()));
-        let without_values = fixes.iter().filter(|it| it.values.is_empty());
+        let without_values = fixes.iter().filter(|fix| fix.settings().next().is_none());
         // A harmless result for each of many workloads would bury the costs.
         let is_shown = |cost: &&Cost| fixes.len() == 1 || !matches!(cost, Cost::Result(_));
         let mut costs = Cost::describe_all(fixes.iter().flat_map(|it| &it.costs).filter(is_shown));
-        let of_server = Vec::from_iter(fixes.iter().filter_map(|it| it.server_value.as_deref()));
-        costs.extend((!of_server.is_empty()).then(|| {
-            format!("In the values of GPUStack's server chart, set {}", of_server.join(" and "))
-        }));
         costs.extend(kubectl.helm_conflict_warning(without_values.flat_map(|it| &it.actions)));
         Self {
             kind: if is_conditional { CureKind::IfSupported } else { CureKind::Proven },
             commands: PlanCommand::from_actions(kubectl, actions),
             values: fixes.iter().flat_map(|it| it.values.clone()).collect(),
+            releases: ReleaseValues::merge(fixes.iter().flat_map(|fix| fix.settings())),
             costs,
             label: fixes.first().map_or("", |it| it.label),
             shown: script_of(kubectl, shown),
@@ -333,7 +336,7 @@ impl Cure {
     pub(crate) fn sentence(&self) -> String {
         let commands = self.shown.iter().filter(|it| !it.is_read_only()).flat_map(Script::commands);
         let below = match commands.count() {
-            _ if !self.values.is_empty() => " (Helm values below)",
+            _ if !self.releases.is_empty() => " (Helm values below)",
             0 => "",
             1 => " (command below)",
             _ => " (commands below)",

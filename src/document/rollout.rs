@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
+use crate::document::helm_values::ReleaseRef;
 use crate::document::risk::Risks;
 use crate::document::seconds::DurationRange;
 use std::collections::BTreeSet;
@@ -62,16 +63,6 @@ pub struct ChangeSummary {
     pub validated: usize,
     /// Why it gave no answer for others.
     pub not_validated: BTreeSet<String>,
-}
-
-/// A Helm release.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct ReleaseRef {
-    /// Name of the release.
-    pub name: String,
-    /// Namespace of the release.
-    pub namespace: String,
 }
 
 /// How a rollout ends, from best to worst.

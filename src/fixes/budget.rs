@@ -3,14 +3,15 @@
 use serde_json::{Value, json};
 
 use crate::catalog::operators;
-use crate::cluster::objects::{IntOrPercent, PodDisruptionBudget, StringMap};
+use crate::cluster::objects::{IntOrPercent, OwnedField, PodDisruptionBudget, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction};
+use crate::document::helm_values::HelmSetting;
 use crate::gpustack::values;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, pod_template};
 
-use super::owner::Owner;
+use super::owner::{Owner, conflict};
 use super::{Blocker, Fix, FixContext, patch};
 
 /// A label that no pod has. A PDB that requires it selects nothing.
@@ -103,6 +104,7 @@ pub(crate) fn allow_one_eviction(
         fix.costs.retain(|it| !matches!(it, super::Cost::Helm(_)));
         fix.values.push(value);
     }
+    fix.costs.extend(conflict(&budget.metadata, OwnedField::BudgetThreshold));
     Ok(Fix { workload: Some(key.clone()), ..fix })
 }
 
@@ -111,9 +113,9 @@ pub(super) fn helm_value(
     context: FixContext<'_>,
     key: &WorkloadKey,
     replicas: i64,
-) -> Option<String> {
-    let (location, id) = context.component(key)?;
-    values::budget_advice(location, id, u32::try_from(replicas - 1).ok()?)
+) -> Option<HelmSetting> {
+    let min_available = u32::try_from(replicas - 1).ok()?;
+    context.setting(key, |location, id| values::budget_advice(location, id, min_available))
 }
 
 /// Returns the first PDB that selects the pods of a workload.

@@ -85,11 +85,10 @@ fn on_separate_nodes(
             "without a spare node, each rollout stops all of its pods".to_owned(),
         ));
     }
-    let value = context.component(key).map(|(location, id)| {
+    let values = context.required_setting(key, |location, id| {
         values::replicas_with_spread_advice(location, id, count, &constraints, recreates)
-            .ok_or(Blocker::NoHelmValue)
-    });
-    Ok(Fix { values: Vec::from_iter(value.transpose()?), ..fix })
+    })?;
+    Ok(Fix { values, ..fix })
 }
 
 /// Returns the fixes for replicas that all run on one node.

@@ -27,6 +27,7 @@ use serde_json::Value;
 use crate::cluster::objects::{Deployment, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction, WorkloadTargets};
+use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::gpustack::setting::ValuesLocation;
@@ -52,6 +53,34 @@ impl<'a> FixContext<'a> {
         self.installs.iter().find_map(|install| {
             Some((install.values_location()?, install.component_of(&key.namespace, &key.name)?))
         })
+    }
+
+    /// Returns a setting for a GPUStack component, or `None` if its chart has no such key.
+    pub(crate) fn setting(
+        &self,
+        key: &WorkloadKey,
+        build: impl FnOnce(ValuesLocation, ComponentId) -> Option<HelmSetting>,
+    ) -> Option<HelmSetting> {
+        let (_, id) = self.component(key)?;
+        let mut installs = self.installs.iter();
+        let install =
+            installs.find(|install| install.component_of(&key.namespace, &key.name).is_some())?;
+        install.setting(|location| build(location, id))
+    }
+
+    /// Like [`Self::setting`], for a change that a component's chart must be able to make.
+    ///
+    /// # Errors
+    /// Fails if the workload is a component, and its chart has no such key.
+    fn required_setting(
+        &self,
+        key: &WorkloadKey,
+        build: impl FnOnce(ValuesLocation, ComponentId) -> Option<HelmSetting>,
+    ) -> Result<Vec<HelmSetting>, Blocker> {
+        match self.setting(key, build) {
+            None if self.component(key).is_some() => Err(Blocker::NoHelmValue),
+            setting => Ok(Vec::from_iter(setting)),
+        }
     }
 
     fn deployment(&self, key: &WorkloadKey) -> Option<&'a Deployment> {

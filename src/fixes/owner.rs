@@ -1,7 +1,7 @@
 //! Finds out who applies an object again, and so where a lasting change has to be made.
 
 use crate::catalog::operators;
-use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION};
+use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION, OwnedField};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::serving;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -77,6 +77,19 @@ impl Owner {
             Self::Platform(owner) => Err(Blocker::Platform { owner, field }),
         }
     }
+}
+
+/// Returns the cost of changing a field through Helm, if an edit has taken it from Helm 4.
+pub(super) fn conflict(meta: &Meta, field: OwnedField) -> Option<Cost> {
+    meta.managed_fields.is_taken_from_helm(field).then(|| Cost::TakenFromHelm(meta.name.clone()))
+}
+
+pub(super) fn conflict_of_workload(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    field: OwnedField,
+) -> Option<Cost> {
+    conflict(operators::workload_metadata(snapshot, key)?, field)
 }
 
 /// Checks that a change of a workload lasts through a drain, so that a plan can rely on it.

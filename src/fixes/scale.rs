@@ -3,16 +3,17 @@
 use serde_json::json;
 
 use crate::catalog::scalable;
-use crate::cluster::objects::{HorizontalPodAutoscaler, WorkloadKind};
+use crate::cluster::objects::{HorizontalPodAutoscaler, OwnedField, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
+use crate::document::helm_values::{HelmSetting, ReleaseRef};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler};
 
 use super::extra_pod::{ExtraPodMethod, can_add_pod};
-use super::owner::Owner;
+use super::owner::{Owner, conflict_of_workload};
 use super::{Applicability, Blocker, Fix, FixContext, patch};
 
 /// Returns the change to `replicas`.
@@ -43,8 +44,14 @@ pub(crate) fn scale_if_supported(
     let is_gpustack = context.deployment(key).and_then(ComponentId::from_deployment).is_some()
         || serving::identify_component(snapshot, key).is_some();
     match blocker {
-        // The chart enables leader election with the second replica, and `kubectl scale` does not.
-        Blocker::NoEvidence if !fix.values.is_empty() => {}
+        // NFD's chart enables leader election with the second replica, and `kubectl scale` does not.
+        Blocker::NoEvidence if !fix.values.is_empty() => {
+            let is_nfd = matches!(context.component(key), Some((_, ComponentId::NfdMaster)));
+            if is_nfd {
+                fix.actions.insert(0, enable_nfd_election(key));
+                return Ok(Fix { needs_chart: true, ..fix });
+            }
+        }
         Blocker::NoEvidence
         | Blocker::NeverOverlaps
         | Blocker::StatefulSet
@@ -56,6 +63,15 @@ pub(crate) fn scale_if_supported(
         _ => return Err(blocker),
     }
     Ok(fix.without_commands())
+}
+
+/// Adds the flag that NFD's chart renders above one replica (`templates/master.yaml`).
+fn enable_nfd_election(key: &WorkloadKey) -> PlanAction {
+    let path = "/spec/template/spec/containers/0/args/-";
+    let patch =
+        json!([{"op": "add", "path": path, "value": "-enable-leader-election"}]).to_string();
+    let args = ["patch", &key.kubectl_ref(), "-n", &key.namespace, "--type=json", "-p", &patch];
+    PlanAction::Kubectl(args.map(str::to_owned).to_vec())
 }
 
 fn through_owner(
@@ -76,17 +92,18 @@ fn through_owner(
             text: format!("run {replicas} replicas of {}", target.name),
             actions: set(replicas),
             undo: set(desired_replicas(snapshot, key).unwrap_or(1)),
+            costs: Vec::from_iter(conflict_of_workload(snapshot, key, OwnedField::Replicas)),
             ..Fix::default()
         },
     };
-    let (value, server_value) = helm_values(context, key, replicas);
+    let (value, other_value) = helm_values(context, key, replicas);
     Ok(Fix {
-        server_value,
+        other_values: Vec::from_iter(other_value),
         plural: "run another replica of",
         label: "another replica",
         workload: Some(key.clone()),
         values: Vec::from_iter(value),
-        costs: Vec::from_iter(cost),
+        costs: cost.into_iter().chain(change.costs).collect(),
         ..change
     })
 }
@@ -96,14 +113,22 @@ fn helm_values(
     context: FixContext<'_>,
     key: &WorkloadKey,
     replicas: i64,
-) -> (Option<String>, Option<String>) {
-    if let Some((location, id)) = context.component(key) {
-        let count = u32::try_from(replicas).ok();
-        return (count.and_then(|it| values::replicas_advice(location, id, it)), None);
+) -> (Option<HelmSetting>, Option<HelmSetting>) {
+    let Ok(count) = u32::try_from(replicas) else { return (None, None) };
+    if context.component(key).is_some() {
+        return (
+            context.setting(key, |location, id| values::replicas_advice(location, id, count)),
+            None,
+        );
     }
+
     let path =
         serving::identify_component(context.snapshot, key).and_then(ServingComponent::replicas_key);
-    let value = path.map(|path| format!("{path}: {replicas}"));
+    let value = path.and_then(|path| {
+        let (name, namespace) = serving::find_release(context.snapshot)?;
+        let release = ReleaseRef { name: name.to_owned(), namespace: namespace.to_owned() };
+        Some(HelmSetting::new(path, count).in_release(release))
+    });
     if context.installs.iter().any(|it| it.is_subchart) { (value, None) } else { (None, value) }
 }
 

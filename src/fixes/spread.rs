@@ -2,14 +2,14 @@
 
 use serde_json::json;
 
-use crate::cluster::objects::{Pod, TopologySpreadConstraint, from_json};
+use crate::cluster::objects::{OwnedField, Pod, TopologySpreadConstraint, from_json};
 use crate::document::action::PlanAction;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::{self, HOSTNAME_LABEL};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{TEMPLATE_HASH, Workload};
 
-use super::owner::Owner;
+use super::owner::{Owner, conflict_of_workload};
 use super::{Blocker, Cost, Fix, FixContext, patch};
 
 const REQUIRED: &str = "DoNotSchedule";
@@ -120,9 +120,10 @@ fn set(
     constraints: &[TopologySpreadConstraint],
 ) -> Result<Fix, Blocker> {
     let cost = Owner::of_workload(context, key).cost_of_editing("topologySpreadConstraints")?;
-    let value = context.component(key).map(|(location, id)| {
-        values::spread_constraints(location, id, constraints).ok_or(Blocker::NoHelmValue)
-    });
+    let conflict = conflict_of_workload(context.snapshot, key, OwnedField::Spread);
+    let values = context.required_setting(key, |location, id| {
+        values::spread_constraints(location, id, constraints)
+    })?;
     let template = json!({"spec": {"topologySpreadConstraints": constraints}});
     Ok(Fix {
         label: "a better spread",
@@ -133,8 +134,8 @@ fn set(
             &key.name,
             json!({"spec": {"template": template}}),
         )],
-        values: Vec::from_iter(value.transpose()?),
-        costs: [Cost::Restarts(key.name.clone())].into_iter().chain(cost).collect(),
+        values,
+        costs: [Cost::Restarts(key.name.clone())].into_iter().chain(cost).chain(conflict).collect(),
         ..Fix::default()
     })
 }

@@ -5,12 +5,13 @@
 
 use serde_json::{Value, json};
 
+use crate::cluster::objects::OwnedField;
 use crate::document::action::PlanAction;
 use crate::gpustack::values;
 use crate::simulation::apply::edit::merge_patched;
 use crate::simulation::rollout::{Rollout, Workload};
 
-use super::owner::Owner;
+use super::owner::{Owner, conflict_of_workload};
 use super::{Applicability, Blocker, Fix, FixContext, extra_pod, spread};
 
 /// A kind of patch, from mild to harsh.
@@ -115,7 +116,9 @@ pub(crate) fn change(
         Patch::Recreate => (Applicability::Safe, Some("Recreate")),
         _ => (Applicability::Safe, None),
     };
-    let value = context.component(&key).zip(chart_type);
+    let value =
+        context.setting(&key, |location, id| values::strategy_advice(location, id, chart_type?));
+    let conflict = conflict_of_workload(context.snapshot, &key, OwnedField::Strategy);
     let (text, plural) = patch.describe(&key.name);
     Ok(Fix {
         text,
@@ -123,10 +126,8 @@ pub(crate) fn change(
         label: "another strategy",
         applicability,
         actions: vec![patch.action(workload)],
-        values: Vec::from_iter(
-            value.and_then(|((location, id), it)| values::strategy_advice(location, id, it)),
-        ),
-        costs: Vec::from_iter(cost),
+        values: Vec::from_iter(value),
+        costs: cost.into_iter().chain(conflict).collect(),
         workload: Some(key),
         ..Fix::default()
     })

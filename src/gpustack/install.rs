@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Deployment, Meta};
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::document::helm_values::{HelmSetting, ReleaseRef};
 
 use super::components::{COMPONENT_LABEL, ComponentId, INSTANCE_LABEL, PART_OF_LABEL};
 use super::serving;
@@ -328,6 +329,23 @@ impl<'a> Install<'a> {
         let prefix = if self.is_subchart { SUBCHART_PREFIX } else { "" };
         let version = self.chart_version.as_deref().and_then(parse_chart_version);
         (self.mode == InstallMode::Chart).then_some(ValuesLocation { prefix, version })
+    }
+
+    /// Returns a setting of this installation's release, or `None` if values do not apply.
+    pub(crate) fn setting(
+        &self,
+        build: impl FnOnce(ValuesLocation) -> Option<HelmSetting>,
+    ) -> Option<HelmSetting> {
+        Some(build(self.values_location()?)?.in_release(self.release_ref()))
+    }
+
+    /// Returns the release. Its namespace is that of a component other than the worker, because
+    /// `namespaceOverride` moves only the worker.
+    pub(crate) fn release_ref(&self) -> ReleaseRef {
+        let other = self.components.iter().find(|(id, _)| *id != ComponentId::Worker);
+        let namespace =
+            other.map_or(self.namespace, |(_, other)| other.metadata.namespace.as_str());
+        ReleaseRef { name: self.release.to_owned(), namespace: namespace.to_owned() }
     }
 
     /// Returns whether a GPUStack server in another cluster installed the chart here

@@ -14,6 +14,7 @@ pub(crate) mod extensions;
 pub mod install;
 pub(crate) mod migration;
 pub(crate) mod models;
+pub(crate) mod node_agents;
 pub(crate) mod serving;
 pub mod setting;
 pub(crate) mod tenants;

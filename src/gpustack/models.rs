@@ -14,6 +14,8 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 pub(crate) const WORKLOAD_LABEL: &str = "runtime.gpustack.ai/workload";
 /// Pod selector that excludes the pods GPUStack creates from a drain.
 pub(crate) const NON_GPUSTACK_SELECTOR: &str = "!runtime.gpustack.ai/workload";
+/// The kind by which answers name a model that GPUStack runs in pods without a controller.
+pub(crate) const MODEL_KIND: &str = "Model";
 const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// A pod that serves a model.

@@ -26,6 +26,9 @@ pub(crate) enum ServingComponent {
 }
 
 impl ServingComponent {
+    /// The components that support several replicas.
+    pub(crate) const SCALABLE: [Self; 3] = [Self::Gateway, Self::Controller, Self::PluginServer];
+
     /// Describes what stops working while no replica is Ready, and for how long.
     pub(crate) const fn describe_outage(self) -> &'static str {
         match self {
@@ -87,6 +90,12 @@ pub(crate) fn identify_component(
         }
         _ => None,
     }
+}
+
+/// Returns the GPUStack services that the cluster runs as Deployments.
+pub(crate) fn installed_deployments(snapshot: &Snapshot) -> Vec<ServingComponent> {
+    let keys = snapshot.deployments.loaded().iter().map(WorkloadKey::from_deployment);
+    keys.filter_map(|key| identify_component(snapshot, &key)).collect()
 }
 
 fn is_from_chart(meta: &Meta) -> bool {

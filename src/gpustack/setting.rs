@@ -1,64 +1,6 @@
-//! Helm settings (a values key and its value), their YAML form, and the chart versions that support
-//! them.
+//! The place of the operator's keys in a release's values, and the chart versions that support them.
 
-use std::fmt;
-
-use serde::{Serialize, Serializer};
-
-use crate::text::scalar::{Scalar, resolve};
-
-/// A Helm value. Maps preserve insertion order.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HelmValue {
-    /// `true` or `false`.
-    Bool(bool),
-    /// A non-negative integer.
-    Count(u32),
-    /// A string.
-    Text(String),
-    /// A list.
-    List(Vec<Self>),
-    /// A map.
-    Map(Vec<(String, Self)>),
-}
-
-impl From<bool> for HelmValue {
-    fn from(flag: bool) -> Self {
-        Self::Bool(flag)
-    }
-}
-
-impl From<u32> for HelmValue {
-    fn from(count: u32) -> Self {
-        Self::Count(count)
-    }
-}
-
-impl From<&str> for HelmValue {
-    fn from(text: &str) -> Self {
-        Self::Text(text.to_owned())
-    }
-}
-
-impl<T: Into<Self>> From<Vec<T>> for HelmValue {
-    fn from(items: Vec<T>) -> Self {
-        Self::List(items.into_iter().map(Into::into).collect())
-    }
-}
-
-impl Serialize for HelmValue {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self {
-            Self::Bool(flag) => serializer.serialize_bool(*flag),
-            Self::Count(count) => serializer.serialize_u32(*count),
-            Self::Text(text) => serializer.serialize_str(text),
-            Self::List(items) => serializer.collect_seq(items),
-            Self::Map(entries) => {
-                serializer.collect_map(entries.iter().map(|(key, value)| (key, value)))
-            }
-        }
-    }
-}
+use crate::document::helm_values::HelmSetting;
 
 /// Prefix of the operator's values keys when its chart is a subchart of GPUStack's own chart.
 pub(crate) const SUBCHART_PREFIX: &str = "gpustack-operator.";
@@ -84,7 +26,7 @@ const KEY_MIN_VERSIONS: &[(&str, ChartVersion)] = &[
     ("modelManager", (9, 0)),
     ("topograph", (9, 0)),
     ("modelTransfer", (12, 0)),
-    ("worker.instanceIsolationPodCIDRs", (12, 0)),
+    ("worker.instanceIsolationPodCIDRs", (9, 2)),
 ];
 
 /// Parses an operator chart version. Returns `None` for a range, and for a chart installed from a
@@ -126,73 +68,10 @@ impl ValuesLocation {
         if global { path.to_owned() } else { format!("{}{path}", self.prefix) }
     }
 
-    /// Formats a setting on one line, or returns `None` if the installed chart does not support it.
-    pub(crate) fn format_setting(self, setting: &HelmSetting) -> Option<String> {
-        self.required_version(setting.path).is_none().then(|| self.full_key(&setting.to_string()))
-    }
-}
-
-/// A key of the chart's values, and its value.
-#[derive(Clone, Debug, PartialEq)]
-pub struct HelmSetting {
-    /// Dot-separated path of the key.
-    pub path: &'static str,
-    pub value: HelmValue,
-}
-
-impl HelmSetting {
-    /// Creates a setting from a dot-separated path and a value.
-    pub fn new(path: &'static str, value: impl Into<HelmValue>) -> Self {
-        let value = value.into();
-        Self { path, value }
-    }
-}
-
-impl fmt::Display for HelmSetting {
-    /// Formats the setting on one line, such as `worker.replicas: 3`.
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{}: {}", self.path, to_flow_yaml(&self.value))
-    }
-}
-
-/// Builds a map that keeps the given key order.
-pub(crate) fn ordered_map<'a>(
-    entries: impl IntoIterator<Item = (&'a str, HelmValue)>,
-) -> HelmValue {
-    HelmValue::Map(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
-}
-
-/// Formats a value as single-line (flow style) YAML.
-pub(crate) fn to_flow_yaml(value: &HelmValue) -> String {
-    match value {
-        HelmValue::Bool(flag) => flag.to_string(),
-        HelmValue::Count(count) => count.to_string(),
-        HelmValue::Text(text) => quote_if_needed(text),
-        HelmValue::List(items) => {
-            format!("[{}]", items.iter().map(to_flow_yaml).collect::<Vec<_>>().join(", "))
-        }
-        HelmValue::Map(entries) => {
-            let entry = |(key, value): &(String, HelmValue)| {
-                format!("{}: {}", quote_if_needed(key), to_flow_yaml(value))
-            };
-            format!("{{{}}}", entries.iter().map(entry).collect::<Vec<_>>().join(", "))
-        }
-    }
-}
-
-/// Quotes a string where needed so that YAML, including YAML 1.1, parses it as a string.
-pub(crate) fn quote_if_needed(text: &str) -> String {
-    let plain = text.starts_with(|character: char| character.is_ascii_alphabetic())
-        && text
-            .chars()
-            .all(|character| character.is_ascii_alphanumeric() || "-._/".contains(character));
-    if plain && matches!(resolve(text), Scalar::Text(_)) {
-        text.to_owned()
-    } else if text.contains(char::is_control) {
-        // A JSON string is valid YAML and can escape every control character.
-        serde_json::Value::from(text).to_string()
-    } else {
-        format!("'{}'", text.replace('\'', "''"))
+    /// Returns a setting with its full key, or `None` if the installed chart does not support it.
+    pub(crate) fn place(self, setting: HelmSetting) -> Option<HelmSetting> {
+        let is_supported = self.required_version(&setting.path).is_none();
+        is_supported.then(|| HelmSetting { path: self.full_key(&setting.path), ..setting })
     }
 }
 
@@ -221,24 +100,5 @@ mod tests {
         assert_eq!(since("0.8.4", "worker.strategyType"), Some((8, 5)));
         assert_eq!(since("0.7.1", "kueue.controllerManager.replicas"), Some((8, 0)));
         assert_eq!(since("0.7.1", "worker.replicas"), None);
-    }
-
-    #[test]
-    fn a_setting_is_yaml_on_one_line() {
-        let value = ordered_map([
-            ("enabled", true.into()),
-            ("minAvailable", 2.into()),
-            ("text", "on".into()),
-            ("list", vec!["it's", "a/b"].into()),
-        ]);
-        let setting = HelmSetting::new("worker.podDisruptionBudget", value);
-        assert_eq!(
-            setting.to_string(),
-            "worker.podDisruptionBudget: {enabled: true, minAvailable: 2, text: 'on', list: \
-                ['it''s', a/b]}"
-        );
-        let parsed: serde_json::Value = serde_yaml::from_str(&setting.to_string()).unwrap();
-        assert_eq!(parsed[setting.path], serde_json::to_value(&setting.value).unwrap());
-        assert_eq!(quote_if_needed("a\u{1b}\n"), r#""a\u001b\n""#);
     }
 }

@@ -4,7 +4,8 @@
 //! Functions return `None` if the chart has no such key.
 
 use crate::cluster::objects::{Deployment, Taint, TopologySpreadConstraint, from_json};
-use crate::gpustack::setting::{HelmSetting, HelmValue, ValuesLocation, ordered_map};
+use crate::document::helm_values::{HelmSetting, HelmValue, ordered_map};
+use crate::gpustack::setting::ValuesLocation;
 
 use super::components::ComponentId;
 
@@ -21,9 +22,13 @@ pub const CONTROL_PLANE_TAINTS: [&str; 4] = [
 
 /// Sets the replica count, such as `kueue.controllerManager.replicas: 3`. NFD's garbage collector
 /// has no leader election, so it is never scaled above one.
-pub fn replicas_advice(location: ValuesLocation, id: ComponentId, replicas: u32) -> Option<String> {
+pub fn replicas_advice(
+    location: ValuesLocation,
+    id: ComponentId,
+    replicas: u32,
+) -> Option<HelmSetting> {
     let supported = id != ComponentId::NfdGc || replicas < 2;
-    format_setting(location, supported.then(|| replicas_setting(id, replicas)))
+    place(location, supported.then(|| replicas_setting(id, replicas)))
 }
 
 /// Sets the replicas of a component that binds a host port, in one setting with what they need.
@@ -33,17 +38,14 @@ pub(crate) fn replicas_with_spread_advice(
     replicas: u32,
     constraints: &[TopologySpreadConstraint],
     recreates: bool,
-) -> Option<String> {
+) -> Option<HelmSetting> {
     let (parent_key, _) = id.info().replicas_key.rsplit_once('.')?;
     let settings = [
         Some(("replicas", replicas.into())),
         recreates.then(|| ("strategyType", "Recreate".into())),
         Some(("topologySpreadConstraints", from_json_value(&from_json(&constraints).ok()?)?)),
     ];
-    format_setting(
-        location,
-        Some(HelmSetting::new(parent_key, ordered_map(settings.into_iter().flatten()))),
-    )
+    place(location, Some(HelmSetting::new(parent_key, ordered_map(settings.into_iter().flatten()))))
 }
 
 /// Enables the PDB, such as `worker.podDisruptionBudget: {enabled: true, minAvailable: 2}`.
@@ -51,8 +53,8 @@ pub fn budget_advice(
     location: ValuesLocation,
     id: ComponentId,
     min_available: u32,
-) -> Option<String> {
-    format_setting(location, budget_setting(id, min_available))
+) -> Option<HelmSetting> {
+    place(location, budget_setting(id, min_available))
 }
 
 /// Spreads replicas across nodes, with a spread constraint if the chart renders one and a preferred
@@ -62,8 +64,8 @@ pub fn spread_advice(
     location: ValuesLocation,
     id: ComponentId,
     deployment: &Deployment,
-) -> Option<String> {
-    format_setting(location, spread_setting(id, own_selector(deployment)?))
+) -> Option<HelmSetting> {
+    place(location, spread_setting(id, own_selector(deployment)?))
 }
 
 /// Sets a component's spread constraints.
@@ -71,9 +73,9 @@ pub(crate) fn spread_constraints(
     location: ValuesLocation,
     id: ComponentId,
     constraints: &[TopologySpreadConstraint],
-) -> Option<String> {
+) -> Option<HelmSetting> {
     let value = from_json_value(&from_json(&constraints).ok()?)?;
-    format_setting(location, Some(HelmSetting::new(id.info().spread_key?, value)))
+    place(location, Some(HelmSetting::new(id.info().spread_key?, value)))
 }
 
 fn from_json_value(json: &serde_json::Value) -> Option<HelmValue> {
@@ -101,26 +103,31 @@ fn own_selector(deployment: &Deployment) -> Option<HelmValue> {
 }
 
 /// Sets the type of the rollout strategy, such as `worker.strategyType: RollingUpdate`.
-pub fn strategy_advice(location: ValuesLocation, id: ComponentId, kind: &str) -> Option<String> {
-    format_setting(location, id.info().strategy_key.map(|key| HelmSetting::new(key, kind)))
+pub fn strategy_advice(
+    location: ValuesLocation,
+    id: ComponentId,
+    kind: &str,
+) -> Option<HelmSetting> {
+    place(location, id.info().strategy_key.map(|key| HelmSetting::new(key, kind)))
 }
 
 /// Restores the chart's default tolerations, which cover only control-plane nodes.
-pub fn tolerations_advice(location: ValuesLocation, id: ComponentId) -> Option<String> {
-    format_setting(location, Some(tolerations_setting(id)))
+pub fn tolerations_advice(location: ValuesLocation, id: ComponentId) -> Option<HelmSetting> {
+    place(location, Some(tolerations_setting(id)))
 }
 
 /// Changes the host port that the liveness probe binds.
-pub fn health_port_advice(location: ValuesLocation, id: ComponentId, port: u16) -> Option<String> {
-    format_setting(
-        location,
-        id.info().health_port_key.map(|key| HelmSetting::new(key, u32::from(port))),
-    )
+pub fn health_port_advice(
+    location: ValuesLocation,
+    id: ComponentId,
+    port: u16,
+) -> Option<HelmSetting> {
+    place(location, id.info().health_port_key.map(|key| HelmSetting::new(key, u32::from(port))))
 }
 
-/// Formats a setting as one line of a remedy.
-fn format_setting(location: ValuesLocation, setting: Option<HelmSetting>) -> Option<String> {
-    location.format_setting(&setting?)
+/// Gives a setting its full key, if the installed chart has it.
+fn place(location: ValuesLocation, setting: Option<HelmSetting>) -> Option<HelmSetting> {
+    location.place(setting?)
 }
 
 /// Builds the setting for the replica count.
@@ -258,15 +265,21 @@ mod tests {
     #[test]
     fn settings_use_the_chart_keys() {
         assert_eq!(
-            replicas_advice(ValuesLocation::default(), ComponentId::Kueue, 3).as_deref(),
+            replicas_advice(ValuesLocation::default(), ComponentId::Kueue, 3)
+                .map(|it| it.to_string())
+                .as_deref(),
             Some("kueue.controllerManager.replicas: 3")
         );
         assert_eq!(
-            budget_advice(ValuesLocation::default(), ComponentId::Worker, 2).as_deref(),
+            budget_advice(ValuesLocation::default(), ComponentId::Worker, 2)
+                .map(|it| it.to_string())
+                .as_deref(),
             Some("worker.podDisruptionBudget: {enabled: true, minAvailable: 2}")
         );
         assert_eq!(
-            budget_advice(ValuesLocation::default(), ComponentId::NfdMaster, 2).as_deref(),
+            budget_advice(ValuesLocation::default(), ComponentId::NfdMaster, 2)
+                .map(|it| it.to_string())
+                .as_deref(),
             Some(
                 "node-feature-discovery.master.podDisruptionBudget: {enable: true, minAvailable: 2}"
             )
@@ -274,6 +287,7 @@ mod tests {
         assert_eq!(budget_advice(ValuesLocation::default(), ComponentId::NfsController, 1), None);
         assert_eq!(
             strategy_advice(ValuesLocation::default(), ComponentId::S3Controller, "RollingUpdate")
+                .map(|it| it.to_string())
                 .as_deref(),
             Some("csi-driver-s3.controller.strategyType: RollingUpdate")
         );
@@ -283,7 +297,7 @@ mod tests {
         );
         let subchart = ValuesLocation { prefix: SUBCHART_PREFIX, version: None };
         assert_eq!(
-            replicas_advice(subchart, ComponentId::Kueue, 3).as_deref(),
+            replicas_advice(subchart, ComponentId::Kueue, 3).map(|it| it.to_string()).as_deref(),
             Some("gpustack-operator.kueue.controllerManager.replicas: 3")
         );
     }
@@ -295,8 +309,9 @@ mod tests {
             (ComponentId::S3Controller, "csi-driver-s3.controller.affinity"),
             (ComponentId::NfdMaster, "node-feature-discovery.master.affinity"),
         ] {
-            let text =
-                spread_advice(ValuesLocation::default(), id, &deployment("app: 'true'")).unwrap();
+            let text = spread_advice(ValuesLocation::default(), id, &deployment("app: 'true'"))
+                .unwrap()
+                .to_string();
             let parsed: serde_yaml::Value = serde_yaml::from_str(&text).unwrap();
             let value = parsed.get(path).unwrap();
             let rendered = serde_yaml::to_string(value).unwrap();

@@ -20,6 +20,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::accepted_findings;
+use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::drain_plan::{
@@ -49,15 +50,10 @@ use crate::document::outcome::BLOCKING_CODES;
 /// Maximum number of nodes that `reorder_nodes_to_minimize_moves` reorders.
 const MAX_NODES_TO_OPTIMIZE: usize = 50;
 
-/// Plans the drains, taking at most `max_nodes` nodes out of service at a time. `step_planner`
-/// limits the search for restarts and extra replicas that avoid a step's outages.
-pub(crate) fn assess(
-    snapshot: &Snapshot,
-    request: &DrainRequest,
-    max_nodes: usize,
-    mut step_planner: StepPlanner,
-) -> DrainPlan {
-    let clusters = Arena::new();
+/// Plans the drains, taking at most `max_nodes` nodes out of service at a time. Each step is judged
+/// together with the restarts and extra replicas that avoid its outages.
+pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usize) -> DrainPlan {
+    let (clusters, mut step_planner) = (Arena::new(), StepPlanner::new());
     let baseline = Baseline::new(snapshot);
     let mut planner = Planner {
         request: DrainRequest { nodes: Vec::new(), ..request.clone() },
@@ -100,14 +96,13 @@ pub(crate) fn assess(
             }
             let (nodes, combined, successors) =
                 planner.grow_node_batch(node, single, successors, &mut remaining, max_nodes);
-            record_findings(&mut collector, &combined);
-            let plan = step_planner.find_plan(
-                &combined,
-                planner.sequence.current_state().snapshot(),
-                &planner.installations,
-                request,
-            );
-            steps.push(planner.build_step(steps.len() + 1, nodes, &combined, plan));
+            let state = planner.sequence.current_state().snapshot();
+            let (plan, mut prepared) =
+                step_planner.find_plan(&combined, state, &planner.installations, request).unzip();
+            prepared.iter_mut().for_each(|document| planner.adapt_to_maintenance(document));
+            let judged = prepared.as_ref().unwrap_or(&combined);
+            record_findings(&mut collector, judged);
+            steps.push(planner.build_step(steps.len() + 1, nodes, (&combined, judged), plan));
             planner.sequence = planner.sequence.advance(successors);
         }
         if deferred.is_empty() || steps.len() == steps_before {
@@ -194,7 +189,13 @@ impl Planner<'_> {
         let options = EvaluationOptions { max_successors, brief: true, quick: false };
         let (mut document, _, successors) =
             self.sequence.simulate_drain(&self.installations, &request, options);
-        drop_commands_for_moved_pods(&mut document, self.sequence.current_state().snapshot());
+        self.adapt_to_maintenance(&mut document);
+        (document, successors)
+    }
+
+    /// Adapts the result of a drain to a step, which follows other drains and ends with a reboot.
+    fn adapt_to_maintenance(&self, document: &mut DrainPreflight) {
+        drop_commands_for_moved_pods(document, self.sequence.current_state().snapshot());
         // A drained node is usually rebooted, so count a quorum loss that the reboot would cause.
         let lost =
             document.reboot.findings.iter().find(|finding| finding.code == Code::EtcdQuorumLost);
@@ -213,14 +214,14 @@ impl Planner<'_> {
             document.findings.extend(models);
             document.verdict = Verdict::from_findings(&document.findings);
         }
-        (document, successors)
     }
 
+    /// Builds a step from its drain without its plan, and with it. The first has all pods that move.
     fn build_step(
         &self,
         number: usize,
         nodes: Vec<String>,
-        document: &DrainPreflight,
+        (document, prepared): (&DrainPreflight, &DrainPreflight),
         plan: Option<Plan>,
     ) -> PlanStep {
         let kubectl = &self.request.kubectl;
@@ -239,15 +240,17 @@ impl Planner<'_> {
         };
         PlanStep {
             number,
-            verdict: document.verdict,
-            accepted: accepted_findings(&document.findings).next().is_some(),
-            may_block: document.drain.outcome.may_block(document.drain.certainty),
+            verdict: prepared.verdict,
+            is_unsafe_unprepared: document.verdict == Verdict::Unsafe
+                && prepared.verdict != Verdict::Unsafe,
+            accepted: accepted_findings(&prepared.findings).next().is_some(),
+            may_block: prepared.drain.outcome.may_block(prepared.drain.certainty),
             estimate: window::estimate_step_duration(document, self.sequence.current_state()),
             evictions: document.possibly_removed_pods().count(),
             moves: document.possibly_removed_pods().filter(|row| !is_finished(row)).count(),
-            pending_pods: document.after.pending_pods,
+            pending_pods: prepared.after.pending_pods,
             leaders: document.leaders.iter().map(|leader| leader.lease.clone()).collect(),
-            down: document
+            down: prepared
                 .losses
                 .iter()
                 .filter(|it| it.is_down())
@@ -259,7 +262,9 @@ impl Planner<'_> {
             api_away: reboot.any(|finding| api_outage_codes.contains(&finding.code)),
             checks_etcd_members: self.etcd_tolerates_loss
                 && nodes.iter().any(|node| self.is_control_plane_node(node)),
-            commands: vec![document.drain_command.clone(), uncordon],
+            commands: plan
+                .as_ref()
+                .map_or_else(|| vec![document.drain_command.clone(), uncordon], commands_of_plan),
             expected_findings: plan.as_ref().map_or_else(
                 || Finding::codes_and_objects_affecting_verdict(&document.findings),
                 |plan| plan.remaining_findings.clone(),
@@ -350,6 +355,14 @@ impl Planner<'_> {
     fn is_control_plane_node(&self, node: &str) -> bool {
         control_plane::looks_like_control_plane(self.sequence.current_state().snapshot(), node)
     }
+}
+
+/// Returns the shell lines of a prepared step: up to its drain, and after the work.
+fn commands_of_plan(plan: &Plan) -> Vec<String> {
+    let lines =
+        |commands: &[PlanCommand]| Vec::from_iter(commands.iter().map(PlanCommand::to_string));
+    let before = [lines(&plan.before), vec![plan.drain_command.clone()]].concat();
+    vec![before.join(" && "), lines(&plan.after).join(" && ")]
 }
 
 fn find_installations<'a>(snapshot: &'a Snapshot, request: &DrainRequest) -> Installations<'a> {

@@ -13,12 +13,13 @@ use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{FindingKey, RemedyTiming};
 use crate::document::harm::HarmClass;
+use crate::document::helm_values::ReleaseValues;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::capitalize_clause;
 use crate::document::plan::{self, Plan};
 use crate::document::preflight::DrainPreflight;
 use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
-use crate::fixes::FixContext;
+use crate::fixes::{Fix, FixContext};
 
 use super::change::Change;
 use super::search::{Evaluation, Search};
@@ -152,6 +153,7 @@ pub(super) fn risks(context: FixContext<'_>, document: &DrainPreflight) -> Vec<R
             let fixes = Vec::from_iter(fixes);
             if !fixes.is_empty() {
                 cure.lasting = Some(describe_fixes(&Vec::from_iter(&fixes)));
+                cure.releases = ReleaseValues::merge(fixes.iter().flat_map(Fix::settings));
                 cure.values = fixes.into_iter().flat_map(|it| it.values).collect();
             }
             (hazards, cure)

@@ -1,8 +1,9 @@
 //! Suggests the Helm values that make a plan's temporary changes permanent.
 
 use crate::cluster::snapshot::Snapshot;
+use crate::document::plan::LastingChange;
 use crate::fixes::extra_pod::{ExtraPodEvidence, ExtraPodMethod, can_add_pod};
-use crate::fixes::{Cost, Fix, FixContext, lasting};
+use crate::fixes::{Cost, FixContext, lasting};
 use crate::gpustack::install::Installations;
 use crate::gpustack::values;
 use crate::kubernetes::workloads;
@@ -15,7 +16,7 @@ pub(super) fn permanent_settings(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     changes: &[Change],
-) -> Vec<String> {
+) -> Vec<LastingChange> {
     let context = FixContext::new(snapshot, installations.single());
     let settings = changes.iter().flat_map(|change| match change {
         Change::Scale(workload, more) => replica_settings(context, workload, *more),
@@ -25,27 +26,31 @@ pub(super) fn permanent_settings(
         {
             replica_settings(context, workload, 1)
         }
-        Change::DropCordonToleration(workload) => {
-            let component = context.component(workload);
-            Vec::from_iter(
-                component.and_then(|(location, id)| values::tolerations_advice(location, id)),
-            )
-        }
+        Change::DropCordonToleration(workload) => Vec::from_iter(
+            context.setting(workload, values::tolerations_advice).map(LastingChange::Setting),
+        ),
         _ => Vec::new(),
     });
     settings.collect()
 }
 
-fn replica_settings(context: FixContext<'_>, workload: &WorkloadKey, more: i64) -> Vec<String> {
+fn replica_settings(
+    context: FixContext<'_>,
+    workload: &WorkloadKey,
+    more: i64,
+) -> Vec<LastingChange> {
     let replicas = workloads::desired_replicas(context.snapshot, workload).unwrap_or(1) + more;
     let fix = lasting::with_replicas(context, workload, replicas).into_iter().flatten().next();
-    let Some(Fix { mut values, server_value, costs, .. }) = fix else { return Vec::new() };
-    values.extend(server_value);
-    let in_release = costs.into_iter().filter_map(|cost| match cost {
+    let Some(fix) = fix else { return Vec::new() };
+    if fix.settings().next().is_some() {
+        return fix.settings().cloned().map(LastingChange::Setting).collect();
+    }
+
+    let in_release = fix.costs.iter().filter_map(|cost| match cost {
         Cost::Helm(release) => {
             Some(format!("{replicas} replicas of {} (release {release})", workload.name))
         }
         _ => None,
     });
-    if values.is_empty() { in_release.collect() } else { values }
+    in_release.map(LastingChange::InWords).collect()
 }

@@ -431,7 +431,8 @@ fn build_plan(
         |code| requests::summarize(of_requests.iter().filter(|it| it.code == code)).pop();
     side_effects.extend(describe(Code::ProbeMissing));
     let failed_requests = describe(Code::PreStopMissing).filter(|_| downtime.is_empty());
-    side_effects.extend(kubectl.helm_conflict_warning(&actions.before));
+    let helm_conflict = kubectl.helm_conflict_warning(&actions.before);
+    side_effects.extend(helm_conflict.clone());
     // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
         side_effects.push(format!("This holds provided that {}", provided.describe_conditions()));
@@ -456,8 +457,8 @@ fn build_plan(
         fewer_replicas,
         steps: summary::describe_steps(changes, snapshot, nodes),
         side_effects,
+        helm_conflict,
         failed_requests,
-
         is_split_drain: evaluation.first_drain.is_some(),
         drain_with_pauses: document.drain_with_pauses.clone(),
         drain_count: plan::count_drains(document),

@@ -26,19 +26,19 @@ pub(crate) struct StepPlanner {
 }
 
 impl StepPlanner {
-    /// Creates a search with a full budget, or with none if advice is not `wanted`.
-    pub(crate) fn new(wanted: bool) -> Self {
-        Self { budget: if wanted { MAX_SIMULATED_PODS } else { 0 } }
+    pub(crate) fn new() -> Self {
+        Self { budget: MAX_SIMULATED_PODS }
     }
 
-    /// Returns a plan that certainly avoids some outages of the drain that `document` describes.
+    /// Returns a plan that certainly avoids some outages of the drain that `document` describes,
+    /// and the drain with that plan.
     pub(crate) fn find_plan(
         &mut self,
         document: &DrainPreflight,
         snapshot: &Snapshot,
         installations: &Installations<'_>,
         request: &DrainRequest,
-    ) -> Option<Plan> {
+    ) -> Option<(Plan, DrainPreflight)> {
         let harmful = matches!(document.verdict, Verdict::AtRisk | Verdict::Unsafe);
         if self.budget == 0 || !harmful || document.losses.iter().all(|loss| loss.lowest > 0) {
             return None;
@@ -54,6 +54,16 @@ impl StepPlanner {
         self.budget = self.budget.saturating_sub(charge);
         let result = search.evaluate(&changes).filter(|_| !changes.is_empty())?;
         let plan = super::build_plan(&search, installations, &changes, &result);
-        (result.problems.unfinished == 0 && plan.certainty == Certainty::Certain).then_some(plan)
+        if result.problems.unfinished > 0 || plan.certainty != Certainty::Certain {
+            return None;
+        }
+
+        // The restarts may fail requests, too.
+        let mut prepared = result.document.clone();
+        let mut requests = super::request_findings(&search, &changes, &prepared);
+        requests.retain(|new| prepared.findings.iter().all(|known| known.key() != new.key()));
+        prepared.findings.extend(requests);
+        prepared.verdict = Verdict::from_findings(&prepared.findings);
+        Some((plan, prepared))
     }
 }

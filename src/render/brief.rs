@@ -4,6 +4,7 @@
 use crate::document::finding::Severity;
 use crate::document::phrasing::with_period;
 use crate::render::findings::FindingItem;
+use crate::render::helm_values;
 use crate::render::page::{Block, Headline, Page, Prose, Section};
 use crate::render::style::Tint;
 use crate::render::table::{EMPTY_CELL, Row, Table};
@@ -21,7 +22,10 @@ pub(crate) fn render(page: &Page, words: usize, rest: &str) -> String {
     for section in &page.sections {
         let lines = section_lines(section);
         // Keep all commands of a section or none, because a partial list would do half the job.
-        let parts = match section.blocks.iter().any(|block| matches!(block, Block::Command { .. }))
+        let parts = match section
+            .blocks
+            .iter()
+            .any(|block| matches!(block, Block::Command { .. } | Block::Values(_)))
         {
             true => vec![lines],
             false => lines.into_iter().map(|line| vec![line]).collect(),
@@ -71,6 +75,10 @@ fn block_lines(block: &Block) -> Vec<String> {
         Block::Prose(prose) => vec![format_prose(prose)],
         Block::Command { label, command } if label.is_empty() => vec![command.clone()],
         Block::Command { label, command } => vec![format!("{label}: {command}")],
+        Block::Values(values) => {
+            let (label, lines) = helm_values::label_and_lines(values, false);
+            [format!("{label}:")].into_iter().chain(lines).collect()
+        }
         Block::Markdown(text) => text.lines().map(str::to_owned).collect(),
         Block::Task(_) | Block::TicketOnly(_) => Vec::new(),
     }

@@ -4,29 +4,23 @@ use crate::document::phrasing::{capitalize, pluralize, with_period};
 use crate::document::risk::{Cure, CureKind};
 use crate::document::script::Script;
 
+use super::helm_values::STOPGAP_LABEL;
 use super::page::{Block, Prose};
 use super::plans;
 
 /// The number of commands of a cure that are shown without `-o wide`.
 const MAX_COMMANDS: usize = 4;
 
-/// Returns the commands of a cure, its Helm values and its costs.
+/// Returns the Helm values of a cure or else its commands, and its costs.
 pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
-    let commands = cure.shown.as_ref().map_or(&[][..], |it| it.commands());
-    let mut blocks = match wide || commands.len() <= MAX_COMMANDS {
-        true => plans::chain_commands(commands, None),
-        false => vec![Prose::text(format!("-o wide has the {} commands.", commands.len())).into()],
-    };
-    if let Some(Block::Command { label, .. }) = blocks.first_mut()
-        && cure.shown.as_ref().is_some_and(Script::is_read_only)
-    {
-        "Details".clone_into(label);
+    let mut blocks: Vec<Block> = cure.releases.iter().cloned().map(Block::Values).collect();
+    if blocks.is_empty() {
+        blocks = command_blocks(cure, wide);
+    } else if wide && cure.shown.is_some() {
+        // The next upgrade undoes a command, or fails on it, so people are shown the values first.
+        blocks.push(Prose::text(format!("{STOPGAP_LABEL}:")).into());
+        blocks.extend(command_blocks(cure, wide));
     }
-    let values = cure.values.iter().map(|it| plans::command_block(it.clone()));
-    if !cure.values.is_empty() {
-        blocks.push(Prose::text("In GPUStack's Helm values, set:").into());
-    }
-    blocks.extend(values);
     blocks.extend(cure.costs.iter().map(|it| Prose::text(with_period(it)).into()));
     match cure.other_steps.as_slice() {
         [] => {}
@@ -38,6 +32,21 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
                 format!("-o wide has {} for the other workloads.", pluralize(steps.len(), "step"));
             blocks.push(Prose::text(text).into());
         }
+    }
+    blocks
+}
+
+fn command_blocks(cure: &Cure, wide: bool) -> Vec<Block> {
+    let commands = cure.shown.as_ref().map_or(&[][..], |script| script.commands());
+    if !wide && commands.len() > MAX_COMMANDS {
+        return vec![Prose::text(format!("-o wide has the {} commands.", commands.len())).into()];
+    }
+
+    let mut blocks = plans::chain_commands(commands, None);
+    if let Some(Block::Command { label, .. }) = blocks.first_mut()
+        && cure.shown.as_ref().is_some_and(Script::is_read_only)
+    {
+        "Details".clone_into(label);
     }
     blocks
 }

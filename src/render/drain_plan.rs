@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::document::codes::Code;
+use crate::document::downtime::sorted_by_harm;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Verdict};
@@ -19,6 +20,9 @@ use crate::render::{each, plans};
 
 /// Maximum number of "Not together" node groups that are shown without `-o wide`.
 const MAX_SHOWN_CONFLICTS: usize = 2;
+
+/// Maximum number of workloads that are named as going down in one step without `-o wide`.
+const MAX_NAMED_OUTAGES: usize = 12;
 
 impl Report for DrainPlan {
     fn page(&self, wide: bool) -> Page {
@@ -124,15 +128,16 @@ fn step_commands(step: &PlanStep) -> Vec<Block> {
     blocks
 }
 
-/// Describes the plan of a step, and the outages that remain with it.
 fn describe_preparation(plan: &Plan) -> String {
-    let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps).join(", and ");
-    let down = plan.downtime.iter().filter(|it| !it.follows_from_workload_outage());
-    match Vec::from_iter(down).as_slice() {
-        [] => format!("first {steps}. Then no workload goes down"),
-        [one] => format!("first {steps}. Still down then: {}", one.name),
-        all => format!("first {steps}. {} workloads still go down", all.len()),
-    }
+    let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps);
+    format!("first {}", steps.join(", and "))
+}
+
+/// Names the workloads that go down in a step, if its cell only counts them.
+fn describe_outages(step: &PlanStep) -> Option<String> {
+    let names: Vec<String> =
+        sorted_by_harm(&step.down).iter().map(|down| down.name.clone()).collect();
+    (names.len() > 1).then(|| format!("down: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES)))
 }
 
 fn blocked_table(nodes: &[BlockedNode], wide: bool) -> Table {
@@ -203,7 +208,7 @@ fn plan_blocks(node: &str, plan: &Plan) -> Vec<Block> {
     blocks.extend(plans::chain_commands(&plan.before, Some(&plan.drain_command)));
     blocks.extend(plans::cleanup_blocks(&plan.after));
     blocks.extend(plans::restart_note(plan));
-    blocks.extend(plans::permanent_values_note(plan));
+    blocks.extend(plans::permanent_values(plan));
     blocks
 }
 
@@ -250,12 +255,18 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
             -o sh prints a script that does that"
             .to_owned(),
     };
-    let totals = totals.map(|it| Prose::labelled("In all", with_period(&it)));
+    // The script steers pods to nodes that are done, and the simulation does not.
+    let bound =
+        if evictions > doc.pod_moves.at_least && doc.steps.len() > 1 { "up to " } else { "" };
+    let totals = totals.map(|totals| Prose::labelled("In all", format!("{bound}{totals}.")));
+    let conflict = doc.steps.iter().find_map(|step| step.plan.as_ref()?.helm_conflict.as_ref());
+    let conflict = conflict.map(|text| Prose::labelled("Without the script", with_period(text)));
     let notes = result.iter().map(|it| Prose::labelled(RESULT_LABEL, it)).chain(totals);
     Headline {
         stated: Vec::from_iter(worst.filter(|_| doc.header.provided.is_none()).map(Finding::key)),
         notes: notes
             .chain(duration_note(doc))
+            .chain(conflict)
             .chain(OtherDrainer::notes(&doc.other_drainers))
             .collect(),
         plan: result.map(|it| format!("{RESULT_LABEL}: {it}")),
@@ -295,6 +306,11 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
     table = table.optional(optional).limited("step", wide);
     let worst = doc.steps.iter().rev().max_by_key(|step| step.verdict).map(|step| step.number);
     for step in &doc.steps {
+        let max_names = if wide { step.wait_for.len().max(MAX_LISTED_NAMES) } else { 2 };
+        let mut notes = step_notes(doc, step, max_names);
+        if !wide && step.verdict != Verdict::Unknown {
+            notes.splice(0..0, describe_outages(step));
+        }
         table.push(
             vec![
                 Cell::new(step.number.to_string()),
@@ -310,7 +326,7 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
                     names => names,
                 }),
             ],
-            step_notes(doc, step, if wide { step.wait_for.len().max(MAX_LISTED_NAMES) } else { 2 }),
+            notes,
         );
         table.grade_last(step.verdict, worst == Some(step.number));
     }

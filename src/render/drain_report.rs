@@ -1,9 +1,25 @@
 //! Renders the result of `drain`.
 
-use crate::document::drain_report::{DrainReport, RealDrainOutcome};
+use crate::document::drain_report::{DrainReport, RealDrainOutcome, RecoveringWorkload};
 use crate::document::finding::Verdict;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize, with_period};
 use crate::render::page::{Block, Headline, Page, Prose, Report};
+
+/// Maximum number of recovering workloads that the headline names.
+const MAX_NAMED_WORKLOADS: usize = 12;
+
+impl DrainReport {
+    fn describe_not_back(&self) -> String {
+        let describe = |RecoveringWorkload { object, ready, before }: &RecoveringWorkload| {
+            format!("{} ({ready} of {before} Ready)", object.name)
+        };
+        let names: Vec<String> = self.not_back.iter().map(describe).collect();
+        if names.is_empty() {
+            return String::new();
+        }
+        format!(" Not back yet: {}.", abbreviated_list(&names, MAX_NAMED_WORKLOADS))
+    }
+}
 
 impl Report for DrainReport {
     fn page(&self, _wide: bool) -> Page {
@@ -27,12 +43,20 @@ impl Report for DrainReport {
         let (verdict, text) = match drained {
             true => {
                 let pods = pluralize(self.evicted.len(), "pod");
-                (Verdict::Safe, format!("{nodes} is drained: {pods} evicted."))
+                let is_down = self.not_back.iter().any(|workload| workload.ready == 0);
+                let verdict = if is_down { Verdict::AtRisk } else { Verdict::Safe };
+                (
+                    verdict,
+                    format!("{nodes} is drained: {pods} evicted.{}", self.describe_not_back()),
+                )
             }
             false => (Verdict::Unsafe, format!("{}{left}", with_period(&because))),
         };
         let to_do = match self.outcome {
-            RealDrainOutcome::Drained => "do the work, then uncordon.",
+            RealDrainOutcome::Drained if self.not_back.is_empty() => "do the work, then uncordon.",
+            RealDrainOutcome::Drained => {
+                "do the work, then uncordon. Before the next node, wait until those pods are Ready."
+            }
             RealDrainOutcome::Refused => {
                 "see drain-preflight for the fix, or drain in spite of a finding with \
                     --accept=CODE. Nothing was changed."
@@ -62,7 +86,8 @@ impl Report for DrainReport {
         }
         let restore = self.restore_commands.iter().cloned();
         let restore = restore.map(|command| Block::Command { label: String::new(), command });
-        page.add_section("", restore);
+        let conflict = self.helm_conflict.iter().map(|text| Prose::text(with_period(text)).into());
+        page.add_section("", restore.chain(conflict));
         page
     }
 

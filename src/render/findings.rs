@@ -9,6 +9,7 @@ use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, format_finding_subject, format_object,
     with_period,
 };
+use crate::render::helm_values::STOPGAP_LABEL;
 use crate::render::table::{Cell, Table};
 use crate::render::terminal::severity_tint;
 
@@ -58,6 +59,13 @@ impl FindingItem {
             meaning: None,
             explain: None,
         }
+    }
+
+    /// Returns the line between the Helm values of the fix and its command, if it has both.
+    pub(crate) fn command_introduction(&self) -> Option<String> {
+        let remedy = &self.remedy;
+        let label = if remedy.fix.is_some() { STOPGAP_LABEL } else { "For now" };
+        (remedy.values_key.is_some() && remedy.command.is_some()).then(|| format!("{label}:"))
     }
 
     /// Returns the lines of all commands of the fix.

@@ -9,6 +9,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::render::findings::FindingItem;
+use crate::render::helm_values;
 use crate::render::page::{Block, Gate, Page};
 use crate::text::escape;
 
@@ -48,7 +49,10 @@ fn write_annotation(item: &FindingItem, gate: Gate, out: &mut dyn Write) -> io::
         )?;
     }
     let remedy = &item.remedy;
-    let setting = remedy.values_key.as_ref().map(|key| format!("In your Helm values: {key}"));
+    let settings = remedy.releases().into_iter().flat_map(|values| {
+        let (label, lines) = helm_values::label_and_lines(&values, false);
+        [format!("{label}:")].into_iter().chain(lines)
+    });
     // An annotation with a location does not need to repeat the subject.
     let message = match &item.location {
         Some(_) => item.sentence.clone(),
@@ -56,20 +60,10 @@ fn write_annotation(item: &FindingItem, gate: Gate, out: &mut dyn Write) -> io::
     };
     let command = remedy.command.as_deref().map(str::to_owned);
     let undo = remedy.undo.as_ref().map(|undo| format!("Afterwards: {undo}"));
-    let lines = [
-        Some(&message),
-        Some(&item.why),
-        Some(&remedy.text_before_command()),
-        setting.as_ref(),
-        command.as_ref(),
-        undo.as_ref(),
-    ];
-    let lines: Vec<String> = lines
-        .into_iter()
-        .flatten()
-        .filter(|line| !line.is_empty())
-        .map(|line| escape_data(line))
-        .collect();
+    let lines = [message, item.why.clone(), remedy.text_before_command()].into_iter();
+    let lines = lines.chain(settings).chain(command).chain(undo);
+    let lines: Vec<String> =
+        lines.filter(|line| !line.is_empty()).map(|line| escape_data(&line)).collect();
     writeln!(out, "title={}::{}", item.code.as_str(), lines.join("%0A"))
 }
 

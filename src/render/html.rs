@@ -5,9 +5,11 @@ use std::io::{self, Write};
 
 use super::page::UNDO_LABEL;
 use crate::document::finding::{RemedyTiming, Severity};
+use crate::document::helm_values::ReleaseValues;
 use crate::document::phrasing::pluralize;
 use crate::render::audit;
 use crate::render::findings::FindingItem;
+use crate::render::helm_values;
 use crate::render::markup::{Markup, css_class};
 use crate::render::page::{self, Block, Headline, Page, Prose, Section};
 use crate::render::pictures::Picture;
@@ -119,6 +121,7 @@ impl HtmlWriter<'_> {
                 }
                 self.write_commands(page::command_lines(paragraph))
             }
+            Block::Values(values) => self.write_values(values),
             Block::Markdown(text) => self.write_markdown(text),
             Block::Task(text) => {
                 writeln!(self.out, "<p class=\"task\">{}</p>", self.markup.prose(text))
@@ -188,6 +191,13 @@ impl HtmlWriter<'_> {
         if lines.is_empty() {
             return Ok(());
         }
+        writeln!(self.out, "<pre class=\"commands\"><code>{}</code></pre>", lines.join("\n"))
+    }
+
+    fn write_values(&mut self, values: &ReleaseValues) -> io::Result<()> {
+        let (label, lines) = helm_values::label_and_lines(values, self.markup.ascii);
+        let lines: Vec<String> = lines.iter().map(|line| self.escape(line)).collect();
+        writeln!(self.out, "<p class=\"label\">{}:</p>", self.escape(&label))?;
         writeln!(self.out, "<pre class=\"commands\"><code>{}</code></pre>", lines.join("\n"))
     }
 
@@ -272,11 +282,8 @@ impl HtmlWriter<'_> {
 
     fn write_remedy(&mut self, item: &FindingItem) -> io::Result<()> {
         self.write_labelled_paragraph("Fix", &item.remedy.text_before_command())?;
-        if let Some(key) = &item.remedy.values_key {
-            let now = if item.remedy.command.is_some() { ", or right now:" } else { "" };
-            let key = self.escape(key);
-            writeln!(self.out, "<p>Set <code>{key}</code> in your Helm values{now}</p>")?;
-        }
+        item.remedy.releases().iter().try_for_each(|values| self.write_values(values))?;
+        self.write_labelled_paragraph("", &item.command_introduction().unwrap_or_default())?;
         self.write_commands(item.command_lines().iter())?;
         let Some(undo) = &item.remedy.undo else { return Ok(()) };
         writeln!(self.out, "<p>{UNDO_LABEL}:</p>")?;

@@ -3,7 +3,9 @@
 use std::io::{self, Write};
 
 use super::page::UNDO_LABEL;
+use crate::document::helm_values::ReleaseValues;
 use crate::render::findings::FindingItem;
+use crate::render::helm_values;
 use crate::render::page::{self, Block, Headline, Page, Prose};
 use crate::render::pictures::grid::{Grid, TextGrid};
 use crate::render::spans::{TextSpan, split_spans};
@@ -60,6 +62,7 @@ impl MarkdownWriter {
                 Block::Prose(prose) => self.push_prose(prose),
                 // Demote the headings so that they nest under the page title.
                 Block::Markdown(text) => self.push_block(text.replace("\n## ", "\n### ")),
+                Block::Values(values) => self.blocks.extend(self.format_values(values)),
                 Block::Task(text) => self.push_block(format!("- [ ] {}", self.escape(text))),
                 Block::TicketOnly(blocks) => self.push_all(blocks),
                 Block::Command { label, .. } => {
@@ -98,6 +101,11 @@ impl MarkdownWriter {
         } else {
             format!("**{}:** {}", self.escape(label), self.escape(text))
         }
+    }
+
+    fn format_values(&self, values: &ReleaseValues) -> [String; 2] {
+        let (label, lines) = helm_values::label_and_lines(values, self.ascii);
+        [format!("**{}:**", self.escape(&label)), fence("yaml", &lines.join("\n"))]
     }
 
     fn push_headline(&mut self, headline: &Headline) {
@@ -141,10 +149,8 @@ impl MarkdownWriter {
         if !remedy.text.is_empty() {
             blocks.push(self.format_labelled("Fix", &remedy.text_before_command()));
         }
-        if let Some(key) = &remedy.values_key {
-            let now = if remedy.command.is_some() { ", or right now:" } else { "" };
-            blocks.push(format!("Set {} in your Helm values{now}", code_span(key, self.ascii)));
-        }
+        blocks.extend(remedy.releases().iter().flat_map(|values| self.format_values(values)));
+        blocks.extend(item.command_introduction());
         blocks.extend(fenced_block(item.command_lines().iter(), self.ascii));
         if let Some(undo) = &remedy.undo {
             blocks.push(format!("{UNDO_LABEL}:"));
@@ -278,8 +284,12 @@ fn code_span(text: &str, ascii: bool) -> String {
 fn fenced_block<'a>(commands: impl Iterator<Item = &'a String>, ascii: bool) -> Option<String> {
     let lines =
         Vec::from_iter(commands.map(|command| shell::escape_command(command, ascii))).join("\n");
-    let fence = "`".repeat(longest_backtick_run(&lines).max(2) + 1);
-    (!lines.is_empty()).then(|| format!("{fence}sh\n{lines}\n{fence}"))
+    (!lines.is_empty()).then(|| fence("sh", &lines))
+}
+
+fn fence(language: &str, code: &str) -> String {
+    let fence = "`".repeat(longest_backtick_run(code).max(2) + 1);
+    format!("{fence}{language}\n{code}\n{fence}")
 }
 
 #[cfg(test)]

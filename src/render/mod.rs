@@ -31,6 +31,7 @@ pub(crate) mod explanation;
 pub mod findings;
 pub(crate) mod github;
 mod headline;
+mod helm_values;
 pub(crate) mod html;
 pub(crate) mod leases;
 pub(crate) mod markdown;

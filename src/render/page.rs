@@ -17,6 +17,7 @@ use crate::document::finding::{
 };
 use crate::document::header::AssumptionBasis;
 use crate::document::header::{Assumption, Header};
+use crate::document::helm_values::ReleaseValues;
 use crate::document::phrasing::with_period;
 use crate::document::risk::Cure;
 use crate::render::accepted;
@@ -123,6 +124,8 @@ pub enum Block {
         /// The command line, quoted for a shell.
         command: String,
     },
+    /// Helm values that the user can paste into a file.
+    Values(ReleaseValues),
     /// Built-in Markdown, limited to the syntax that [`crate::text::markdown`] parses.
     Markdown(&'static str),
 }
@@ -423,16 +426,14 @@ impl Page {
     pub(crate) fn add_fix(&mut self, remedy: &Remedy) {
         self.remove_from_findings(remedy);
         let label = if remedy.is_read_only() { "Details" } else { "" }.to_owned();
-        let set = if remedy.command.is_some() { "To make it permanent, set" } else { "Set" };
+
         let command =
             remedy.command.as_ref().map(|it| Block::Command { label, command: it.to_string() });
         let undo = remedy
             .undo
             .as_ref()
             .map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
-        let values =
-            remedy.values_key.as_ref().map(|key| format!("{set} {key} in your Helm values."));
-        let values = values.map(|text| Prose::text(text).into());
+        let values = remedy.releases().into_iter().map(Block::Values);
         self.add_section("What to do", command.into_iter().chain(undo).chain(values));
     }
 

@@ -4,21 +4,33 @@
 //! The steps are wrapped in a function, which the shell parses completely before running it. If the
 //! script is piped to the shell, its commands therefore cannot consume the rest of it from stdin.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::DefaultHasher;
 use std::hash::Hasher;
 
 use jiff::Timestamp;
 
-use crate::document::action::{PlanAction, PlanCommand, WaitCondition};
+use crate::document::action::{PlanAction, PlanCommand, WaitCondition, WorkloadTargets};
 use crate::document::codes::Code;
 use crate::document::drain_plan::{DrainPlan, PlanStep};
-use crate::document::finding::{ObjectRef, Verdict};
+use crate::document::finding::ObjectRef;
 use crate::document::phrasing::pluralize;
+use crate::document::plan::Plan;
 use crate::text::shell;
 
 /// The part of the script that is the same for every plan.
 const SCRIPT_TEMPLATE: &str = include_str!("plan_script.sh");
+
+/// The functions with which a script gives fields back to their owners. They need `kube`.
+pub(super) const GIVE_BACK: &str = include_str!("give_back.sh");
+
+/// Returns the arguments of the shell function `borrow` for the objects that some commands edit.
+pub(super) fn borrowed_objects(commands: &[PlanCommand]) -> String {
+    let objects = commands.iter().flat_map(|command| command.action.edited_objects());
+    let words = objects.map(|(namespace, reference)| format!("{namespace},{reference}"));
+    let words: BTreeSet<String> = words.filter(|word| survives_word_splitting(word)).collect();
+    Vec::from_iter(words).join(" ")
+}
 
 /// Builds the script for a plan.
 pub(crate) fn script(plan: &DrainPlan) -> String {
@@ -49,7 +61,7 @@ pub(crate) fn script(plan: &DrainPlan) -> String {
         format!("DONE=${{DONE:-drained-{}}}", progress_file_suffix(read_at, &definitions)),
         definitions,
     ];
-    lines.join("\n") + SCRIPT_TEMPLATE
+    lines.join("\n") + GIVE_BACK + SCRIPT_TEMPLATE
 }
 
 /// Returns a unique suffix for the plan's progress file, so that it never resumes another plan.
@@ -102,7 +114,7 @@ fn kubectl_wrappers(plan: &DrainPlan) -> String {
         [("preflight", "drain-preflight"), ("control_plane", "control-plane")]
     {
         let accepted = match function {
-            "preflight" => format!(" {}{}", drain_flags(plan), accept_flags(plan)),
+            "preflight" => format!(" --in-plan {}{}", drain_flags(plan), accept_flags(plan)),
             _ => String::new(),
         };
         text.push_str(&format!(
@@ -167,6 +179,10 @@ struct InheritedState {
     /// The Deployments to restart if their pod is on the step's nodes, as
     /// `NAMESPACE/NAME/FIELD_MANAGER`.
     movable: BTreeSet<String>,
+    /// The Deployments to scale up if a pod is on the step's nodes, as `NAMESPACE/NAME/FROM:TO`.
+    scalable: BTreeSet<String>,
+    /// Whether a step so far is unsafe until it is prepared.
+    is_unsafe_unprepared: bool,
     /// `--accept` flags for the findings that the plan has announced.
     expected: BTreeSet<String>,
 }
@@ -175,18 +191,31 @@ impl InheritedState {
     /// Adds a step, and returns the shell assignments for what has changed.
     fn update(&mut self, step: &PlanStep) -> String {
         let mut text = String::new();
-        let known = self.movable.clone();
-        // A workload that goes down in this step cannot be moved in it.
-        for (_, object) in &step.expected_findings {
-            let prefix = format!("{}/{}/", object.namespace.as_deref().unwrap_or(""), object.name);
-            self.movable.retain(|entry| !entry.starts_with(&prefix));
+        let before = step.plan.iter().flat_map(|plan| &plan.before);
+        let restarts: Vec<String> = before.flat_map(movable_entries).collect();
+        let scale_ups: Vec<String> = step.plan.iter().flat_map(scalable_entries).collect();
+        // A workload that goes down in this step cannot be prepared for it.
+        let down = step.expected_findings.iter().map(|(_, object)| {
+            format!("{}/{}", object.namespace.as_deref().unwrap_or(""), object.name)
+        });
+        let prepared =
+            restarts.iter().chain(&scale_ups).map(|entry| deployment_of(entry).to_owned());
+        let outdated: BTreeSet<String> = down.chain(prepared).collect();
+
+        for (variable, entries, new) in
+            [("MOVABLE", &mut self.movable, restarts), ("SCALABLE", &mut self.scalable, scale_ups)]
+        {
+            let known = entries.clone();
+            entries.retain(|entry| !outdated.contains(deployment_of(entry)));
+            entries.extend(new.into_iter().filter(|entry| survives_word_splitting(entry)));
+            if *entries != known {
+                let words = Vec::from_iter(entries.iter().cloned()).join(" ");
+                text.push_str(&format!("  {variable}='{words}'\n"));
+            }
         }
-        self.movable
-            .extend(step.plan.iter().flat_map(|plan| &plan.before).flat_map(movable_entries));
-        self.movable.retain(|entry| survives_word_splitting(entry));
-        if self.movable != known {
-            let entries = Vec::from_iter(self.movable.iter().cloned()).join(" ");
-            text.push_str(&format!("  MOVABLE='{entries}'\n"));
+        if step.is_unsafe_unprepared && !self.is_unsafe_unprepared {
+            self.is_unsafe_unprepared = true;
+            text.push_str("  UNSAFE_UNPREPARED=1\n");
         }
         for flag in step.expected_findings.iter().map(accept_flag) {
             if survives_word_splitting(&flag) && self.expected.insert(flag.clone()) {
@@ -203,6 +232,60 @@ fn movable_entries(command: &PlanCommand) -> Vec<String> {
     let manager = field_manager.unwrap_or("kubectl-rollout");
     let names = targets.references.iter().filter_map(|it| it.strip_prefix("deployment/"));
     names.map(|name| format!("{}/{name}/{manager}", targets.namespace)).collect()
+}
+
+/// Returns the `SCALABLE` entries of a plan: the Deployments that it scales, and waits for in full.
+fn scalable_entries(plan: &Plan) -> Vec<String> {
+    let awaited = replica_counts(&plan.before, true);
+    let restored = replica_counts(&plan.after, false);
+    let entries = replica_counts(&plan.before, false).into_iter().filter_map(|(name, to)| {
+        let from = restored.get(&name).filter(|_| awaited.get(&name) == Some(&to))?;
+        Some(format!("{name}/{from}:{to}"))
+    });
+    entries.collect()
+}
+
+/// Returns the replicas that commands set, or wait for, by the `NAMESPACE/NAME` of each Deployment.
+fn replica_counts(commands: &[PlanCommand], of_waits: bool) -> BTreeMap<String, i64> {
+    let mut counts = BTreeMap::new();
+    for command in commands {
+        let (targets, count) = match &command.action {
+            PlanAction::Scale { targets, replicas } if !of_waits => (targets, replicas),
+            PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(ready) }
+                if of_waits =>
+            {
+                (targets, ready)
+            }
+            _ => continue,
+        };
+        let names = targets.references.iter().filter_map(|it| it.strip_prefix("deployment/"));
+        counts.extend(names.map(|name| (format!("{}/{name}", targets.namespace), *count)));
+    }
+    counts
+}
+
+/// Returns the `NAMESPACE/NAME` of an entry of `MOVABLE` or `SCALABLE`.
+fn deployment_of(entry: &str) -> &str {
+    entry.rsplit_once('/').map_or(entry, |(deployment, _)| deployment)
+}
+
+/// Returns the commands without the scaling that the script does by `SCALABLE`.
+fn without_scalable(commands: &[PlanCommand], entries: &[String]) -> Vec<PlanCommand> {
+    let mut commands = commands.to_vec();
+    commands.retain_mut(|command| match &mut command.action {
+        PlanAction::Scale { targets, .. }
+        | PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(_) } => {
+            let WorkloadTargets { namespace, references } = targets;
+            references.retain(|reference| {
+                let name =
+                    reference.strip_prefix("deployment/").map(|name| format!("{namespace}/{name}"));
+                !entries.iter().any(|entry| Some(deployment_of(entry)) == name.as_deref())
+            });
+            !references.is_empty()
+        }
+        _ => true,
+    });
+    commands
 }
 
 /// Builds the flag that accepts an announced finding. A pod that was moved has another name and
@@ -226,29 +309,36 @@ fn shell_quote(word: &str) -> String {
     shell::escape_command(&shell::shell_quote(word), false).into_owned()
 }
 
-/// Defines the functions that add and remove the step's extra replicas, or returns `None` if it has
-/// none. Removing them may call a webhook that the drain took down, so `await_webhooks` comes
+/// Defines the functions that add and remove the step's other extra replicas, such as those of an
+/// autoscaler. Removing any may call a webhook that the drain took down, so `await_webhooks` comes
 /// first.
-fn scaling_functions(step: &PlanStep) -> Option<String> {
-    let plan = step.plan.as_ref()?;
+fn scaling_functions(plan: &Plan) -> String {
+    let entries = scalable_entries(plan);
+    let before = without_scalable(&plan.before, &entries);
     let (waits, undo): (Vec<PlanCommand>, Vec<PlanCommand>) =
-        plan.after.iter().cloned().partition(|it| matches!(it.action, PlanAction::Wait { .. }));
-    let undo = scale_commands(&undo, "kube");
-    (!undo.is_empty()).then(|| {
-        let functions = [
-            shell_function("scale_up", &scale_commands(&plan.before, "run kube")),
-            shell_function("await_webhooks", &scale_commands(&waits, "run kube")),
-            shell_function("scale_back", &undo),
-        ];
-        functions.concat() + "    SCALES=1\n"
-    })
+        without_scalable(&plan.after, &entries)
+            .into_iter()
+            .partition(|command| matches!(command.action, PlanAction::Wait { .. }));
+    let (waits, undo) = (scale_commands(&waits, "run kube"), scale_commands(&undo, "kube"));
+
+    let mut text = String::new();
+    if !waits.is_empty() {
+        text.push_str(&shell_function("await_webhooks", &waits));
+    }
+    if !undo.is_empty() {
+        let borrow = format!("borrow {}", borrowed_objects(&before));
+        text.push_str(&shell_function(
+            "scale_up",
+            &[vec![borrow], scale_commands(&before, "run kube")].concat(),
+        ));
+        text.push_str(&shell_function("scale_back", &undo));
+        text.push_str("    SCALES=1\n");
+    }
+    text
 }
 
 fn shell_function(name: &str, commands: &[String]) -> String {
-    match commands {
-        [] => format!("    {name}() {{ :; }}\n"),
-        _ => format!("    {name}() {{\n      {}\n    }}\n", commands.join(" &&\n      ")),
-    }
+    format!("    {name}() {{\n      {}\n    }}\n", commands.join(" &&\n      "))
 }
 
 /// Returns the commands of a plan apart from cordons and restarts, which the script does itself.
@@ -266,12 +356,7 @@ fn step_call(step: &PlanStep, kubectl: &str) -> String {
     let nodes: Vec<String> = step.nodes.iter().map(|node| shell_quote(node)).collect();
     let nodes = nodes.join(" ");
     let members = if step.checks_etcd_members { "members" } else { "" };
-    let mut setup = scaling_functions(step).unwrap_or_default();
-    if step.verdict == Verdict::Unsafe
-        && step.plan.as_ref().is_some_and(|plan| plan.verdict != Verdict::Unsafe)
-    {
-        setup.push_str("    UNSAFE_UNPREPARED=1\n");
-    }
+    let setup = step.plan.as_ref().map(scaling_functions).unwrap_or_default();
     let mut text = format!(
         "  if done_before {nodes}; then\n    say 'step {} was done before'\n  else\n{setup}    \
             step '{members}' {nodes}\n  fi\n",

@@ -4,11 +4,13 @@ CHILD=     # what is waited for
 ENDED=     # whether the plan came to its end
 LEFT_OUT=0
 MOVABLE=   # Deployments that a restart moves before a drain, as NAMESPACE/NAME/FIELD_MANAGER
+SCALABLE=  # Deployments that get more replicas for a drain, as NAMESPACE/NAME/FROM:TO
+GROWN=     # those of them that have to be scaled back
 EXPECTED=  # --accept flags for the findings that the plan has announced
-SCALES=    # whether the step defines scale_up, await_webhooks and scale_back
+SCALES=    # whether the step defines scale_up and scale_back
 SCALED=    # whether scale_back has to run
 RESTARTING= # the rollout that is waited for
-UNSAFE_UNPREPARED= # whether the step is unsafe until its restarts and extra replicas are done
+UNSAFE_UNPREPARED= # whether a step may be unsafe until its restarts and extra replicas are done
 
 # Says what happens. Where nobody reads the output any more, the work goes on without.
 say() {
@@ -78,7 +80,7 @@ finish() {
   trap '' INT TERM HUP
   set +e
   if [ -n "$CHILD" ]; then kill "$CHILD" 2> /dev/null; fi
-  [ -z "$SCALED" ] || scale_back || say 'cannot remove the extra replicas: see scale_back in this script'
+  shrink || say 'cannot remove the extra replicas: see SCALABLE and scale_back in this script'
   [ -z "$RESTARTING" ] || say "a restart has not finished; to abandon it: $KUBECTL rollout undo $RESTARTING"
   # shellcheck disable=SC2086
   unmark $NODES || [ "$code" != 0 ] || code=1
@@ -169,18 +171,48 @@ as_planned() {
   printf '%s\n' "$usual"
 }
 
-# movable NODE...: the entries of MOVABLE that have a pod on these nodes. A ReplicaSet is named DEPLOYMENT-HASH.
-movable() {
-  [ -n "$MOVABLE" ] || return 0
+# on_nodes ENTRIES NODE...: the Deployments that have a pod on these nodes. A ReplicaSet is named DEPLOYMENT-HASH.
+on_nodes() {
+  deployments=$1 && shift
+  [ -n "$deployments" ] || return 0
   for node in "$@"; do
     pods=$(kube get pods -A "--field-selector=spec.nodeName=$node,status.phase=Running" -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.ownerReferences[0].name}={.metadata.labels.pod-template-hash}{"\n"}{end}') || return 1
     printf '%s\n' "$pods" | while IFS='=' read -r owner hash; do
-      for entry in $MOVABLE; do
+      for entry in $deployments; do
         [ "${entry%/*}-$hash" != "$owner" ] || echo "$entry"
       done
     done
   done
 }
+
+# grow ENTRY...: scales each Deployment up, and waits until all its pods are Ready.
+grow() {
+  for entry in "$@"; do
+    case "$GROWN " in *" $entry "*) continue ;; esac
+    name=${entry#*/}
+    borrow "${entry%%/*},deployment/${name%/*}"
+    GROWN="$GROWN $entry"
+    run kube scale "deployment/${name%/*}" -n "${entry%%/*}" "--replicas=${entry##*:}"
+  done
+  for entry in $GROWN; do
+    name=${entry#*/}
+    run kube wait "deployment/${name%/*}" -n "${entry%%/*}" "--for=jsonpath={.status.readyReplicas}=${entry##*:}" --timeout=10m
+  done
+}
+
+# shrink: removes the extra replicas of the step.
+shrink() {
+  failed=0
+  [ -z "$SCALED" ] || scale_back || failed=1
+  for entry in $GROWN; do
+    name=${entry#*/} counts=${entry##*/}
+    kube scale "deployment/${name%/*}" -n "${entry%%/*}" "--replicas=${counts%:*}" || failed=1
+  done
+  [ "$failed" = 0 ] && give_back
+}
+
+# A step defines this again if its drain takes a webhook down.
+await_webhooks() { :; }
 
 # restart ENTRY...: starts a new pod of each Deployment on another node, and waits until it has replaced the old one.
 restart() {
@@ -262,12 +294,15 @@ step() {
   check=$1 && shift
   same "$@"
   [ -z "$check" ] || allowed "$check" "$@"
-  moving=$(movable "$@")
-  if [ -z "$moving$SCALES" ]; then
+  moving=$(on_nodes "$MOVABLE" "$@")
+  growing=$(on_nodes "$SCALABLE" "$@")
+  if [ -z "$moving$growing$SCALES" ]; then
     allowed as_planned "$@"
   elif [ -z "$UNSAFE_UNPREPARED" ]; then
     allowed preflight "$@"
   fi
+  now=$(cordoned "$@" 2> /dev/null) || now=
+  [ -z "$now" ] || say "${now}is cordoned already. If an earlier run did not do that, find out who did"
   STEP="$*"
   run kube cordon "$@"
   now=$(cordoned "$@")
@@ -280,9 +315,11 @@ step() {
         ;;
     esac
   done
-  if [ -n "$moving$SCALES" ]; then
+  if [ -n "$moving$growing$SCALES" ]; then
     SCALED=$SCALES
     [ -z "$SCALES" ] || scale_up || exit 1
+    # shellcheck disable=SC2086
+    grow $growing
     # shellcheck disable=SC2086
     restart $moving
     allowed as_planned "$@"
@@ -294,11 +331,11 @@ step() {
     run kube wait --for=condition=Ready "node/$NODE" --timeout=30m
     whole release "$NODE"
   done
-  if [ -n "$SCALED" ]; then
+  if [ -n "$SCALED$GROWN" ]; then
     await_webhooks || exit 1
-    whole scale_back
+    whole shrink
   fi
-  STEP='' SCALES='' SCALED='' UNSAFE_UNPREPARED=''
+  STEP='' SCALES='' SCALED='' GROWN='' BORROWED='' KEPT=''
 }
 
 main() {

@@ -5,13 +5,17 @@ use std::collections::BTreeSet;
 use crate::document::action::PlanCommand;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, RemedyTiming};
+use crate::document::helm_values::ReleaseValues;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::plan::MAX_LISTED_COMMANDS;
-use crate::document::plan::{FewerReplicas, Plan, describe_steps, unchanged_drain_plan};
+use crate::document::plan::{
+    FewerReplicas, LastingChange, Plan, describe_steps, unchanged_drain_plan,
+};
 use crate::document::preflight::DrainPreflight;
 use crate::document::risk::{CureKind, Risk};
 use crate::document::{downtime, phrasing};
 use crate::render::page::{Block, Prose, RESULT_LABEL};
+use crate::render::plan_script;
 use crate::text::escape;
 use crate::text::shell::{escape_command, shell_quote};
 
@@ -186,7 +190,9 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
             blocks.push(Prose::text(text).into());
         }
         blocks.extend(restart_note(plan));
-        blocks.extend(permanent_values_note(plan).filter(|_| wide || doc.risks.len() < 2));
+        if wide || doc.risks.len() < 2 {
+            blocks.extend(permanent_values(plan));
+        }
     }
     blocks
 }
@@ -257,11 +263,26 @@ pub(crate) fn explain_no_plan(reasons: &[NoFixReason], no_plan: bool, wide: bool
 }
 
 /// Suggests the Helm values that make a plan's changes permanent.
-pub(crate) fn permanent_values_note(plan: &Plan) -> Option<Block> {
-    let settings = phrasing::abbreviated_list(&plan.lasting, phrasing::MAX_LISTED_NAMES);
-    (!settings.is_empty()).then(|| {
-        Prose::text(format!("To be prepared next time, set {settings} in your Helm values.")).into()
-    })
+pub(crate) fn permanent_values(plan: &Plan) -> Vec<Block> {
+    let (mut settings, mut in_words) = (Vec::new(), Vec::new());
+    for change in &plan.lasting {
+        match change {
+            LastingChange::Setting(setting) => settings.push(setting),
+            LastingChange::InWords(text) => in_words.push(text.clone()),
+        }
+    }
+
+    let mut blocks = Vec::new();
+    if !in_words.is_empty() {
+        let changes = phrasing::abbreviated_list(&in_words, phrasing::MAX_LISTED_NAMES);
+        let text = format!("To be prepared next time, set {changes} in your Helm values.");
+        blocks.push(Prose::text(text).into());
+    }
+    if !settings.is_empty() {
+        blocks.push(Prose::text("These values prepare for the next drain.").into());
+        blocks.extend(ReleaseValues::merge(settings).into_iter().map(Block::Values));
+    }
+    blocks
 }
 
 /// Lists the downtime that remains with a plan. Empty unless `wide` is set.
@@ -302,12 +323,18 @@ pub(crate) fn script(doc: &DrainPreflight) -> Option<String> {
         .filter(|command| Some(*command) != doc.uncordon.as_ref())
         .map(PlanCommand::to_string);
     let undo = Vec::from_iter(doc.undo_cordons.iter().map(PlanCommand::to_string).chain(changes));
+    let borrowed = plan_script::borrowed_objects(&plan.before);
+    if let Some(command) = plan.before.first().filter(|_| !borrowed.is_empty()) {
+        let program = command.program();
+        text.push_str(&format!("kube() {{ {} \"$@\"; }}\n\n", escape_command(&program, false)));
+        text.push_str(&format!("{}\nborrow {borrowed}\n\n", plan_script::GIVE_BACK));
+    }
     if !undo.is_empty() {
         text.push_str("# Puts everything back.\nput_back() {\n");
         undo.iter().for_each(|line| {
             text.push_str(&format!("  {} || true\n", escape_command(line, false)))
         });
-        text.push_str("}\n\n");
+        text.push_str(if borrowed.is_empty() { "}\n\n" } else { "  give_back\n}\n\n" });
         text.push_str(
             "trap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT\n\
              trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
@@ -341,6 +368,9 @@ pub(crate) fn script(doc: &DrainPreflight) -> Option<String> {
             )
             .join("\n")
         );
+        let conflict =
+            plan.helm_conflict.iter().map(|text| format!("\n# {}.", escape(text, false)));
+        let after = after + &String::from_iter(conflict);
         text.push_str(&format!("printf '%s\\n' {}\n", shell_quote(&after)));
     }
     Some(text)

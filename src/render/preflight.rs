@@ -246,7 +246,8 @@ mod tests {
         for (name, doc) in documents::all() {
             for columns in (50..=240).step_by(7).chain([60, 100, 200]) {
                 for wide in [false, true] {
-                    for line in render(&doc, columns, wide).lines() {
+                    let text = render(&doc, columns, wide);
+                    for line in documents::wrappable_lines(&text) {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
                         let single_argument = !line.trim().trim_end_matches(" \\").contains(' ')
@@ -339,7 +340,7 @@ mod tests {
             text.contains("202 pods are evicted. 4 DaemonSet pods and 3 static pods stay."),
             "{text}"
         );
-        assert!(text.contains("blocked") && text.lines().count() <= 40, "{text}");
+        assert!(text.contains("blocked") && text.lines().count() <= 44, "{text}");
         assert_eq!(render(&doc, 200, true).matches("web-39-").count(), 5);
     }
 

@@ -3,7 +3,9 @@
 use std::io::{self, Write};
 
 use crate::document::finding::Severity;
+use crate::document::helm_values::ReleaseValues;
 use crate::render::findings::FindingItem;
+use crate::render::helm_values;
 use crate::render::page::{Block, Headline, Page, Prose};
 use crate::render::style::{Style, Tint};
 use crate::text::markdown::{MarkdownBlock, parse_blocks};
@@ -87,9 +89,13 @@ fn needs_blank_line(blocks: &[Block], position: usize) -> bool {
     let listed = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
     let command = |block: &Block| matches!(block, Block::Command { .. });
     match &blocks[position] {
+        _ if matches!(blocks[above], Block::Values(_)) => true,
+        Block::Values(_) => !matches!(&blocks[above], Block::Prose(prose) if prose.depth == 0),
         Block::Command { .. } => listed(&blocks[above]),
         Block::Prose(prose) if prose.depth == 0 => {
-            blocks.get(position + 1).is_some_and(|next| command(next) || listed(next))
+            let is_introduced =
+                |next| command(next) || listed(next) || matches!(next, Block::Values(_));
+            blocks.get(position + 1).is_some_and(is_introduced)
         }
         _ => false,
     }
@@ -134,6 +140,7 @@ impl TerminalWriter<'_> {
                 self.write_command(COMMAND_INDENT, command)
             }
             Block::Command { label, command } => self.write_command(&with_colon(label), command),
+            Block::Values(values) => self.write_values("", values),
             Block::Markdown(text) => self.write_markdown(text),
             Block::Task(_) | Block::TicketOnly(_) => Ok(()),
         }
@@ -241,6 +248,16 @@ impl TerminalWriter<'_> {
         Ok(())
     }
 
+    /// Writes values with one indentation for all lines, so that they stay YAML when pasted.
+    fn write_values(&mut self, indent: &str, values: &ReleaseValues) -> io::Result<()> {
+        let (label, lines) = helm_values::label_and_lines(values, self.style.ascii);
+        self.write_wrapped(indent, None, &format!("{label}:"))?;
+        for line in lines {
+            writeln!(self.out, "{indent}{COMMAND_INDENT}{}", self.style.paint_command(&line))?;
+        }
+        Ok(())
+    }
+
     fn write_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
         let codes = items.iter().map(|item| item.code.as_str().len()).max().unwrap_or(0);
         for item in items {
@@ -304,11 +321,12 @@ impl TerminalWriter<'_> {
             self.write_wrapped(&label, None, &remedy.text_before_command())?;
             label.clone_from(&indent);
         }
-        if let Some(key) = &remedy.values_key {
-            // The command's effect lasts only until the next Helm upgrade.
-            let now = if remedy.command.is_some() { ", or right now:" } else { "" };
-            self.write_wrapped(&label, None, &format!("set {key} in your Helm values{now}"))?;
+        for values in remedy.releases() {
+            self.write_values(&indent, &values)?;
             label.clone_from(&indent);
+        }
+        if let Some(introduction) = item.command_introduction() {
+            self.write_wrapped(&label, None, &introduction)?;
         }
         for command in item.command_lines() {
             self.write_command(&label, &command)?;

@@ -189,7 +189,8 @@ mod tests {
         for_each_page(&example(), &mut |name, page| {
             for columns in (60..=240).step_by(9) {
                 for wide in [false, true] {
-                    for line in render(page, columns, wide).lines() {
+                    let text = render(page, columns, wide);
+                    for line in crate::render::documents::wrappable_lines(&text) {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
                         let single_argument = !line.trim().trim_end_matches(" \\").contains(' ')

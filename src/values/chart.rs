@@ -8,14 +8,16 @@ use super::schema;
 use super::source::Span;
 
 /// The key under which the GPUStack chart nests the operator chart's values.
-const SUBCHART_KEY: &str = "gpustack-operator";
+pub(super) const SUBCHART_KEY: &str = "gpustack-operator";
 
 /// Top-level keys that identify the GPUStack chart, whatever else the values hold.
-const GPUSTACK_ONLY_KEYS: [&str; 3] = ["higress-core", "higressPlugins", "server"];
+pub(super) const GPUSTACK_ONLY_KEYS: [&str; 3] = ["higress-core", "higressPlugins", "server"];
 
 /// Further keys that only the GPUStack chart has (gpustack/gpustack:
 /// `charts/gpustack-chart/values.yaml`). They can also be mistakes in the operator's values.
-const GPUSTACK_KEYS: [&str; 11] = [
+const GPUSTACK_KEYS: [&str; 15] = [
+    "worker.cpuEnabled",
+    "worker.serverURL",
     "worker.gpuVendors",
     "worker.environmentConfig",
     "worker.extraVolumeMounts",
@@ -23,6 +25,8 @@ const GPUSTACK_KEYS: [&str; 11] = [
     "worker.metricsPort",
     "worker.port",
     "registrationToken",
+    "registrationTokenSecretName",
+    "appliedRevision",
     "imagePullSecret",
     "clusterDomain",
     "gateway",
@@ -69,6 +73,8 @@ pub struct ReleaseInfo {
     pub location: ValuesLocation,
     /// The parent chart's own values, outside the operator's key.
     pub parent_values: YamlMap,
+    /// The location of the key under which the parent chart has the operator's values.
+    pub subchart_key: Option<Span>,
     /// Other value sources that the release refers to, but that were not given as input.
     pub other_sources: Vec<String>,
 }
@@ -111,10 +117,11 @@ pub(crate) fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseIn
     }
     release.location.prefix = SUBCHART_PREFIX;
     // Without a GPUStack-only key, the parent could be any umbrella chart.
-    if is_gpustack || find_entry(&root, "worker.gpuVendors").is_some() {
+    if is_gpustack || root.find_entry("worker.gpuVendors").is_some() {
         release.chart = ChartKind::Gpustack;
     }
     let position = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
+    release.subchart_key = position.map(|position| root.entries[position].span);
     let mut operator_values = match position.map(|position| root.entries.remove(position)) {
         Some(MapEntry { value: YamlNode { data: YamlData::Map(map), .. }, .. }) => map,
         _ => YamlMap::default(),
@@ -143,7 +150,7 @@ fn gpustack_keys(root: &YamlMap) -> Vec<(&'static str, Span)> {
     let is_valid = |map: &YamlMap| map.entries.iter().all(|entry| children.contains(&&*entry.key));
     let valid = root.get(operator).and_then(|entry| entry.value.as_map()).is_some_and(is_valid);
     let paths = GPUSTACK_KEYS.into_iter().chain(valid.then_some(operator));
-    paths.filter_map(|path| Some((path, find_entry(root, path)?.span))).collect()
+    paths.filter_map(|path| Some((path, root.find_entry(path)?.span))).collect()
 }
 
 /// Returns the first key that the operator's chart reads and the GPUStack chart does not have.
@@ -156,14 +163,6 @@ fn operator_key(root: &YamlMap) -> Option<String> {
     paths
         .chain(worker.map(|entry| format!("worker.{}", entry.key)))
         .find(|path| schema::is_read(path) && !SHARED_KEYS.contains(&path.as_str()))
-}
-
-/// Returns the entry at a path of one or two keys.
-fn find_entry<'m>(root: &'m YamlMap, path: &str) -> Option<&'m MapEntry> {
-    match path.split_once('.') {
-        Some((parent, key)) => root.get(parent)?.value.as_map()?.get(key),
-        None => root.get(path),
-    }
 }
 
 fn remove_entry(root: &mut YamlMap, path: &str) {

@@ -16,7 +16,7 @@ use super::source::{ReadError, SourceFile};
 use super::unrendered;
 
 /// Maximum number of fix passes. One fix can reveal another fixable mistake.
-const MAX_PASSES: usize = 10;
+const MAX_PASSES: usize = 16;
 
 /// The result of applying fixes.
 #[derive(Clone, Debug)]
@@ -136,7 +136,9 @@ fn breaks_upgrade(fault: &Fault) -> bool {
 /// Returns the files with `fixes` applied.
 fn apply_fixes(sources: &[SourceFile], fixes: &[&Fault]) -> Vec<SourceFile> {
     let mut edits: Vec<&TextEdit> = fixes.iter().flat_map(|fault| &fault.edits).collect();
-    // Apply edits back to front, so that earlier offsets stay valid.
+    // Apply edits back to front, so that earlier offsets stay valid. Insertions at one offset keep
+    // their order.
+    edits.reverse();
     edits.sort_by_key(|edit| std::cmp::Reverse(edit.span));
     let file = |(file, source): (usize, &SourceFile)| {
         let own = edits.iter().copied().filter(|edit| edit.span.file == file);

@@ -13,7 +13,7 @@
 //! [`chart`] extracts the operator's values if it is installed as a subchart, and [`unrendered`]
 //! detects templates and encrypted files. [`generate`] writes a new values file for a cluster.
 //!
-//! A [`HelmSetting`](crate::gpustack::setting::HelmSetting) is a key with its value. Generated
+//! A [`HelmSetting`](crate::document::helm_values::HelmSetting) is a key with its value. Generated
 //! files, and all remedies that change Helm values, are built from settings.
 
 pub mod chart;

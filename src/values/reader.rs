@@ -218,6 +218,14 @@ impl YamlMap {
         self.entries.iter().find(|entry| entry.key == key)
     }
 
+    /// Returns the entry at a dot-separated path.
+    pub(crate) fn find_entry(&self, path: &str) -> Option<&MapEntry> {
+        match path.split_once('.') {
+            Some((parent, rest)) => self.get(parent)?.value.as_map()?.find_entry(rest),
+            None => self.get(path),
+        }
+    }
+
     pub(super) fn map_spans(self, place: &impl Fn(Span) -> Span) -> Self {
         Self {
             entries: self.entries.into_iter().map(|entry| entry.map_spans(place)).collect(),

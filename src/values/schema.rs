@@ -73,7 +73,7 @@ pub const KEYS: &[(&str, KeyType)] = &[
     ("csi-nfs", Misspelled("csi-driver-nfs")),
     ("csi-s3", Misspelled("csi-driver-s3")),
     ("tolerations", Ignored(SET_PER_COMPONENT)),
-    ("nodeSelector", Misspelled("global.nodeSelector")),
+    ("nodeSelector", Ignored("each component has its own selector")),
     ("affinity", Ignored(SET_PER_COMPONENT)),
     ("replicas", Misspelled("worker.replicas")),
     ("replicaCount", Misspelled("worker.replicas")),

@@ -11,7 +11,8 @@ use crate::cluster::objects::from_json;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
-use crate::document::rollout::{ChangeSummary, ReleaseRef};
+use crate::document::helm_values::ReleaseRef;
+use crate::document::rollout::ChangeSummary;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 use crate::simulation::apply::store_all;
@@ -296,7 +297,8 @@ impl Account {
         (before, after): (&Snapshot, &Snapshot),
     ) {
         let runs = Phase::MOMENTS.into_iter().flat_map(|moment| {
-            let hooks = manifests.running_hooks().filter(move |(_, hook)| hook.phase.includes(moment));
+            let hooks =
+                manifests.running_hooks().filter(move |(_, hook)| hook.phase.includes(moment));
             hooks.map(move |(hook, lifecycle)| (hook, lifecycle, moment))
         });
         for (hook, lifecycle, moment) in runs {

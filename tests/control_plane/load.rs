@@ -297,7 +297,7 @@ fn resolve_owner_uids(api: &Api, mut object: Value) -> Value {
 }
 
 /// Sets the test CA as the `caBundle` of webhooks, APIServices and conversion webhooks.
-fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
+pub fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
     let bundle = cluster.ca_bundle();
     for webhook in object["webhooks"].as_array_mut().into_iter().flatten() {
         webhook["clientConfig"]["caBundle"] = bundle.clone();
@@ -338,14 +338,19 @@ fn set_lease_holder(state: &State, api: &Api, mut object: Value) -> Option<Value
                     && workload == observed::workload_key(pod, &sets)
             })
         })?;
+    let identity = holder_identity(&object, holder);
     let spec = &mut object["spec"];
-    let identity = str_at(spec, "/holderIdentity")
-        .replace("{pod}", str_at(holder, "/metadata/name"))
-        .replace("{node}", str_at(holder, "/spec/nodeName"));
     spec["holderIdentity"] = json!(identity);
     spec["acquireTime"] = format_micro_time(jiff::Timestamp::now());
     spec["renewTime"] = future_renew_time();
     Some(object)
+}
+
+/// Fills in the `holderIdentity` of a state's Lease for a pod.
+pub fn holder_identity(lease: &Value, pod: &Value) -> String {
+    str_at(lease, "/spec/holderIdentity")
+        .replace("{pod}", str_at(pod, "/metadata/name"))
+        .replace("{node}", str_at(pod, "/spec/nodeName"))
 }
 
 /// Returns a `renewTime` in the future. Nothing renews the Lease until the preflight has read it,

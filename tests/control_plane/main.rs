@@ -31,6 +31,7 @@ mod plan;
 mod preflight;
 mod random;
 mod rbac;
+mod real_chart;
 mod real_drainers;
 mod real_nodes;
 mod reality;
@@ -89,6 +90,7 @@ fn main() {
         (what_if::CHANGES_ENV_VAR, what_if::run_trial),
         (rollouts::ROLLOUTS_ENV_VAR, rollouts::run_trial),
         (upgrades::HELM_ENV_VAR, upgrades::run_trial),
+        (real_chart::HELM_ENV_VAR, real_chart::run_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
@@ -127,6 +129,7 @@ fn main() {
     let checks = selftest::trials()
         .into_iter()
         .chain([random::selftest(), outcome::selftest()])
+        .chain(real_chart::trials())
         .chain(node_failure::trials())
         .chain([durations::trial()])
         .chain(rbac::trials())

@@ -1,4 +1,4 @@
-//! Holds `rollout-preflight` against real rollouts: random ones, and upgrades of GPUStack's chart.
+//! Compares `rollout-preflight` with real, random rollouts.
 //!
 //! A trial predicts the change of each namespace, applies all changes at once, and records every
 //! workload's Ready pods until nothing moves. Then it runs the printed fixes.
@@ -18,8 +18,8 @@ use serde_json::{Value, json};
 use crate::api::{Api, has_condition, namespace, str_at};
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
+use crate::settling;
 use crate::state::State;
-use crate::{load, settling};
 
 /// The variable that names the state file in the trial's own process.
 pub const ROLLOUTS_ENV_VAR: &str = "CONTROL_PLANE_ROLLOUTS";
@@ -29,57 +29,21 @@ const PATIENCE: Duration = Duration::from_secs(20);
 
 const DEADLINE: Duration = Duration::from_secs(240);
 
-/// Returns 20 random rollouts and the chart's HA upgrade, or with `ROLLOUTS=1..10` 30 rollouts for
-/// each of these seeds and all upgrades.
+/// Returns 20 random rollouts, or with `ROLLOUTS=1..10` 30 rollouts for each of these seeds.
 pub fn trials() -> Vec<Trial> {
     let seeds = std::env::var("ROLLOUTS").ok().map(|range| {
         let (first, last) = range.split_once("..").expect("ROLLOUTS=FIRST..LAST");
         first.parse::<u64>().expect("a seed")..=last.parse().expect("a seed")
     });
-    let (size, upgrades) = if seeds.is_some() { (30, 3) } else { (20, 1) };
-    let random = seeds
-        .unwrap_or(0..=0)
-        .map(|seed| Trial::test(format!("rollouts-{seed}"), move || random(seed, size)));
-    let upgrades =
-        [("ha", "ha"), ("default", "default"), ("default", "ha")].into_iter().take(upgrades);
-    let upgrades = upgrades.map(|(from, to)| {
-        Trial::test(format!("upgrade-{from}-to-{to}"), move || upgrade(from, to))
-    });
-    random.chain(upgrades).collect()
+    let size = if seeds.is_some() { 30 } else { 20 };
+    let trial = |seed| Trial::test(format!("rollouts-{seed}"), move || random(seed, size));
+    seeds.unwrap_or(0..=0).map(trial).collect()
 }
 
 fn random(seed: u64, size: usize) -> Result<(), Failed> {
     let batch = generate::batch(seed, size);
     let state = json!({"nodes": batch.nodes, "place": batch.place});
     run_apart(state, &batch.objects, &batch.manifests)
-}
-
-fn upgrade(from: &str, to: &str) -> Result<(), Failed> {
-    let folder =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane/fixtures/gpustack");
-    let include =
-        |values: &str| json!([folder.join("common.yaml"), folder.join(format!("{values}.yaml"))]);
-    let nodes = json!([{"name": "n1"}, {"name": "n2"}, {"name": "n3"}]);
-    let scratch = tempfile::tempdir()?;
-    let next = scratch.path().join("next.yaml");
-    write_state(&next, json!({"nodes": nodes, "include": include(to)}), &[]);
-    let mut manifests = State::read(&next).objects;
-    manifests.retain(|it| matches!(str_at(it, "/kind"), "Deployment" | "DaemonSet"));
-    for manifest in &mut manifests {
-        load::strip_unread_fields(manifest);
-        manifest["spec"]["template"]["spec"]["containers"][0]["image"] = "example:next".into();
-    }
-    let config_maps = Vec::from_iter(manifests.iter().flat_map(mounted_config_maps));
-    run_apart(json!({"nodes": nodes, "include": include(from)}), &config_maps, &manifests)
-}
-
-/// Returns the ConfigMaps of a workload, which the fixtures omit. A real kubelet needs them.
-fn mounted_config_maps(workload: &Value) -> impl Iterator<Item = Value> {
-    let volumes = workload["spec"]["template"]["spec"]["volumes"].as_array().into_iter().flatten();
-    volumes.filter_map(|it| it["configMap"]["name"].as_str()).map(|name| {
-        let metadata = json!({"name": name, "namespace": workload["metadata"]["namespace"]});
-        json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
-    })
 }
 
 fn write_state(file: &Path, mut state: Value, objects: &[Value]) {

@@ -210,7 +210,7 @@ impl State {
     }
 }
 
-fn documents_of(path: &Path) -> Vec<Value> {
+pub fn documents_of(path: &Path) -> Vec<Value> {
     documents(path).into_iter().filter(|document| !document.is_null()).collect()
 }
 

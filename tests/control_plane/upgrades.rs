@@ -6,7 +6,7 @@ mod observe;
 mod release;
 mod scenarios;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Mutex;
 use std::thread;
 use std::time::Duration;
@@ -15,7 +15,7 @@ use libtest_mimic::Trial;
 
 use crate::harness::{self, Harness};
 use crate::sample;
-use crate::third_party::ThirdPartyProgram;
+use crate::third_party::HELMS;
 
 use derive::Upgrade;
 use observe::Outcome;
@@ -34,19 +34,11 @@ const MIN_SAFE_PERCENT: usize = 95;
 const MIN_SAMPLE: usize = 40;
 
 pub fn trials() -> [Trial; 2] {
-    [("helm3", "helm.sh/helm/v3", "v3.22.1"), ("helm4", "helm.sh/helm/v4", "v4.3.2")].map(
-        |(name, module, version)| {
-            Trial::test(format!("upgrades-{name}"), move || {
-                let program =
-                    ThirdPartyProgram { name, module, version, package: "cmd/helm", folders: &[] };
-                let helm = match std::env::var_os(name.to_uppercase()) {
-                    Some(path) => PathBuf::from(path),
-                    None => program.ensure_built()?.join("helm"),
-                };
-                harness::run_isolated_trial(&[(HELM_ENV_VAR, &helm)])
-            })
-        },
-    )
+    HELMS.each_ref().map(|helm| {
+        Trial::test(format!("upgrades-{}", helm.name), || {
+            harness::run_isolated_trial(&[(HELM_ENV_VAR, &helm.binary()?)])
+        })
+    })
 }
 
 /// More than the number of derived upgrades.

@@ -6,6 +6,8 @@ mod consistency;
 mod gitops;
 mod indentation;
 mod mistakes;
+#[path = "../support/printed_values.rs"]
+mod printed_values;
 mod which_chart;
 
 use std::fs;
@@ -34,6 +36,7 @@ use gpustack_ha::values::releases::read_releases;
 use gpustack_ha::values::source::SourceFile;
 
 use crate::support::schema;
+use gpustack_ha::document::helm_values::ReleaseValues;
 
 /// A values file and its expected findings above `info`, as `CODE LINE`.
 struct Case {
@@ -312,9 +315,7 @@ fn the_remedies_of_other_commands_pass() {
             values::health_port_advice(location, *id, 29655),
         ];
         for setting in settings.into_iter().flatten() {
-            let (path, value) = setting.split_once(": ").unwrap();
-            let nested =
-                path.rsplit('.').fold(value.to_owned(), |value, key| format!("{{{key}: {value}}}"));
+            let nested = ReleaseValues::merge([&setting])[0].to_yaml();
             let sources = [generate(&TargetCluster::with_nodes(3)), nested]
                 .map(|text| SourceFile::from_text("values", text));
             let values = Values::read(sources.to_vec()).unwrap();
@@ -326,6 +327,21 @@ fn the_remedies_of_other_commands_pass() {
         }
     }
     assert!(count > 20, "{count}");
+}
+
+/// The offline tests do the same for the default output of every stored state.
+#[test]
+fn printed_values_have_only_keys_that_the_chart_reads() {
+    let mut count = 0;
+    for example in ["two-kueue-replicas", "high-availability"] {
+        let file = format!("examples/{example}.yaml");
+        for command in ["audit", "verify", "placement", "pdb", "leases"] {
+            let page = stdout_of(&run(&[command, "-f", &file, "--complete", "-o", "wide"]));
+            assert_eq!(printed_values::problems(&page), [""; 0], "{command} for {example}");
+            count += printed_values::blocks(&page).len();
+        }
+    }
+    assert!(count > 5, "{count}");
 }
 
 fn run(words: &[&str]) -> Output {

@@ -13,6 +13,8 @@ mod loads;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/observed.rs"]
 mod observed;
+#[path = "../support/printed_values.rs"]
+mod printed_values;
 mod recordings;
 mod runner;
 #[path = "../support/sample.rs"]

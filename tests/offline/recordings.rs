@@ -144,7 +144,7 @@ fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
 /// checked.
 fn check_wording(file: &RecordingFile) -> Result<(), Failed> {
     let recording = file.load();
-    let others = ["--each", "drain-plan", "verify", "placement -A", "pdb -A", "leases -A"];
+    let others = ["--each", "drain-plan", "audit", "verify", "placement -A", "pdb -A", "leases -A"];
     let others = others.iter().filter(|_| file.in_sample(SAMPLE_RATIO));
     let others = others.map(|words| words.split(' ').map(str::to_owned).collect());
     let mut problems = Vec::new();

@@ -21,6 +21,7 @@ pub fn wording_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<
         problems.extend(again.map(|sentence| format!("twice: {sentence}")));
     }
     problems.extend(cross_namespace_fixes(document));
+    problems.extend(crate::printed_values::problems(page));
     if head.contains("nothing, as you accepted") && document["verdict"] != "safe" {
         problems.push(format!("false: nothing to do: {head}"));
     }

@@ -8,6 +8,7 @@ use crate::document::codes::Code;
 use crate::document::finding::*;
 use crate::document::harm::Harm;
 use crate::document::header::*;
+use crate::document::helm_values::HelmSetting;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::*;
@@ -249,7 +250,7 @@ pub fn hanging_drain() -> DrainPreflight {
                 "kubectl --context prod scale deployment/kueue-controller-manager -n \
                 gpustack-system --replicas=3",
             )),
-            values_key: Some("kueue.controllerManager.replicas: 3".into()),
+            values_key: Some(HelmSetting::new("kueue.controllerManager.replicas", 3)),
             ..Remedy::default()
         },
         ..finding(
@@ -460,7 +461,7 @@ pub fn at_risk_drain() -> DrainPreflight {
         remedy: Remedy {
             text: "spread the replicas over the nodes".into(),
             command: None,
-            values_key: Some("csi-driver-nfs.controller.topologySpreadConstraints".into()),
+            values_key: Some(HelmSetting::new("csi-driver-nfs.controller.replicas", 2)),
             ..Remedy::default()
         },
         ..finding(
@@ -539,7 +540,7 @@ pub fn hostile_drain() -> DrainPreflight {
         remedy: Remedy {
             text: evil.into(),
             command: Some(shell(&format!("kubectl get '{evil}'"))),
-            values_key: Some(evil.into()),
+            values_key: Some(HelmSetting::new(evil, evil)),
             ..Remedy::default()
         },
         ..finding(Code::PdbBlocksDrain, Severity::Unsafe, object(evil, evil, evil), evil)
@@ -591,4 +592,15 @@ pub fn all() -> Vec<(&'static str, DrainPreflight)> {
         ("at-risk", at_risk_drain()),
         ("hostile", hostile_drain()),
     ]
+}
+
+/// Returns the lines of a page without its blocks of Helm values, which are never wrapped.
+pub fn wrappable_lines(text: &str) -> impl Iterator<Item = &str> {
+    let mut is_in_values = false;
+    text.lines().filter(move |line| {
+        let is_label =
+            line.trim().starts_with("Values for release") || line.trim() == "Helm values:";
+        is_in_values = is_label || is_in_values && !line.is_empty();
+        !is_in_values
+    })
 }

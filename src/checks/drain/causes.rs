@@ -6,7 +6,9 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Remedy, Severity};
+use crate::document::helm_values::HelmSetting;
 use crate::document::script::Script;
+use crate::gpustack::values;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::ids::WorkloadId;
 use crate::simulation::eviction::model::{Controller, Workload};
@@ -387,9 +389,9 @@ fn never_ready_issue(
     })
 }
 
-fn tolerations_values_key(context: &CheckContext<'_>, entry: &Workload<'_>) -> Option<String> {
+fn tolerations_values_key(context: &CheckContext<'_>, entry: &Workload<'_>) -> Option<HelmSetting> {
     let id = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name)?;
-    Some(context.install?.values_location()?.full_key(id.info().tolerations_key))
+    context.install?.setting(|location| values::tolerations_advice(location, id))
 }
 
 /// Advises narrower tolerations, in the custom resource if one owns the Deployment.

@@ -113,11 +113,9 @@ pub(super) fn port_collision_issue(
             context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name).and_then(
                 |id| {
                     let install = context.install?;
-                    crate::gpustack::values::spread_advice(
-                        install.values_location()?,
-                        id,
-                        install.component(id)?,
-                    )
+                    install.setting(|location| {
+                        crate::gpustack::values::spread_advice(location, id, install.component(id)?)
+                    })
                 },
             ),
         ),

@@ -3,9 +3,9 @@
 
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
+use crate::gpustack::models::MODEL_KIND;
 
 use super::FailureContext;
-use super::unreplaced::MODEL_KIND;
 
 pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> String {
     let name = &row.name;

@@ -11,6 +11,7 @@ use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::seconds::DurationRange;
+use crate::kubernetes::admission;
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::failure::replacement_key;
@@ -82,7 +83,10 @@ fn callers(context: &FailureContext<'_>) -> Vec<Caller> {
         Criticality::of_api(snapshot, context.install, (&backend.namespace, &backend.name))
     };
     let mut callers = Vec::new();
-    for hook in &model.webhooks {
+    // A configuration is reported once, so name the webhook that matters most.
+    let mut hooks = Vec::from_iter(model.webhooks.iter());
+    hooks.sort_by_key(|hook| !admission::blocks_all_pods(snapshot, hook.configured.webhook));
+    for hook in hooks {
         let Some(backend) = hook.backend.filter(affected) else { continue };
         let (configured, webhook) = (&hook.configured, hook.configured.webhook);
         callers.push(Caller {

@@ -10,15 +10,12 @@ use crate::cluster::objects::WorkloadKind;
 use crate::document::finding::Certainty;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::preflight::CountRange;
-use crate::gpustack::models;
+use crate::gpustack::models::{self, MODEL_KIND};
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::simulation::frequency::Frequency;
 
 use super::FailureContext;
 use super::workloads::RecoveryRow;
-
-/// The kind of a model that GPUStack runs in pods without a controller.
-pub(super) const MODEL_KIND: &str = "Model";
 
 pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
     let mut rows = Vec::new();

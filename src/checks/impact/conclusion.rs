@@ -10,6 +10,7 @@ use crate::document::conditional::ConditionalResult;
 use crate::document::coverage::Unsettled;
 use crate::document::finding::Remedy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::fix::Cost;
 use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 
@@ -89,6 +90,10 @@ impl Alternatives {
 
 /// Says if the command of a remedy can make the next Helm upgrade fail.
 fn warn_of_helm_conflict(remedy: &mut Remedy, kubectl: &CommandBuilder) {
+    let mut costs = remedy.fix.iter().flat_map(|fix| &fix.costs);
+    if costs.any(|cost| matches!(cost, Cost::TakenFromHelm(_))) {
+        return;
+    }
     let actions = remedy.command.iter().flat_map(|it| it.actions());
     if let Some(warning) = kubectl.helm_conflict_warning(actions) {
         let prefer = remedy.values_key.as_ref().map_or("", |_| ", so prefer the Helm value");

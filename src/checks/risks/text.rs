@@ -26,25 +26,40 @@ pub(crate) fn describe_event(problem: &Problem) -> String {
     }
 }
 
+/// Returns the words before the message of a problem, such as `if n1 fails, `.
+pub(crate) fn describe_occasion(problem: &Problem, occasion: Occasion<'_>) -> String {
+    // The messages of these codes name their event.
+    if matches!(problem.code, Code::RolloutStalls | Code::RolloutBreaksSpread | Code::NotAssessed) {
+        return String::new();
+    }
+    occasion(problem).map(|event| format!("{event}, ")).unwrap_or_default()
+}
+
+/// The length above which the reason of a risk gets a sentence of its own.
+const MAX_SENTENCE_WORDS: usize = 25;
+
 /// Describes hazards of one cause, given worst first, as a clause.
 pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> String {
     let Some(first) = hazards.first() else { return String::new() };
     let lead = first.lead();
+    let start = describe_occasion(lead, occasion);
     let effect = match first.cause {
         Cause::WebhookDeadlock if !lead.culprits.is_empty() => describe_deadlock(first),
         Cause::ControlPlaneLost if lead.object.kind == "Node" => {
             format!("{}{}", lead.message, describe_victims(first))
         }
         _ => match lead.reason() {
-            Some(reason) => lead.finding.qualify(&format!("{}, because {reason}", lead.message)),
+            Some(reason) => {
+                let sentence = lead.finding.qualify(&format!("{}, because {reason}", lead.message));
+                if format!("{start}{sentence}").split(' ').count() <= MAX_SENTENCE_WORDS {
+                    sentence
+                } else {
+                    format!("{}. That is because {reason}", lead.finding.qualify(&lead.message))
+                }
+            }
             None => lead.finding.qualify(&lead.message),
         },
     };
-    // The messages of these codes name their event.
-    let names_event =
-        matches!(lead.code, Code::RolloutStalls | Code::RolloutBreaksSpread | Code::NotAssessed);
-    let start =
-        occasion(lead).filter(|_| !names_event).map(|it| format!("{it}, ")).unwrap_or_default();
     match hazards.len() - 1 {
         others if others == 0 || lead.code == Code::NotAssessed => format!("{start}{effect}"),
         others => {

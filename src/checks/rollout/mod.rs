@@ -11,6 +11,7 @@ mod coverage;
 mod deletions;
 mod dependencies;
 mod findings;
+mod models;
 mod outages;
 pub(crate) mod search;
 mod side_effects;
@@ -307,6 +308,7 @@ impl<'a> Assessment<'a> {
                 self.unserved_backend_findings(&rollouts, &prediction.rollouts, outage);
             self.findings.extend(new_findings);
         }
+        self.findings.extend(self.cut_off_models(&rollouts, &prediction.rollouts));
         self.findings.append(&mut facts.dependent_outages);
         self.gaps.append(&mut facts.gaps);
         self.gaps.extend(prediction.gaps);

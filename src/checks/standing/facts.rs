@@ -8,6 +8,7 @@ use std::rc::Rc;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::document::helm_values::HelmSetting;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::placement::ReplicaState;
 use crate::fixes::FixContext;
@@ -296,9 +297,9 @@ impl<'a> WorkloadFacts<'a> {
     pub(crate) fn values_key(
         &self,
         facts: &ClusterFacts<'_>,
-        key: impl FnOnce(ValuesLocation, ComponentId, &Deployment) -> Option<String>,
-    ) -> Option<String> {
-        key(facts.install?.values_location()?, self.id?, self.deployment?)
+        key: impl FnOnce(ValuesLocation, ComponentId, &Deployment) -> Option<HelmSetting>,
+    ) -> Option<HelmSetting> {
+        facts.install?.setting(|location| key(location, self.id?, self.deployment?))
     }
 
     /// Returns `kind/name` for use in a kubectl command.

@@ -17,6 +17,7 @@ pub(crate) mod taints;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::helm_values::HelmSetting;
 use crate::document::script::Script;
 use crate::fixes::Fix;
 
@@ -136,7 +137,7 @@ fn with_fixes(
 fn new_remedy(
     text: impl Into<String>,
     command: Option<Script>,
-    values_key: Option<String>,
+    values_key: Option<HelmSetting>,
 ) -> Remedy {
     Remedy::new(text).with_command(command).with_values_key(values_key)
 }

@@ -41,8 +41,27 @@ fn single_replica_finding(
     );
     match part.replicas_key() {
         Some(_) => super::replicas::with_standby_fixes(facts, workload, finding),
-        None => finding.with_remedy(Remedy::new(
+        None if has_local_volume(facts, workload) => finding.with_remedy(Remedy::new(
             "keep its volume where other nodes can mount it. GPUStack supports only one server",
         )),
+        None => finding.with_remedy(Remedy::new(format!(
+            "plan for the outages of {name}, and use --accept below-ha-replicas={name}. GPUStack supports only one server"
+        ))),
     }
+}
+
+/// Returns whether a workload has a volume that may be tied to its node.
+fn has_local_volume(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> bool {
+    let snapshot = facts.snapshot;
+    let is_shared = |claim: &str| {
+        let claim = snapshot.claims.find(&workload.key.namespace, claim);
+        let volume = claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
+        volume.is_some_and(|volume| {
+            volume.spec.node_affinity.required.is_none() && volume.spec.host_path.is_none()
+        })
+    };
+    // Without a claim, its data is in a hostPath.
+    workload.pods.iter().any(|pod| {
+        pod.spec.claim_names().next().is_none() || !pod.spec.claim_names().all(is_shared)
+    })
 }

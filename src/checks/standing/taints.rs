@@ -90,12 +90,11 @@ pub(crate) fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding>
         } else {
             "a replica that leaves these nodes cannot return".to_owned()
         });
-        let key = workload.values_key(facts, |location, id, _| {
-            Some(location.full_key(id.info().tolerations_key))
-        });
+        let key =
+            workload.values_key(facts, |location, id, _| values::tolerations_advice(location, id));
         finding.remedy = new_remedy(
             match key {
-                Some(key) => format!("add the taint to {key}, or remove it from the nodes"),
+                Some(key) => format!("add the taint to {}, or remove it from the nodes", key.path),
                 None => "tolerate the taint, or remove it from the nodes".to_owned(),
             },
             None,

@@ -32,7 +32,7 @@ pub struct ManagedFields(Option<Box<ManagedSummary>>);
 struct ManagedSummary {
     removed: Option<u8>,
     cordon: Option<CordonRecord>,
-    /// The entries of a workload. The first is that of its creator, who owns the selector.
+    /// The entries of a workload or a PDB. The first is that of its creator, who owns the selector.
     workload: Vec<Entry>,
 }
 
@@ -42,6 +42,16 @@ pub struct CordonRecord {
     /// Name of the field manager, such as `kubectl`.
     pub manager: CompactString,
     pub time: Time,
+}
+
+/// A field that a fix changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OwnedField {
+    Replicas,
+    Strategy,
+    Spread,
+    /// `minAvailable` or `maxUnavailable` of a PDB.
+    BudgetThreshold,
 }
 
 impl ManagedFields {
@@ -78,6 +88,12 @@ impl ManagedFields {
     /// Returns whether Helm applies the workload on the server, as Helm 4 does.
     pub(crate) fn is_applied_by_helm(&self) -> bool {
         self.workload().is_some_and(|(creator, _)| creator.is_apply() && creator.manager == HELM)
+    }
+
+    /// Returns whether Helm applies the object on the server, and conflicts if it changes `field`.
+    pub(crate) fn is_taken_from_helm(&self, field: OwnedField) -> bool {
+        let mut editors = self.workload().into_iter().flat_map(|(_, editors)| editors);
+        self.is_applied_by_helm() && editors.any(|entry| entry.manager != HELM && entry.owns(field))
     }
 
     /// Returns whether only the creator set `spec.replicas`, or `None` if that is not known.
@@ -127,6 +143,22 @@ impl Entry {
     fn is_apply(&self) -> bool {
         self.operation == "Apply"
     }
+
+    fn owns(&self, field: OwnedField) -> bool {
+        let spec = &self.fields.spec;
+        match field {
+            OwnedField::Replicas => spec.replicas.is_some(),
+            OwnedField::Strategy => spec.strategy.is_some() || spec.update_strategy.is_some(),
+            OwnedField::Spread => {
+                let pod_spec = spec.template.as_ref().and_then(|template| template.field("spec"));
+                pod_spec
+                    .is_some_and(|pod_spec| pod_spec.field("topologySpreadConstraints").is_some())
+            }
+            OwnedField::BudgetThreshold => {
+                spec.min_available.is_some() || spec.max_unavailable.is_some()
+            }
+        }
+    }
 }
 
 /// An entry's `fieldsV1`, reduced to the fields that a rule reads.
@@ -152,6 +184,10 @@ struct SpecFields {
     update_strategy: Option<FieldSet>,
     #[serde(rename = "f:template", skip_serializing_if = "Option::is_none")]
     template: Option<FieldSet>,
+    #[serde(rename = "f:minAvailable", skip_serializing_if = "Option::is_none")]
+    min_available: Option<Nothing>,
+    #[serde(rename = "f:maxUnavailable", skip_serializing_if = "Option::is_none")]
+    max_unavailable: Option<Nothing>,
 }
 
 /// Returns the index in [`REMOVED_HPA_VERSIONS`] of the first version whose manager has no entry
@@ -166,15 +202,20 @@ fn removed_version_in_use(entries: &[Entry]) -> Option<usize> {
     entries.iter().find_map(|entry| removed_index(entry).filter(|_| !has_moved_on(entry)))
 }
 
-/// Returns the entries of a workload, with its creator's first, or none for another kind.
+/// Returns the entries of a workload or a PDB, with its creator's first, or none for another kind.
 fn workload_entries(mut entries: Vec<Entry>) -> Vec<Entry> {
-    let creates =
-        |it: &&Entry| it.fields.spec.selector.is_some() && it.fields.spec.template.is_some();
+    let creates = |entry: &&Entry| {
+        let spec = &entry.fields.spec;
+        spec.selector.is_some()
+            && (spec.template.is_some() || entry.api_version.starts_with("policy/"))
+    };
     let Some(mut creator) = entries.iter().filter(creates).max_by_key(|it| it.is_apply()).cloned()
     else {
         return Vec::new();
     };
-    creator.fields.spec.template = Some(FieldSet::default());
+    if let Some(template) = &mut creator.fields.spec.template {
+        *template = FieldSet::default();
+    }
     entries.retain(|it| it.fields.spec.selector.is_none());
     entries.insert(0, creator);
     entries.iter_mut().for_each(|it| it.time = Time::default());

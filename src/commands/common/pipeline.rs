@@ -95,6 +95,11 @@ pub trait ReadOnlyCommand {
         None
     }
 
+    /// Returns whether an `--accept` that matches no finding is no mistake.
+    fn expects_unmatched_accepts(&self) -> bool {
+        false
+    }
+
     /// Returns whether the command fails without a GPUStack installation.
     fn needs_install(&self) -> bool {
         false
@@ -204,7 +209,9 @@ pub async fn run<C: ReadOnlyCommand>(
             flags.output,
         )?,
     }
-    output::warn_unmatched_accepts(flags.accept, &document);
+    if !command.expects_unmatched_accepts() {
+        output::warn_unmatched_accepts(flags.accept, &document);
+    }
     Ok(exit)
 }
 

@@ -1,5 +1,7 @@
 //! Applies a remediation for the user: makes its changes before the drain and registers their undo.
 
+use std::collections::BTreeSet;
+
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::execution::log_progress;
@@ -24,6 +26,10 @@ pub(crate) struct ExecutablePlan {
     pub verdict: Verdict,
     /// Downtime that the remediation does not prevent.
     pub downtime: Vec<Downtime>,
+    /// The other costs of the remediation.
+    pub side_effects: Vec<String>,
+    /// The one of those that `--restore` avoids.
+    pub helm_conflict: Option<String>,
     /// Actions to run before the drain.
     pub before: Vec<PlanAction>,
     /// Actions that undo everything, including the cordons of the drained nodes.
@@ -61,6 +67,8 @@ impl ExecutablePlan {
                 drain,
                 verdict: plan.verdict,
                 downtime: plan.downtime,
+                side_effects: plan.side_effects,
+                helm_conflict: plan.helm_conflict,
                 before: plan.before.into_iter().map(|command| command.action).collect(),
                 after: plan.after.into_iter().map(|command| command.action).collect(),
             },
@@ -110,6 +118,7 @@ impl ExecutablePlan {
         if uncordon.len() > 1 {
             undo.insert(0, uncordon);
         }
+        guard.borrow(BTreeSet::from_iter(self.before.iter().flat_map(PlanAction::edited_objects)));
         for action in &self.before {
             let Some(argv) = action.unattended_argv() else { continue };
             // A rollout is undone only while it is being waited for.

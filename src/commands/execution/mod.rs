@@ -1,12 +1,13 @@
 //! Support for `drain` and `failover-drill`, the commands that modify the cluster.
 //!
 //! `confirmation` gets the user's confirmation, `executable_plan` applies a remediation, `child`
-//! runs the real kubectl, `watch` polls the cluster during the drain, and `restore` undoes the
-//! changes.
+//! runs the real kubectl, `watch` polls the cluster during the drain, `restore` undoes the
+//! changes, and `field_owners` gives their fields back.
 
 pub(crate) mod child;
 pub(crate) mod confirmation;
 pub(crate) mod executable_plan;
+mod field_owners;
 pub(crate) mod restore;
 pub(crate) mod watch;
 

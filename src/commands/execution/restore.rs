@@ -19,6 +19,7 @@ use crate::document::kubectl;
 
 use crate::commands::execution::child::{KubectlRunner, trimmed_output};
 use crate::commands::execution::executable_plan::KubectlArgs;
+use crate::commands::execution::field_owners::BorrowedObject;
 use crate::commands::execution::log_progress;
 
 /// Delay in seconds before each attempt to undo or uncordon. Failures can be temporary, for example
@@ -62,6 +63,8 @@ struct PendingRestore {
     cordoned: Vec<String>,
     /// kubectl commands that undo the remediation.
     undo: Vec<KubectlArgs>,
+    /// The objects whose fields are given back after the undo.
+    borrowed: Vec<BorrowedObject>,
     /// Process ID of the running `kubectl drain`.
     child: Option<u32>,
     interrupts: usize,
@@ -132,8 +135,16 @@ impl RestoreGuard {
         self.shared.state().undo = undo;
     }
 
+    /// Records who owns the fields of some objects. Call this before changing them.
+    pub(crate) fn borrow(&self, objects: impl IntoIterator<Item = (String, String)>) {
+        let read = |object| BorrowedObject::read(&self.shared.kubectl, object);
+        let borrowed = objects.into_iter().filter_map(read).collect();
+        self.shared.state().borrowed = borrowed;
+    }
+
     /// Keeps the remediation in place, and returns the command lines that would undo it.
     pub(crate) fn keep_changes(&self) -> Vec<String> {
+        self.shared.state().borrowed.clear();
         let undo = std::mem::take(&mut self.shared.state().undo);
         undo.iter().map(|words| self.shared.display_kubectl.command_line(words)).collect()
     }
@@ -189,7 +200,21 @@ impl GuardInner {
     fn restore(&self) -> Result<(), Failure> {
         self.kill_child();
         let undone = self.undo();
-        self.uncordon().and(undone)
+        let uncordoned = self.uncordon();
+        if undone.is_ok() {
+            self.give_back();
+        }
+        uncordoned.and(undone)
+    }
+
+    fn give_back(&self) {
+        let borrowed = std::mem::take(&mut self.state().borrowed);
+        for object in borrowed.iter().filter(|object| !object.give_back(&self.kubectl)) {
+            log_progress(&format!(
+                "kubectl still owns a field of {}, so Helm 4 needs --force-conflicts to change it",
+                object.reference
+            ));
+        }
     }
 
     /// Runs the undo commands, with retries because a webhook that the drain evicted may still be

@@ -12,6 +12,7 @@ use crate::document::drain_report::LeaderMove;
 use crate::document::preflight::DrainPreflight;
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
 use crate::kubernetes::endpoints::PodRoute;
+use crate::kubernetes::workloads::{self, WorkloadKey};
 
 /// Maximum number of namespaces whose pods are listed separately. Above it, one cluster-wide list
 /// is used.
@@ -44,6 +45,8 @@ pub(crate) struct PollResult {
     pub unpredicted_outages: Vec<String>,
     /// Drained nodes that are no longer cordoned.
     pub uncordoned: Vec<String>,
+    /// The number of Ready pods of each workload in the watched namespaces.
+    pub ready_pods: BTreeMap<WorkloadKey, i64>,
     /// Fingerprint of PDB and pod state, compared between polls to detect progress.
     pub progress: Vec<(String, bool, bool)>,
 }
@@ -151,10 +154,22 @@ impl<'a> DrainMonitor<'a> {
                 })
                 .collect(),
             uncordoned: self.nodes.iter().filter(|node| !cordoned(node)).cloned().collect(),
+            ready_pods: self.count_ready_pods(&current),
             progress: budgets.chain(pods).collect(),
         };
         self.last = Some(result.clone());
         Ok(result)
+    }
+
+    /// Counts the Ready pods of each workload. A poll reads no owners, so the baseline has those.
+    fn count_ready_pods(&self, current: &Snapshot) -> BTreeMap<WorkloadKey, i64> {
+        let ready =
+            current.pods.loaded().filter(|pod| pod.is_ready() && !pod.metadata.is_terminating());
+        let mut counts = BTreeMap::new();
+        for key in ready.filter_map(|pod| workloads::workload_key(self.baseline, pod)) {
+            *counts.entry(key).or_default() += 1;
+        }
+        counts
     }
 
     /// Returns whether the pod replaced an earlier one with the same name, as StatefulSet pods do.

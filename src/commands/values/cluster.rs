@@ -9,15 +9,15 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
 use crate::commands::common::installs;
 use crate::commands::reading;
-use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::render::yaml;
 use crate::values::source::SourceFile;
 
 /// Kinds that the `values` commands list.
-pub(super) const KINDS: [Kind; 4] = [
+pub(super) const KINDS: [Kind; 5] = [
     Kind::Node,
     Kind::Deployment,
+    Kind::DaemonSet,
     Kind::MutatingWebhookConfiguration,
     Kind::ValidatingWebhookConfiguration,
 ];
@@ -78,7 +78,7 @@ pub(super) async fn installed_values(
     };
     let namespace = match (&connection.namespace, install) {
         (Some(namespace), _) => namespace.clone(),
-        (None, Some(install)) => release_namespace(install).to_owned(),
+        (None, Some(install)) => install.release_ref().namespace,
         (None, None) => reading::fallback_namespace(connection),
     };
     let helm_command =
@@ -99,11 +99,4 @@ pub(super) async fn installed_values(
         &format!("release {release} ({namespace})"),
         String::from_utf8_lossy(&text),
     ))
-}
-
-/// Returns the release's namespace. Prefers a component other than the worker, because
-/// `namespaceOverride` moves only the worker.
-fn release_namespace<'a>(install: &Install<'a>) -> &'a str {
-    let other = install.components.iter().find(|(id, _)| *id != ComponentId::Worker);
-    other.map_or(install.namespace, |(_, deployment)| deployment.metadata.namespace.as_str())
 }

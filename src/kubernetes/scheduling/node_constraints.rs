@@ -33,7 +33,7 @@ impl NodeConstraints {
     /// Returns whether both the node selector and the required node affinity match a node
     /// (`k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go`,
     /// GetRequiredNodeAffinity).
-    pub(super) fn matches(&self, node: &Node) -> bool {
+    pub(crate) fn matches(&self, node: &Node) -> bool {
         let required = self.affinity.as_ref();
         contains_labels(&self.labels, &node.metadata.labels)
             && required.is_none_or(|selector| matches_node(selector, node))

@@ -11,7 +11,7 @@ use crate::fixes::{Applicability, Fix, FixContext};
 use crate::kubernetes::node_lifecycle::zone_key;
 
 use super::events::Outcomes;
-use super::proof::{Attempt, Candidate, Prover, is_gone};
+use super::proof::{Attempt, Candidate, Prover, is_gone, is_same};
 
 /// The number of hazards of a group whose fixes are simulated, in a small and in a large cluster.
 const SAMPLE_SIZES: (usize, usize) = (30, 3);
@@ -36,17 +36,21 @@ pub(super) struct SimulatedFix {
 pub(super) struct Cures {
     pub risks: Vec<Risk>,
     pub fixes: Vec<SimulatedFix>,
+    /// The problems that a deadlock hid. They are in the risks, too.
+    pub revealed: Vec<Problem>,
 }
 
+/// `reveals` says whether a problem is wanted that shows only once a deadlock is cured.
 pub(super) fn find(
     prover: &mut Prover<'_>,
     problems: &[&Problem],
     occasion: Occasion<'_>,
+    reveals: impl Fn(&Problem) -> bool,
 ) -> Cures {
     let context = FixContext::new(prover.snapshot, prover.evaluator.install);
     let mut groups = risks::group(problems.iter().copied());
     groups.reverse();
-    let (mut all, mut fixes) = (Vec::new(), Vec::new());
+    let (mut all, mut fixes, mut revealed) = (Vec::new(), Vec::new(), Vec::new());
     while let Some(group) = groups.pop() {
         let mut open = Vec::from_iter(&group);
         for stage in [Stage::Safe, Stage::IfSupported, Stage::NewNode] {
@@ -63,12 +67,40 @@ pub(super) fn find(
                 prevents.retain(|it| is_gone(it, &part.after));
                 fixes.push(SimulatedFix { fix, prevents, cure: all.len() });
             }
+            if risk.cause == Cause::WebhookDeadlock {
+                let mut hidden = hidden_by(&risk, prover, problems, &part.after);
+                hidden.retain(&reveals);
+                let rest = groups.iter().flatten().flat_map(|hazard| &hazard.problems);
+                groups = risks::group(rest.chain(&hidden)).into_iter().rev().collect();
+                revealed.append(&mut hidden);
+            }
             all.push(risk);
         }
         all.extend(risks::build(&open, advice::lasting_step(context, &open), occasion));
     }
     risks::sort(&mut all);
-    Cures { risks: all, fixes }
+    Cures { risks: all, fixes, revealed }
+}
+
+/// Returns the outages that the victims of a deadlock have even without it, with one replica each.
+fn hidden_by(
+    deadlock: &Risk,
+    prover: &Prover<'_>,
+    known: &[&Problem],
+    after: &Outcomes,
+) -> Vec<Problem> {
+    let hidden = after.values().flatten().filter(|problem| {
+        problem.cause == Cause::OneReplica
+            && deadlock.workloads.contains(&problem.subject)
+            && prover.is_new(problem)
+            && !known.iter().any(|other| is_same(other, problem))
+    });
+    let mut hidden: Vec<Problem> = hidden.cloned().collect();
+    for problem in &mut hidden {
+        problem.message.insert_str(0, "even without the deadlock, ");
+        problem.finding.message.clone_from(&problem.message);
+    }
+    hidden
 }
 
 /// The hazards of a group that share a cure.

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
-
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::audit::PermanentFix;
+use crate::document::helm_values::ReleaseValues;
 use crate::document::risk::Cure;
 use crate::what_if;
 
@@ -83,16 +82,8 @@ fn evaluate_unless_harmed(
     Some(after)
 }
 
-/// Merges settings such as `worker.replicas: 2` into one YAML document.
+/// Returns the values of all fixes as one YAML document. They are for one release.
 pub(super) fn merge_values(fixes: &[PermanentFix]) -> Option<String> {
-    let mut all = json!({});
-    for setting in fixes.iter().flat_map(|it| &it.values) {
-        let (path, value) = setting.split_once(": ")?;
-        let value: Value = serde_saphyr::from_str(value).ok()?;
-        json_patch::merge(
-            &mut all,
-            &path.rsplit('.').fold(value, |inner, key| json!({key: inner})),
-        );
-    }
-    serde_saphyr::to_string(&all).ok().filter(|_| all != json!({}))
+    let releases = ReleaseValues::merge(fixes.iter().flat_map(|fix| &fix.values));
+    releases.first().map(ReleaseValues::to_yaml)
 }

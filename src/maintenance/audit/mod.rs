@@ -110,7 +110,9 @@ pub(crate) fn assess(
             .flat_map(|(kind, it)| causes::problems_by_node(snapshot, *kind, &it.findings));
         let unread = Vec::from_iter(unread);
         let all = Vec::from_iter(problems.iter().copied().chain(&unread));
-        let found = cures::find(&mut prover, &all, MANY_EVENTS);
+        let found =
+            cures::find(&mut prover, &all, MANY_EVENTS, |problem| scope.contains(&problem.subject));
+        findings.extend(found.revealed.into_iter().map(|problem| *problem.finding));
         (risks, fixes) = (found.risks, fix_list::build(&prover, found.fixes));
         let in_scope = keys.iter().filter(|key| scope.contains(&workload_ref(key)));
         let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
@@ -161,7 +163,7 @@ pub(crate) fn attach_risks(
     let event = Event::Failure(document.nodes.clone());
     let problems = events::problems(snapshot, &event, document.findings.clone());
     let mut prover = Prover::new(evaluator, snapshot, Outcomes::from([(event, problems.clone())]));
-    let found = cures::find(&mut prover, &Vec::from_iter(&problems), ONE_EVENT);
+    let found = cures::find(&mut prover, &Vec::from_iter(&problems), ONE_EVENT, |_| false);
     for SimulatedFix { fix, prevents, .. } in found.fixes {
         let remedy = fix.into_remedy(&evaluator.options.kubectl);
         let is_prevented =

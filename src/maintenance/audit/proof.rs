@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::checks::risks::Hazard;
-use crate::checks::risks::text::describe_event;
+use crate::checks::risks::text::{MANY_EVENTS, describe_occasion};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::audit::{EventKind, Problem};
@@ -251,7 +251,7 @@ impl<'a> Prover<'a> {
             && self.is_new(after)
     }
 
-    fn is_new(&self, after: &Problem) -> bool {
+    pub(super) fn is_new(&self, after: &Problem) -> bool {
         let key = |it: &Problem| (it.event, it.cause, it.subject.clone());
         after.finding.affects_verdict()
             && after.code != Code::NotAssessed
@@ -270,7 +270,8 @@ impl<'a> Prover<'a> {
         let own =
             after.values().flatten().filter(|it| attempt.changes(&it.subject) && self.is_new(it));
         if let Some(worst) = own.max_by_key(|it| weight(it)).filter(|_| !names_rollout) {
-            let text = format!("after that, {}, {}", describe_event(worst), worst.message);
+            let text =
+                format!("after that, {}{}", describe_occasion(worst, MANY_EVENTS), worst.message);
             attempt.current.fix.costs.push(Cost::Trade(text));
         }
         let kind = attempt.hazard.lead().event;

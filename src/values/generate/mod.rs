@@ -9,8 +9,8 @@
 mod site;
 mod text;
 
+use crate::document::helm_values::{HelmSetting, HelmValue, ordered_map};
 use crate::gpustack::components::{ComponentId, NAME_LABEL};
-use crate::gpustack::setting::{HelmSetting, HelmValue, ordered_map};
 use crate::gpustack::values::{
     HOSTNAME_LABEL, affinity_setting, match_labels_selector, preferred_anti_affinity,
     replicas_setting, spread_constraint, tolerations_value,
@@ -45,7 +45,14 @@ impl From<HelmSetting> for CommentedSetting {
 
 /// Generates the values file for a cluster.
 pub fn generate(cluster: &TargetCluster) -> String {
-    text::render_values(&header_comments(cluster), cluster.location, &all_settings(cluster))
+    let mut lines = operator_settings(cluster);
+    for line in &mut lines {
+        line.setting.path = cluster.location.full_key(&line.setting.path);
+    }
+    // Two replicas are enough, since none of them has a PDB.
+    let replicas = replica_count(cluster).min(2);
+    lines.extend(cluster.serving_keys.iter().map(|key| HelmSetting::new(*key, replicas).into()));
+    text::render_values(&header_comments(cluster), &lines)
 }
 
 /// Returns the header comments of the generated file.
@@ -81,7 +88,7 @@ fn header_comments(cluster: &TargetCluster) -> Vec<String> {
     comments
 }
 
-fn all_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
+fn operator_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
     let replicas = replica_count(cluster);
     if !cluster.supports_key(WORKER_PDB_KEY) {
         return vec![replicas_setting(ComponentId::Worker, replicas).into()];

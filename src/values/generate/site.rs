@@ -6,9 +6,11 @@ use std::collections::BTreeSet;
 use crate::cluster::objects;
 use crate::cluster::objects::{Node, PodSpec, Taint};
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::{ComponentId, NAME_LABEL};
 use crate::gpustack::install::Install;
-use crate::gpustack::setting::{HelmSetting, ValuesLocation};
+use crate::gpustack::serving::{self, ServingComponent};
+use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values::tolerations_value;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 
@@ -34,6 +36,8 @@ pub struct TargetCluster {
     pub spreads_nfs: bool,
     /// The installation's overrides of component names.
     pub name_overrides: Vec<HelmSetting>,
+    /// The replica keys of the Higress workloads that GPUStack's own chart has installed.
+    pub serving_keys: Vec<&'static str>,
 }
 
 /// For each component with a configurable name: the pod label that holds the name, the values key
@@ -66,13 +70,20 @@ impl TargetCluster {
             .filter_map(|node| node.metadata.labels.get_str("topology.kubernetes.io/zone"))
             .collect();
         let cordoned = nodes.iter().filter(|node| node.spec.unschedulable);
+        let location = install.and_then(Install::values_location).unwrap_or_default();
+        // The gateway is left out: it has two replicas by default, and load decides about more.
+        let serving = serving::installed_deployments(snapshot);
+        let serving = [ServingComponent::Controller, ServingComponent::PluginServer]
+            .into_iter()
+            .filter(|part| !location.prefix.is_empty() && serving.contains(part));
         Ok(Self {
             nodes: nodes.len(),
             zones: zones.len(),
             cordoned: cordoned.map(|node| node.metadata.name.to_string()).collect(),
             dedicated_taint: dedicated,
             minor: snapshot.server_version.as_ref().and_then(|version| version.minor()),
-            location: install.and_then(Install::values_location).unwrap_or_default(),
+            location,
+            serving_keys: serving.filter_map(ServingComponent::replicas_key).collect(),
             spreads_nfs: install
                 .and_then(|install| install.component(ComponentId::NfsController))
                 .is_some_and(|nfs| !nfs.spec.template.spec.topology_spread_constraints.is_empty()),
@@ -138,7 +149,7 @@ fn name_overrides(install: &Install<'_>) -> Vec<HelmSetting> {
     let given = NAME_OVERRIDES.iter().filter_map(|(id, label, key, default)| {
         let pods = &install.component(*id)?.spec.template.metadata.labels;
         let name = pods.get_str(label).filter(|name| name != default)?;
-        Some(HelmSetting::new(key, name))
+        Some(HelmSetting::new(*key, name))
     });
     given.collect()
 }

@@ -1,6 +1,6 @@
 //! Renders settings as a commented values file.
 
-use crate::gpustack::setting::{HelmValue, ValuesLocation, quote_if_needed, to_flow_yaml};
+use crate::document::helm_values::render_value;
 use crate::text::escape;
 
 use super::CommentedSetting;
@@ -9,16 +9,11 @@ use super::CommentedSetting;
 const MAX_COMMENT_WIDTH: usize = 100;
 
 /// Renders settings as nested YAML. Settings with a common parent key must be adjacent in `lines`.
-pub(super) fn render_values(
-    header: &[String],
-    location: ValuesLocation,
-    lines: &[CommentedSetting],
-) -> String {
+pub(super) fn render_values(header: &[String], lines: &[CommentedSetting]) -> String {
     let mut text: String = header.iter().map(|line| render_comment(line, "")).collect();
     let mut open: Vec<String> = Vec::new();
     for CommentedSetting { setting, comment: why } in lines {
-        let path = location.full_key(setting.path);
-        let keys: Vec<&str> = path.split('.').collect();
+        let keys: Vec<&str> = setting.path.split('.').collect();
         let shared = open.iter().zip(&keys).take_while(|(before, key)| before == key).count();
         let (last, parents) = (keys.len() - 1, &keys[..keys.len() - 1]);
         for (depth, key) in parents.iter().enumerate().skip(shared) {
@@ -31,41 +26,6 @@ pub(super) fn render_values(
         open = parents.iter().map(|key| (*key).to_owned()).collect();
     }
     text
-}
-
-/// Renders the part after a key's colon, either inline or as an indented block.
-fn render_value(value: &HelmValue, indent: &str) -> String {
-    let below = format!("{indent}  ");
-    match value {
-        HelmValue::Map(entries) if !entries.is_empty() => {
-            format!("\n{}", render_fields(entries, &below))
-        }
-        HelmValue::List(items) if items.iter().any(|item| matches!(item, HelmValue::Map(_))) => {
-            format!(
-                "\n{}",
-                items.iter().map(|item| render_list_item(item, &below)).collect::<String>()
-            )
-        }
-        short => format!(" {}\n", to_flow_yaml(short)),
-    }
-}
-
-/// Renders one item of a block list, indented by `below`.
-fn render_list_item(item: &HelmValue, below: &str) -> String {
-    match item {
-        HelmValue::Map(entries) => {
-            let text = render_fields(entries, &format!("{below}  "));
-            format!("{below}- {}", text.trim_start())
-        }
-        other => format!("{below}- {}\n", to_flow_yaml(other)),
-    }
-}
-
-fn render_fields(entries: &[(String, HelmValue)], indent: &str) -> String {
-    let field = |(key, value): &(String, HelmValue)| {
-        format!("{indent}{}:{}", quote_if_needed(key), render_value(value, indent))
-    };
-    entries.iter().map(field).collect()
 }
 
 fn render_comment(text: &str, indent: &str) -> String {

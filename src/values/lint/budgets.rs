@@ -1,8 +1,8 @@
 //! Lints PDBs that are missing, never allow an eviction, or are rejected by the API server.
 
 use crate::document::codes::Code;
+use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::setting::HelmSetting;
 use crate::gpustack::values::budget_setting;
 use crate::values::reader::{YamlData, YamlNode};
 

@@ -7,9 +7,12 @@
 
 mod affinity;
 mod budgets;
+mod dotted_keys;
 mod indentation;
 mod kueue;
+mod node_agents;
 mod parent_chart;
+mod parent_workloads;
 mod replicas;
 mod rollouts;
 mod shape;
@@ -21,8 +24,9 @@ use crate::cluster::objects::{self, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
+use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::setting::{HelmSetting, ValuesLocation};
+use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values::{CONTROL_PLANE_TAINTS, HOSTNAME_LABEL};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 
@@ -46,7 +50,7 @@ pub struct Fault {
     /// Advice on how to fix the problem.
     pub advice: String,
     /// The correct setting.
-    pub setting: Option<String>,
+    pub setting: Option<HelmSetting>,
     /// Edits that fix the file, if the fix is unambiguous.
     pub edits: Vec<TextEdit>,
 }
@@ -89,6 +93,7 @@ const RULES: &[LintRule] = &[
     tolerations::check,
     kueue::check,
     switches::check,
+    node_agents::check,
 ];
 
 /// Lints all releases, and returns the faults in file order.
@@ -119,6 +124,8 @@ pub fn lint(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
         fault.add_subchart_prefix(chart.values.release.location);
     }
     faults.extend(parent_chart::misplaced_keys(chart));
+    faults.extend(dotted_keys::in_parent_chart(chart));
+    faults.extend(parent_workloads::check(chart));
     if let Some(fault) = parent_chart::ambiguous_chart(chart) {
         // An edit that is right for one chart may break the other.
         faults.iter_mut().for_each(|fault| fault.edits.clear());
@@ -135,7 +142,9 @@ impl Fault {
             return;
         }
         self.path = location.full_key(&self.path);
-        self.setting = self.setting.take().map(|setting| location.full_key(&setting));
+        if let Some(setting) = &mut self.setting {
+            setting.path = location.full_key(&setting.path);
+        }
     }
 
     /// Creates a fault at a key, with the default severity for its code.
@@ -183,7 +192,6 @@ impl Fault {
     }
 
     fn with_setting(self, setting: Option<HelmSetting>) -> Self {
-        let setting = setting.map(|setting| setting.to_string());
         Self { setting, ..self }
     }
 

@@ -1,10 +1,11 @@
 //! Lints replica counts that conflict with the available nodes, host ports or the rollout strategy.
 
 use crate::document::codes::Code;
+use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install;
-use crate::gpustack::setting::HelmSetting;
 use crate::gpustack::values::{match_labels_selector, replicas_setting, spread_setting};
+use crate::values::reader::MapEntry;
 
 use super::spread::{Separation, node_separation};
 use super::{ConfiguredChart, Fault, NodeInfo};
@@ -16,6 +17,7 @@ pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     for id in chart.enabled_components() {
         faults.extend(
             negative_replicas(chart, id)
+                .or_else(|| zero_replicas(chart, id))
                 .or_else(|| no_eligible_node(chart, id))
                 .or_else(|| too_many_replicas(chart, id)),
         );
@@ -37,6 +39,19 @@ fn negative_replicas(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fau
         "the API server rejects the Deployment, and the install or upgrade fails",
     );
     Some(fault.with_advice("write 1 or more"))
+}
+
+fn zero_replicas(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
+    let info = id.info();
+    let entry = chart.get(info.replicas_key).filter(|entry| entry.value.as_integer() == Some(0))?;
+    Some(no_replica_fault(info.title, info.replicas_key, entry))
+}
+
+/// Reports a replica count of 0.
+pub(super) fn no_replica_fault(title: &str, path: &str, entry: &MapEntry) -> Fault {
+    Fault::at(Code::ValuesRemovesComponent, entry.span, path, format!("{title} gets no replica"))
+        .with_consequence("the next upgrade stops it")
+        .with_advice("write 1 or more")
 }
 
 /// Reports a component that no node can run.

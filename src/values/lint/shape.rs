@@ -1,8 +1,8 @@
 //! Lints unknown or ignored keys, and values of the wrong type.
 
 use crate::document::codes::Code;
+use crate::document::helm_values::quote_if_needed;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::setting::quote_if_needed;
 use crate::text::suggest::closest_name;
 use crate::values::reader::{MapEntry, YamlData, YamlMap, YamlNode};
 use crate::values::schema::{self, KEYS, KeyType};
@@ -10,7 +10,7 @@ use crate::values::source::Span;
 
 use super::indentation::{self, UnderIndentedBlock};
 use super::switches::{is_in_disabled_component, would_disable};
-use super::{ConfiguredChart, Fault, TextEdit, join_path};
+use super::{ConfiguredChart, Fault, TextEdit, dotted_keys, join_path};
 
 /// The header lines that `helm get values` prints above the values.
 const HELM_GET_HEADERS: [&str; 2] = ["USER-SUPPLIED VALUES", "COMPUTED VALUES"];
@@ -273,15 +273,9 @@ impl ShapeChecker<'_> {
         let fault = |message: String| {
             Fault::at(Code::ValuesUnknownKey, entry.span, &path, message).with_rendered("nothing")
         };
-        if key.contains('.') && schema::key_type(&path).is_some() {
-            let fault = fault(format!("`{key}` is one key with dots in it, which nothing reads"));
-            let nested = key.split('.').collect::<Vec<_>>().join(": {");
-            let braces = "}".repeat(key.matches('.').count());
-            let value = self.chart.values.sources[entry.span.file].slice(entry.value.span);
-            let value = if value.contains('\n') { "…" } else { value };
-            let fix = format!("write `{nested}: {value}{braces}`; the dots are for helm's --set");
-            self.faults.push(fault.with_consequence(consequence_if_unset(&path)).with_advice(fix));
-            return;
+        if dotted_keys::is_path(map_path, key) {
+            let fault = dotted_keys::fault(self.chart, &path, entry);
+            return self.faults.push(fault.with_consequence(consequence_if_unset(&path)));
         }
         if let Some(odd) = key.chars().find(|character| !character.is_ascii_graphic()) {
             let plain: String = key.chars().filter(char::is_ascii_graphic).collect();

@@ -6,10 +6,10 @@ use std::collections::HashMap;
 use crate::cluster::objects;
 use crate::cluster::objects::{LabelSelector, StringMap};
 use crate::document::codes::Code;
+use crate::document::helm_values::{HelmValue, ordered_map, to_flow_yaml};
 use crate::gpustack::components::{
     COMPONENT_LABEL, ComponentId, INSTANCE_LABEL, NAME_LABEL, PART_OF_LABEL,
 };
-use crate::gpustack::setting::{HelmValue, ordered_map, to_flow_yaml};
 use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::selectors;
 use crate::values::reader::{MapEntry, YamlData, YamlNode};

@@ -1,7 +1,9 @@
 //! Lints disabled components, which the next upgrade deletes.
 
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
+use crate::gpustack::node_agents::NodeAgent;
 use crate::values::reader::{YamlData, YamlNode};
 
 use super::{ConfiguredChart, Fault, NodeInfo};
@@ -12,8 +14,28 @@ struct Switch {
     title: &'static str,
     /// A description of what is lost if the component is disabled.
     loss: &'static str,
-    /// The component whose Deployment shows whether a cluster has it installed.
-    id: Option<ComponentId>,
+    part: Part,
+}
+
+/// The workload that shows whether a cluster has a component.
+#[derive(Clone, Copy)]
+enum Part {
+    Deployment(ComponentId),
+    DaemonSet(NodeAgent),
+}
+
+impl Part {
+    /// Returns whether the cluster is known not to have the workload.
+    fn is_absent(self, snapshot: &Snapshot) -> bool {
+        match self {
+            Self::Deployment(id) => snapshot.deployments.all().is_ok_and(|all| {
+                !all.iter().any(|deployment| ComponentId::from_deployment(deployment) == Some(id))
+            }),
+            Self::DaemonSet(agent) => snapshot.daemon_sets.all().is_ok_and(|all| {
+                !all.iter().any(|set| NodeAgent::from_daemon_set(set) == Some(agent))
+            }),
+        }
+    }
 }
 
 const SWITCHES: &[Switch] = &[
@@ -21,50 +43,70 @@ const SWITCHES: &[Switch] = &[
         key: "worker.enabled",
         title: "the worker",
         loss: "the worker, with GPUStack's API and webhooks",
-        id: Some(ComponentId::Worker),
+        part: Part::Deployment(ComponentId::Worker),
+    },
+    Switch {
+        key: "deviceManager.enabled",
+        title: "the device manager",
+        loss: "the device manager, and no node offers its accelerators to new pods",
+        part: Part::DaemonSet(NodeAgent::DeviceManager),
+    },
+    Switch {
+        key: "modelManager.enabled",
+        title: "the model manager",
+        loss: "the model manager, and no node can mount models",
+        part: Part::DaemonSet(NodeAgent::ModelManager),
     },
     Switch {
         key: "kueue.enabled",
         title: "Kueue",
         loss: "Kueue with its definitions, and with them every queue",
-        id: Some(ComponentId::Kueue),
+        part: Part::Deployment(ComponentId::Kueue),
     },
     Switch {
         key: "node-feature-discovery.enabled",
         title: "Node Feature Discovery",
         loss: "NFD, and new nodes get no labels by which their accelerators are found",
-        id: Some(ComponentId::NfdMaster),
+        part: Part::Deployment(ComponentId::NfdMaster),
     },
     Switch {
         key: "node-feature-discovery.master.enable",
         title: "the NFD master",
         loss: "the NFD master, and new nodes get no labels by which their accelerators are found",
-        id: Some(ComponentId::NfdMaster),
+        part: Part::Deployment(ComponentId::NfdMaster),
     },
     Switch {
         key: "node-feature-discovery.worker.enable",
         title: "NFD's worker",
         loss: "NFD's worker, and new nodes get no labels by which their accelerators are found",
-        id: None,
+        part: Part::DaemonSet(NodeAgent::NfdWorker),
     },
     Switch {
         key: "node-feature-discovery.gc.enable",
         title: "the NFD garbage collector",
         loss: "the NFD garbage collector, and what is known of removed nodes stays",
-        id: Some(ComponentId::NfdGc),
+        part: Part::Deployment(ComponentId::NfdGc),
     },
     Switch {
         key: "csi-driver-nfs.enabled",
         title: "the NFS driver",
         loss: "the NFS driver, and its volumes can be neither mounted nor unmounted",
-        id: Some(ComponentId::NfsController),
+        part: Part::Deployment(ComponentId::NfsController),
     },
     Switch {
         key: "csi-driver-s3.enabled",
         title: "the S3 driver",
         loss: "the S3 driver, and its volumes can be neither mounted nor unmounted",
-        id: Some(ComponentId::S3Controller),
+        part: Part::Deployment(ComponentId::S3Controller),
     },
+];
+
+/// The switches that are conditions in `Chart.yaml`.
+const SUBCHART_CONDITIONS: [&str; 4] = [
+    "kueue.enabled",
+    "node-feature-discovery.enabled",
+    "csi-driver-nfs.enabled",
+    "csi-driver-s3.enabled",
 ];
 
 /// Appends a fault for each disabled component to `faults`.
@@ -81,12 +123,8 @@ fn disabled_component_fault(chart: &ConfiguredChart<'_>, switch: &Switch) -> Opt
         format!("this switches {} off", switch.title),
     );
     // Nothing is lost if the cluster does not have the component.
-    let gone = match (chart.nodes, switch.id) {
-        (NodeInfo::Snapshot(snapshot), Some(id)) => snapshot.deployments.all().is_ok_and(|all| {
-            !all.iter().any(|deployment| ComponentId::from_deployment(deployment) == Some(id))
-        }),
-        _ => false,
-    };
+    let gone =
+        matches!(chart.nodes, NodeInfo::Snapshot(snapshot) if switch.part.is_absent(snapshot));
     let (parent, _) = switch.key.rsplit_once('.')?;
     // An empty `podDisruptionBudget` next to the switch suggests an indentation mistake.
     let slipped = chart.get(&format!("{parent}.podDisruptionBudget"));
@@ -114,7 +152,7 @@ fn disabled_component_fault(chart: &ConfiguredChart<'_>, switch: &Switch) -> Opt
 fn is_off(key: &str, value: &YamlNode) -> bool {
     match value.data {
         YamlData::Bool(flag) => !flag,
-        YamlData::Null => key == "worker.enabled" || key.ends_with(".enable"),
+        YamlData::Null => !SUBCHART_CONDITIONS.contains(&key),
         _ => false,
     }
 }

@@ -1,32 +1,13 @@
 //! Lints tolerations that let pods return to a drained node, or that replace the defaults.
 
+use super::node_agents::OPERATOR_AGENTS;
 use crate::document::codes::Code;
-use crate::gpustack::setting::{HelmSetting, ordered_map};
+use crate::document::helm_values::{HelmSetting, ordered_map};
 use crate::gpustack::values::{CONTROL_PLANE_TAINTS, tolerations_setting};
 use crate::values::reader::YamlNode;
 
 use super::switches::is_in_disabled_component;
 use super::{ConfiguredChart, Fault};
-
-/// DaemonSets that must run on every node: the tolerations key, the display name, and the
-/// consequence for a node without them.
-const NODE_AGENTS: [(&str, &str, &str); 3] = [
-    (
-        "csi-driver-nfs.node.tolerations",
-        "the NFS driver's node plugin",
-        "pods on nodes with other taints cannot mount its volumes",
-    ),
-    (
-        "csi-driver-s3.node.tolerations",
-        "the S3 driver's node plugin",
-        "pods on nodes with other taints cannot mount its volumes",
-    ),
-    (
-        "node-feature-discovery.worker.tolerations",
-        "NFD's worker",
-        "nodes with other taints get no labels by which their accelerators are found",
-    ),
-];
 
 /// Returns whether a toleration is a wildcard for taints that block scheduling or evict pods.
 fn tolerates_everything(item: &YamlNode) -> bool {
@@ -39,7 +20,8 @@ fn tolerates_everything(item: &YamlNode) -> bool {
 
 /// Reports DaemonSets whose tolerations keep them off nodes that need them.
 fn check_node_agents(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
-    for (path, title, consequence) in NODE_AGENTS {
+    for (agent, key) in OPERATOR_AGENTS {
+        let (path, title) = (&format!("{key}.tolerations"), agent.title());
         let Some(entry) = chart.get(path).filter(|_| !is_in_disabled_component(chart, path)) else {
             continue;
         };
@@ -56,7 +38,7 @@ fn check_node_agents(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
         faults.push(
             fault
                 .with_rendered("this list alone")
-                .with_consequence(consequence)
+                .with_consequence(format!("nodes with other taints {}", agent.describe_loss()))
                 .with_advice("tolerate everything there, or remove the key")
                 .with_setting(Some(HelmSetting::new(path, vec![every]))),
         );

@@ -133,7 +133,8 @@ impl Context<'_> {
         else {
             // Helm looks up all kinds before it runs a hook.
             let rejection = rejection.filter(|it| it.cause != UnknownKind)?;
-            let hook = manifests.running_hooks().find(|(_, it)| it.phase.includes(Phase::Before))?;
+            let hook =
+                manifests.running_hooks().find(|(_, it)| it.phase.includes(Phase::Before))?;
             let unless = format!("hook {} updates its definition", ObjectId::of(hook.0).name);
             return Some(ServerAnswer::Rejected(rejection.clone().unless(unless)));
         };

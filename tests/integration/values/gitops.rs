@@ -84,7 +84,7 @@ fn findings_and_fixes_refer_to_the_original_file() {
 #[test]
 fn the_rest_of_gpustacks_own_values_is_left_alone() {
     let text = "global: {tolerations: [], hub: 3, what: ever}\nserver: {replicas: '1'}\nother: [1]\n\
-                gpustack-operator: {worker: {replicaCount: 1}}\n";
+                gpustack-operator: {worker: {replicaCount: 1}}\nworker: {enabled: true}\n";
     assert_eq!(lint_findings("beside", text.as_bytes(), None), ["values-wrong-key 4"]);
     let broken = "worker:\n\tenv: ${HOME}\n";
     let error = Values::read(vec![SourceFile::from_text("a.yaml", broken)]).unwrap_err();

@@ -62,3 +62,10 @@ fn a_selector_may_name_the_release_that_is_given() {
     let (exit, stdout) = lint(&text, &["--release", "prod"]);
     assert!(exit == Some(1) && stdout.contains("is prod, not gpustack"), "{stdout}");
 }
+
+#[test]
+fn chart_0_9_2_reads_the_isolation_key() {
+    let text = "worker: {instanceIsolationPodCIDRs: [10.42.0.0/16]}\n";
+    let exit_code = |version| lint(text, &["--chart-version", version]).0;
+    assert_eq!([exit_code("0.9.1"), exit_code("0.9.2")], [Some(1), Some(0)]);
+}

@@ -1,0 +1,260 @@
+//! A user's path on the operator's chart: install, drain, paste the printed values, upgrade, and
+//! drain every node. The user acts only on what the plugin prints at 80 columns.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use serde_json::Value;
+
+use crate::api::{Api, has_condition, str_at};
+use crate::harness::{Harness, plugin_binary};
+use crate::{observed, settling};
+
+use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
+
+const UPGRADE: &str = "helm upgrade gpustack-operator ./chart -n gpustack-system";
+
+/// The example of GPUStack's page on high availability.
+const DOCUMENTED_VALUES: &str = include_str!("../../values/lint/clean-three-nodes.yaml");
+
+/// Simulates a reboot by changing the boot ID.
+const REBOOT: &str = r#"kubectl patch node "$NODE" --subresource=status --type=merge -p "{\"status\": {\"nodeInfo\": {\"bootID\": \"$(date +%s%N)\"}}}""#;
+
+/// More rounds of values than the chart has components.
+const MAX_ROUNDS: usize = 7;
+
+type Step = Result<(), String>;
+
+pub fn run(user: &User<'_>) -> Step {
+    user.succeed(&format!("{UPGRADE} --install --create-namespace"))?;
+    user.wait_until_settled();
+    user.succeed(&format!("kubectl gpustack-ha rollout-preflight --with '{UPGRADE}'"))?;
+
+    drain_the_worker(user)?;
+    run_drain_plan(user)?;
+    paste_values(user)?;
+
+    user.upgrade_as_predicted(DOCUMENTED_VALUES)?;
+    user.succeed("kubectl gpustack-ha verify")?;
+
+    run_drain_plan(user)?;
+    user.upgrade_as_predicted("worker: {replicas: 4}")
+}
+
+fn drain_the_worker(user: &User<'_>) -> Step {
+    let pods = user.api.list("/api/v1/pods");
+    let worker = pods.iter().find(|pod| runtime::is_worker(pod)).ok_or("no worker runs")?;
+    let node = str_at(worker, "/spec/nodeName");
+
+    let drain = format!("kubectl gpustack-ha drain {node} --restore --yes");
+    let (result, down) = user.watch_outages(|| user.succeed(&drain));
+    result?;
+    ensure(!down.contains(WORKER), "the worker went down in its prepared drain")?;
+    user.succeed(&format!("kubectl uncordon {node}"))?;
+    user.wait_until_settled();
+    Ok(())
+}
+
+/// Applies the values of the audit's to-do until it has none.
+fn paste_values(user: &User<'_>) -> Step {
+    for round in 0..MAX_ROUNDS {
+        let page = user.run("kubectl gpustack-ha audit").page;
+        if !paragraph(&page, "To do:").contains("Helm values below") {
+            return ensure(round > 0, "the audit of the defaults has no values");
+        }
+        let lines = page.lines().skip_while(|line| !line.starts_with("Values for release"));
+        let values: Vec<&str> = lines.skip(1).take_while(|line| line.starts_with(' ')).collect();
+        ensure(!values.is_empty(), "the audit prints no block of values")?;
+        user.upgrade_as_predicted(&values.join("\n"))?;
+    }
+    Err("the to-do still has values, so they do not cure their risk".to_owned())
+}
+
+/// Runs the script of `drain-plan`, and compares the outages with those that the plan names.
+fn run_drain_plan(user: &User<'_>) -> Step {
+    let nodes_before = ready_nodes(user.api);
+    let page = user.run("kubectl gpustack-ha drain-plan").page;
+    let plan = user.document("kubectl gpustack-ha drain-plan")?;
+    let steps = plan["steps"].as_array().into_iter().flatten();
+    let outages: String = steps.map(|step| step["down"].to_string()).collect();
+    let is_named = |name: &&String| outages.contains(&format!(" {name} ")) && page.contains(*name);
+    let named: BTreeSet<String> = nodes_before.keys().filter(is_named).cloned().collect();
+    ensure(plan["verdict"] != "unsafe", "the plan is unsafe")?;
+
+    user.run("kubectl gpustack-ha drain-plan -o sh > plan.sh");
+    let (page, down) = user.watch_outages(|| user.succeed("sh plan.sh"));
+    let page = page?;
+    ensure(down.is_subset(&named), &format!("{down:?} went down, and the plan named {named:?}"))?;
+    // Where the scheduler puts a pod decides whether a workload on one node goes down.
+    for name in named.difference(&down) {
+        ensure(
+            nodes_before[name].len() == 1,
+            &format!("{name} is named, but is on several nodes"),
+        )?;
+    }
+    for noise in ["cordoned already", "matches no finding"] {
+        ensure(!page.contains(noise), &format!("the script says \"{noise}\" of its own steps"))?;
+    }
+    Ok(())
+}
+
+fn ensure(holds: bool, problem: &str) -> Step {
+    if holds { Ok(()) } else { Err(problem.to_owned()) }
+}
+
+/// Returns the text from `label` up to the end of its first sentence, on one line.
+fn paragraph(page: &str, label: &str) -> String {
+    let text = Vec::from_iter(page.split_whitespace()).join(" ");
+    let rest = text.split_once(label).map_or("", |(_, rest)| rest);
+    rest.split(". ").next().unwrap_or_default().to_owned()
+}
+
+/// Returns the nodes of the Ready pods of each Deployment that has one.
+fn ready_nodes(api: &Api) -> BTreeMap<String, BTreeSet<String>> {
+    let sets = api.list_cached("/apis/apps/v1/replicasets");
+    let prefix = format!("Deployment/{NAMESPACE}/");
+    let mut nodes: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for pod in api.list_cached("/api/v1/pods") {
+        if let Some(name) = observed::workload_key(&pod, &sets).strip_prefix(&prefix)
+            && settling::is_active(&pod)
+            && has_condition(&pod, "Ready")
+        {
+            nodes.entry(name.to_owned()).or_default().insert(str_at(&pod, "/spec/nodeName").into());
+        }
+    }
+    nodes
+}
+
+/// A shell with the plugin, kubectl and Helm on its `PATH`, in a directory with the chart.
+pub struct User<'a> {
+    api: &'a Api,
+    kubeconfig: &'a Path,
+    folder: PathBuf,
+}
+
+struct Answer {
+    exit: Option<i32>,
+    /// Standard output and standard error.
+    page: String,
+}
+
+impl<'a> User<'a> {
+    pub fn new(harness: &'a Harness, components: &Path, helm: &Path, chart: &Path) -> Self {
+        let folder = harness.cluster.file_path("user");
+        fs::create_dir_all(folder.join("bin")).expect("a folder");
+        for (target, name) in [
+            (Path::new(plugin_binary()), "bin/kubectl-gpustack_ha"),
+            (&components.join("kubectl"), "bin/kubectl"),
+            (helm, "bin/helm"),
+            (chart, "chart"),
+        ] {
+            symlink(target, folder.join(name)).expect("a link");
+        }
+        Self { api: &harness.api, kubeconfig: &harness.cluster.kubeconfig, folder }
+    }
+
+    fn run_silently(&self, line: &str) -> Answer {
+        let path = std::env::var("PATH").unwrap_or_default();
+        let output = Command::new("sh")
+            .args(["-c", &format!("exec 2>&1; {line}")])
+            .current_dir(&self.folder)
+            .env("PATH", format!("{}/bin:{path}", self.folder.display()))
+            .envs([("HOME", self.folder.as_path()), ("KUBECONFIG", self.kubeconfig)])
+            .envs([("COLUMNS", "80"), ("GOGC", "400"), ("WORK", REBOOT)])
+            .stdin(Stdio::null())
+            .output()
+            .expect("a shell");
+        Answer { exit: output.status.code(), page: String::from_utf8_lossy(&output.stdout).into() }
+    }
+
+    fn run(&self, line: &str) -> Answer {
+        let answer = self.run_silently(line);
+        println!("$ {line}\n{}", answer.page);
+        answer
+    }
+
+    fn document(&self, line: &str) -> Result<Value, String> {
+        let answer = self.run_silently(&format!("{line} -o json")).page;
+        serde_json::from_str(&answer).map_err(|_| answer)
+    }
+
+    fn succeed(&self, line: &str) -> Result<String, String> {
+        let Answer { exit, page } = self.run(line);
+        ensure(exit == Some(0), &format!("`{line}` exits {exit:?}")).map(|()| page)
+    }
+
+    fn wait_until_settled(&self) {
+        let is_ready = |pod: &Value| !settling::is_active(pod) || has_condition(pod, "Ready");
+        settling::settle(self.api, Duration::from_secs(20), Duration::from_secs(120), || {
+            self.api.list_cached("/api/v1/pods").iter().all(|pod| is_ready(pod))
+                && settling::missing_pods(self.api).is_empty()
+                && self
+                    .api
+                    .get("/apis/apiregistration.k8s.io/v1/apiservices/v1.gpustack.ai")
+                    .is_ok()
+                && settling::api_services_available(self.api)
+        });
+    }
+
+    /// Returns the result of `action`, and the Deployments that lose their last Ready pod until the
+    /// cluster has settled.
+    fn watch_outages<T>(&self, action: impl FnOnce() -> T) -> (T, BTreeSet<String>) {
+        let (stop, before, kubeconfig) =
+            (AtomicBool::new(false), ready_nodes(self.api), self.kubeconfig);
+        std::thread::scope(|scope| {
+            let watch = scope.spawn(|| {
+                let (api, mut down) = (Api::new(kubeconfig), BTreeSet::new());
+                while !stop.load(Ordering::Relaxed) {
+                    let now = ready_nodes(&api);
+                    down.extend(before.keys().filter(|name| !now.contains_key(*name)).cloned());
+                    std::thread::sleep(Duration::from_millis(50));
+                }
+                down
+            });
+            let stop = StopOnDrop(&stop);
+            let result = action();
+            self.wait_until_settled();
+            drop(stop);
+            (result, watch.join().expect("the watch"))
+        })
+    }
+
+    /// Predicts an upgrade that adds `values`, runs it, and compares the two.
+    fn upgrade_as_predicted(&self, values: &str) -> Step {
+        fs::write(self.folder.join("values.yaml"), values).expect("a file");
+        let upgrade = format!("{UPGRADE} --reset-then-reuse-values -f values.yaml");
+        let prediction =
+            self.document(&format!("kubectl gpustack-ha rollout-preflight --with '{upgrade}'"))?;
+        println!("{values}\n{}: {}", prediction["verdict"], prediction["headline"]);
+
+        let mut blocking =
+            prediction["findings"].as_array().into_iter().flatten().filter(|finding| {
+                ["rollout-stalls", "rollout-rejected", "not-assessed"]
+                    .contains(&str_at(finding, "/code"))
+            });
+        if let Some(finding) = blocking.next() {
+            return Err(format!("the prediction says: {}", finding["message"]));
+        }
+        let rollouts = prediction["rollouts"].as_array().into_iter().flatten();
+        let predicted: BTreeSet<String> = rollouts
+            .filter(|row| row["kind"] == "Deployment" && row["lowest"] == 0)
+            .map(|row| str_at(row, "/name").to_owned())
+            .collect();
+
+        let (result, down) = self.watch_outages(|| self.succeed(&upgrade));
+        result?;
+        ensure(down == predicted, &format!("{down:?} went down, instead of {predicted:?}"))?;
+        let deployments = self.api.list("/apis/apps/v1/deployments");
+        let unfinished = deployments.iter().find(|deployment| {
+            let counts = ["replicas", "updatedReplicas", "readyReplicas"];
+            counts.iter().any(|count| deployment["status"][count] != deployment["spec"]["replicas"])
+        });
+        let name = unfinished.map(|deployment| &deployment["metadata"]["name"]);
+        ensure(name.is_none(), &format!("the rollout of {name:?} does not finish"))
+    }
+}

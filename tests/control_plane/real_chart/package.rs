@@ -1,0 +1,52 @@
+//! Downloads GPUStack's Python package once, and caches its charts with the control plane.
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::components::cache_root;
+
+const VERSION: &str = "2.3.0";
+const SHA256: &str = "9d23fc07129dd318fdaea9128bc19ecd2bf8919f4cc930d131dbd8e1e23855ac";
+const ARCHIVE: &str = "gpustack/ui/static/charts/gpustack-chart.tgz";
+
+/// The directories of the charts.
+pub struct Charts {
+    /// GPUStack's own chart, which has the operator's as a subchart.
+    pub gpustack: PathBuf,
+    pub operator: PathBuf,
+}
+
+pub fn ensure_downloaded() -> Result<Charts, String> {
+    let cache = cache_root()?.join("kubectl-gpustack_ha/control-plane");
+    let gpustack = cache.join(format!("gpustack-chart-{VERSION}"));
+    let failed = |error| format!("cannot download GPUStack to {}: {error}", cache.display());
+
+    fs::create_dir_all(&cache).map_err(failed)?;
+    let lock = File::create(cache.join("lock-gpustack")).map_err(failed)?;
+    lock.lock().map_err(failed)?;
+    if !gpustack.is_dir() {
+        let scratch = tempfile::tempdir_in(&cache).map_err(failed)?;
+        let folder = scratch.path();
+        let requirement = format!("gpustack=={VERSION} --hash=sha256:{SHA256}");
+        fs::write(folder.join("requirements.txt"), requirement).map_err(failed)?;
+        // Nothing is installed or run, so the local version of Python does not matter.
+        let wheel_only = "--no-deps --only-binary=:all: --python-version=3.11";
+        run(folder, &format!("python3 -m pip download {wheel_only} -r requirements.txt"))?;
+        run(folder, &format!("python3 -m zipfile -e gpustack-{VERSION}-py3-none-any.whl ."))?;
+        run(folder, &format!("tar xzf {ARCHIVE}"))?;
+        fs::rename(folder.join("gpustack-chart"), &gpustack).map_err(failed)?;
+    }
+    Ok(Charts { operator: gpustack.join("charts/gpustack-operator"), gpustack })
+}
+
+fn run(folder: &Path, line: &str) -> Result<(), String> {
+    let (program, arguments) = line.split_once(' ').expect("a program with arguments");
+    let output = Command::new(program).args(arguments.split(' ')).current_dir(folder).output();
+    let output = output.map_err(|error| format!("cannot run {program}: {error}"))?;
+    if output.status.success() {
+        Ok(())
+    } else {
+        Err(format!("`{line}` failed:\n{}", String::from_utf8_lossy(&output.stderr)))
+    }
+}
