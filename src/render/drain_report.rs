@@ -95,3 +95,41 @@ impl Report for DrainReport {
         self.nodes.iter().map(|node| format!("node/{node}")).collect()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::render::documents;
+    use crate::render::terminal::{self, Style};
+
+    #[test]
+    fn a_drain_is_not_safe_while_a_workload_is_down() {
+        let (_, preflight) = documents::all().remove(0);
+        let object = crate::document::finding::ObjectRef::new("StatefulSet", "db", "postgresql");
+        let report = DrainReport {
+            header: preflight.header,
+            nodes: vec!["n1".to_owned()],
+            preflight: Verdict::AtRisk,
+            outcome: RealDrainOutcome::Drained,
+            because: None,
+            evicted: vec!["db/postgresql-0".to_owned()],
+            left: Vec::new(),
+            leaders: Vec::new(),
+            unforeseen: Vec::new(),
+            cordoned: Vec::new(),
+            commands: Vec::new(),
+            undo_command: String::new(),
+            restore_commands: Vec::new(),
+            helm_conflict: None,
+            not_back: vec![RecoveringWorkload { object, ready: 0, before: 1 }],
+        };
+        let style = Style { color: false, width: 200, ascii: false, headers: true };
+        let mut page = Vec::new();
+        terminal::write(&report.page(false), &style, &mut page).unwrap();
+        let page = String::from_utf8(page).unwrap();
+        assert!(
+            page.starts_with("AT-RISK") && page.contains("postgresql (0 of 1 Ready)"),
+            "{page}"
+        );
+    }
+}

@@ -75,6 +75,8 @@ pub struct ReleaseInfo {
     pub parent_values: YamlMap,
     /// The location of the key under which the parent chart has the operator's values.
     pub subchart_key: Option<Span>,
+    /// Whether that key is null.
+    pub is_subchart_null: bool,
     /// Other value sources that the release refers to, but that were not given as input.
     pub other_sources: Vec<String>,
 }
@@ -94,7 +96,9 @@ impl ChartKind {
 /// Extracts the operator chart's values from a release's values, and updates `release` with what
 /// was detected.
 pub(crate) fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> YamlMap {
-    let has_subchart = root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.as_map().is_some());
+    let has_subchart = root
+        .get(SUBCHART_KEY)
+        .is_some_and(|entry| matches!(entry.value.data, YamlData::Map(_) | YamlData::Null));
     let is_gpustack = GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some());
     if release.chart == ChartKind::Unknown && !is_gpustack && !has_subchart {
         release.evidence = weigh_keys(&root);
@@ -121,7 +125,9 @@ pub(crate) fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseIn
         release.chart = ChartKind::Gpustack;
     }
     let position = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
-    release.subchart_key = position.map(|position| root.entries[position].span);
+    release.subchart_key = root.get(SUBCHART_KEY).map(|entry| entry.span);
+    release.is_subchart_null =
+        root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.data == YamlData::Null);
     let mut operator_values = match position.map(|position| root.entries.remove(position)) {
         Some(MapEntry { value: YamlNode { data: YamlData::Map(map), .. }, .. }) => map,
         _ => YamlMap::default(),

@@ -19,7 +19,6 @@ use crate::api::{Api, has_condition, namespace, str_at};
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::settling;
-use crate::state::State;
 
 /// The variable that names the state file in the trial's own process.
 pub const ROLLOUTS_ENV_VAR: &str = "CONTROL_PLANE_ROLLOUTS";

@@ -49,10 +49,21 @@ pub fn generate(cluster: &TargetCluster) -> String {
     for line in &mut lines {
         line.setting.path = cluster.location.full_key(&line.setting.path);
     }
+    let mut header = header_comments(cluster);
+
     // Two replicas are enough, since none of them has a PDB.
     let replicas = replica_count(cluster).min(2);
-    lines.extend(cluster.serving_keys.iter().map(|key| HelmSetting::new(*key, replicas).into()));
-    text::render_values(&header_comments(cluster), &lines)
+    let serving = cluster.serving_keys.iter();
+    if !cluster.location.prefix.is_empty() {
+        lines.extend(serving.map(|key| HelmSetting::new(*key, replicas).into()));
+    } else if replicas > 1 && !cluster.serving_keys.is_empty() {
+        let settings: Vec<_> = serving.map(|key| format!("{key}={replicas}")).collect();
+        header.push(format!(
+            "GPUStack's own chart is another release. Upgrade it with --set {}",
+            settings.join(",")
+        ));
+    }
+    text::render_values(&header, &lines)
 }
 
 /// Returns the header comments of the generated file.
@@ -325,4 +336,20 @@ fn label_selector(labels: &[(&str, &str)]) -> HelmValue {
     match_labels_selector(
         labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())),
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::gpustack::setting::SUBCHART_PREFIX;
+
+    #[test]
+    fn higress_is_scaled_in_the_release_that_has_it() {
+        let serving_keys = vec!["higress-core.controller.replicas"];
+        let mut cluster = TargetCluster { serving_keys, ..TargetCluster::with_nodes(3) };
+        assert!(generate(&cluster).contains("higress-core.controller.replicas=2\n"));
+
+        cluster.location.prefix = SUBCHART_PREFIX;
+        assert!(generate(&cluster).ends_with("\nhigress-core:\n  controller:\n    replicas: 2\n"));
+    }
 }

@@ -70,19 +70,18 @@ impl TargetCluster {
             .filter_map(|node| node.metadata.labels.get_str("topology.kubernetes.io/zone"))
             .collect();
         let cordoned = nodes.iter().filter(|node| node.spec.unschedulable);
-        let location = install.and_then(Install::values_location).unwrap_or_default();
         // The gateway is left out: it has two replicas by default, and load decides about more.
         let serving = serving::installed_deployments(snapshot);
         let serving = [ServingComponent::Controller, ServingComponent::PluginServer]
             .into_iter()
-            .filter(|part| !location.prefix.is_empty() && serving.contains(part));
+            .filter(|part| serving.contains(part));
         Ok(Self {
             nodes: nodes.len(),
             zones: zones.len(),
             cordoned: cordoned.map(|node| node.metadata.name.to_string()).collect(),
             dedicated_taint: dedicated,
             minor: snapshot.server_version.as_ref().and_then(|version| version.minor()),
-            location,
+            location: install.and_then(Install::values_location).unwrap_or_default(),
             serving_keys: serving.filter_map(ServingComponent::replicas_key).collect(),
             spreads_nfs: install
                 .and_then(|install| install.component(ComponentId::NfsController))

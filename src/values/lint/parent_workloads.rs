@@ -5,7 +5,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::gpustack::node_agents::{NO_VENDOR, NodeAgent};
 use crate::gpustack::serving::{self, ServingComponent};
-use crate::values::chart::ChartKind;
+use crate::values::chart::{ChartKind, SUBCHART_KEY};
 use crate::values::reader::{MapEntry, YamlData, YamlMap};
 
 use super::node_agents::{describe_nodes, nodes_running, placement_fault};
@@ -21,13 +21,14 @@ const ADVISED_KEYS: [&str; 2] = ["higress-core", "higressPlugins"];
 
 pub(super) fn check(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
     let mut faults = Vec::new();
-    faults.extend(disabled_operator(chart));
+    faults.extend(disabled_operator(chart).or_else(|| null_operator_values(chart)));
     if chart.values.release.chart != ChartKind::Gpustack {
         return faults;
     }
 
     let values = &chart.values.release.parent_values;
     faults.extend(replica_faults(values));
+    faults.extend(unknown_gateway_kind(values));
     if let NodeInfo::Snapshot(snapshot) = chart.nodes {
         faults.extend(removed_services(values, snapshot));
         if faults.iter().all(|fault| fault.path != WORKER_SWITCH) {
@@ -66,6 +67,31 @@ fn disabled_operator(chart: &ConfiguredChart<'_>) -> Option<Fault> {
         .with_rendered("no workers and no operator")
         .with_consequence("the next upgrade deletes them, and Kueue with every queue");
     Some(fault.with_advice("set `worker.enabled` to true, or remove `gpustack-operator`"))
+}
+
+fn null_operator_values(chart: &ConfiguredChart<'_>) -> Option<Fault> {
+    let release = &chart.values.release;
+    if !release.is_subchart_null {
+        return None;
+    }
+    let message = format!("`{SUBCHART_KEY}` is empty, which takes all of its defaults away");
+    let fault =
+        Fault::at(Code::ValuesReplacesDefault, release.subchart_key?, SUBCHART_KEY, message)
+            .with_consequence("the operator may get other settings than GPUStack gives it");
+    Some(fault.with_advice("remove the line"))
+}
+
+/// Reports a kind of workload for which Higress's chart has no template.
+fn unknown_gateway_kind(values: &YamlMap) -> Option<Fault> {
+    let path = "higress-core.gateway.kind";
+    let entry = values.find_entry(path)?;
+    if matches!(entry.value.as_str(), Some("Deployment" | "DaemonSet")) {
+        return None;
+    }
+    let fault =
+        Fault::at(Code::ValuesRemovesComponent, entry.span, path, "this renders no gateway")
+            .with_consequence("the next upgrade deletes it, and no request reaches a model");
+    Some(fault.with_advice("write Deployment or DaemonSet"))
 }
 
 fn replica_faults(values: &YamlMap) -> Vec<Fault> {

@@ -40,7 +40,7 @@ pub fn run(user: &User<'_>) -> Step {
     paste_values(user)?;
 
     user.upgrade_as_predicted(DOCUMENTED_VALUES)?;
-    user.succeed("kubectl gpustack-ha verify")?;
+    verify(user)?;
 
     run_drain_plan(user)?;
     user.upgrade_as_predicted("worker: {replicas: 4}")
@@ -73,6 +73,20 @@ fn paste_values(user: &User<'_>) -> Step {
         user.upgrade_as_predicted(&values.join("\n"))?;
     }
     Err("the to-do still has values, so they do not cure their risk".to_owned())
+}
+
+/// The documented spread of Kueue has no `matchLabelKeys`, so its rollout may end with two pods on
+/// one node. `verify` then prints the command that moves one.
+fn verify(user: &User<'_>) -> Step {
+    let page = user.run("kubectl gpustack-ha verify").page;
+    let command =
+        page.split("\n\n").find(|text| text.trim().starts_with("kubectl delete pod kueue"));
+    if let Some(command) = command {
+        user.succeed(command)?;
+        user.wait_until_settled();
+    }
+    user.succeed("kubectl gpustack-ha verify")?;
+    Ok(())
 }
 
 /// Runs the script of `drain-plan`, and compares the outages with those that the plan names.

@@ -134,6 +134,8 @@ const MISTAKES: &[(&str, &str)] = &[
     ("modelManager: {tolerations: [{key: a, operator: Exists}]}", "values-replaces-default"),
     ("deviceManager: {enabled: false}", "values-removes-component"),
     ("worker: {replicas: 0}", "values-removes-component"),
+    ("gpustack-operator:", "values-replaces-default"),
+    ("higress-core: {gateway: {kind: deployment}}", "values-removes-component"),
     ("server: {replicas: 2}", "values-too-many-replicas"),
     ("{worker: {enabled: true, cpuEnabled: false, serverURL: a}, appliedRevision: b}", ""),
     (

@@ -1,0 +1,15 @@
+# GPUStack supports only one server. Its volume is already on NFS, so no change is left to advise.
+nodes: [n1, n2]
+run:
+  gpustack-system/gpustack-server:
+    {kind: StatefulSet, on: [n1], mounts: [data], container: {name: gpustack-server}}
+claims:
+  gpustack-system/data: {nfs: {server: files.example.com}}
+cases:
+  verify does not ask for a shareable volume:
+    ask: [verify]
+    verdict: at-risk
+    exit: 1
+    findings: [below-ha-replicas: at-risk]
+    shows: [--accept below-ha-replicas=gpustack-server]
+    hides: [keep its volume]
