@@ -99,13 +99,19 @@ impl Report for DrainReport {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::document::finding::ObjectRef;
     use crate::render::documents;
-    use crate::render::terminal::{self, Style};
+    use crate::render::style::Style;
+    use crate::render::terminal;
 
     #[test]
     fn a_drain_is_not_safe_while_a_workload_is_down() {
         let (_, preflight) = documents::all().remove(0);
-        let object = crate::document::finding::ObjectRef::new("StatefulSet", "db", "postgresql");
+        let object = ObjectRef {
+            kind: "StatefulSet".to_owned(),
+            namespace: Some("db".to_owned()),
+            name: "postgresql".to_owned(),
+        };
         let report = DrainReport {
             header: preflight.header,
             nodes: vec!["n1".to_owned()],

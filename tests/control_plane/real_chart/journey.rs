@@ -193,7 +193,7 @@ impl<'a> User<'a> {
     }
 
     fn document(&self, line: &str) -> Result<Value, String> {
-        let answer = self.run_silently(&format!("{line} -o json")).page;
+        let answer = self.run_silently(&format!("{line} -o json 2> /dev/null")).page;
         serde_json::from_str(&answer).map_err(|_| answer)
     }
 
