@@ -136,3 +136,25 @@ fn load() -> crate::cluster::Snapshot {}
     let code = production_code(source);
     assert_eq!(imported_names(&code), BTreeSet::from(["cluster", "tell", "text"]));
 }
+
+/// A command that changes a cluster must come from `fixes`, which asks who owns the object.
+#[test]
+fn checks_build_no_command_that_changes_a_cluster() {
+    for file in source_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/checks")) {
+        let code = production_code(&fs::read_to_string(&file).unwrap());
+        assert!(!code.contains("PlanAction::"), "{} builds an action", file.display());
+    }
+}
+
+#[test]
+fn one_function_outside_the_checks_sets_the_remedy_of_a_finding() {
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut files = source_files(&source);
+    files.retain(|file| {
+        let code = production_code(&fs::read_to_string(file).unwrap());
+        !file.starts_with(source.join("checks"))
+            && !file.ends_with("layers.rs")
+            && code.contains("finding.remedy = ")
+    });
+    assert_eq!(files, [source.join("remediation/remedies.rs")]);
+}

@@ -20,6 +20,7 @@ use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{EvictionRow, ReplacementOutcome};
 use crate::document::script::Script;
+use crate::fixes::repair;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
 use crate::kubernetes::drain::DrainFlags;
@@ -412,6 +413,10 @@ fn check_autoscaler(
             format!("{}=False, {}: {}", condition.kind, condition.reason, condition.message)
         })
         .collect();
+    let patch = |operations: &[String], is_preview| {
+        let action = repair::patch_autoscaler(snapshot, autoscaler, operations, is_preview);
+        action.ok().map(|action| kubectl.script(action))
+    };
     let mut findings = Vec::new();
     let corrections = AutoscalerPatch::for_autoscaler(snapshot, autoscaler);
     if let Some(metric) = corrections.unserved_metric {
@@ -422,7 +427,7 @@ fn check_autoscaler(
                 format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
                 "it never scales on that metric",
                 "scale on an exporter's metric, such as DCGM's through prometheus-adapter",
-                Some(patch_autoscaler_command(kubectl, autoscaler, &corrections.metrics, &[])),
+                patch(&corrections.metrics, false),
             )
             .with_evidence(failed_conditions),
         );
@@ -441,12 +446,7 @@ fn check_autoscaler(
                 true => Some(
                     kubectl.read_only_script(["get", "hpa", name, "-n", namespace, "-o", "yaml"]),
                 ),
-                false => Some(patch_autoscaler_command(
-                    kubectl,
-                    autoscaler,
-                    &operations,
-                    &["--dry-run=client", "-o", "yaml"],
-                )),
+                false => patch(&operations, true),
             },
         ));
     }
@@ -474,7 +474,9 @@ fn check_autoscaler(
             ),
             "it does nothing",
             "correct its scaleTargetRef, or delete it",
-            Some(kubectl.kubectl_script(["delete", "hpa", name, "-n", namespace])),
+            repair::delete_autoscaler(snapshot, autoscaler)
+                .ok()
+                .map(|action| kubectl.script(action)),
         ));
     }
     if !corrections.replicas.is_empty() {
@@ -489,7 +491,7 @@ fn check_autoscaler(
             ),
             None => (
                 "let it run two, if there are accelerators for them".to_owned(),
-                Some(patch_autoscaler_command(kubectl, autoscaler, &corrections.replicas, &[])),
+                patch(&corrections.replicas, false),
             ),
         };
         findings.push(hpa_finding(
@@ -517,18 +519,4 @@ fn hpa_finding(
     new_finding(code, Severity::AtRisk, Certainty::Certain, object, message)
         .with_consequence(consequence)
         .with_remedy(Remedy::new(advice).with_command(command))
-}
-
-/// Builds the command that applies JSON patch operations to an autoscaler.
-fn patch_autoscaler_command(
-    kubectl: &CommandBuilder,
-    autoscaler: &HorizontalPodAutoscaler,
-    operations: &[String],
-    flags: &[&str],
-) -> Script {
-    let (name, namespace) =
-        (autoscaler.metadata.name.as_str(), autoscaler.metadata.namespace.as_str());
-    let patch = format!("[{}]", operations.join(","));
-    let words = ["patch", "hpa", name, "-n", namespace, "--type=json", "-p", patch.as_str()];
-    kubectl.kubectl_script(words.iter().chain(flags))
 }

@@ -9,6 +9,7 @@ use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
+use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize};
@@ -75,9 +76,13 @@ pub(crate) fn uncomputable_finding(
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
     let remedy =
         match budget::edit(snapshot, budget, &BudgetEdit::MinAvailable(IntOrPercent::Int(keep))) {
-            Ok(fix) => Fix { text: format!("give PDB {name} an integer minAvailable"), ..fix }
-                .into_remedy(kubectl),
-            Err(blocker) => managed_budget_remedy(snapshot, kubectl, (budget, pod), &blocker),
+            Ok(fix) => Advice::from(Fix {
+                text: format!("give PDB {name} an integer minAvailable"),
+                ..fix
+            }),
+            Err(blocker) => {
+                managed_budget_remedy(snapshot, kubectl, (budget, pod), &blocker).into()
+            }
         };
     budget_finding(budget, Code::PdbStatusUncomputable, severity, certainty, message)
         .with_evidence(vec![format_threshold(budget), why.to_owned()])
@@ -88,7 +93,6 @@ pub(crate) fn uncomputable_finding(
 /// Builds a `pdb-overlap` finding. `names` must hold at least two PDBs.
 pub(crate) fn overlap_finding(
     snapshot: &Snapshot,
-    kubectl: &CommandBuilder,
     by: DrainedBy,
     namespace: &str,
     names: &[String],
@@ -110,36 +114,36 @@ pub(crate) fn overlap_finding(
         "the eviction API answers 500, whatever the PDBs allow, and {} fails",
         by.title
     ))
-    .with_remedy(keep_one_budget_remedy(snapshot, kubectl, namespace, names))
+    .with_remedy(keep_one_budget(snapshot, namespace, names))
 }
 
-/// Suggests deleting all but one PDB. Prefers to keep one that can allow an eviction, then the one
-/// that protects the most pods.
-fn keep_one_budget_remedy(
-    snapshot: &Snapshot,
-    kubectl: &CommandBuilder,
-    namespace: &str,
-    names: &[String],
-) -> Remedy {
-    let budgets =
-        Vec::from_iter(names.iter().filter_map(|name| snapshot.budgets.find(namespace, name)));
+/// Proposes to delete all but one PDB. Prefers to keep one that its owner would create again, then
+/// one that can allow an eviction, then the one that protects the most pods.
+fn keep_one_budget(snapshot: &Snapshot, namespace: &str, names: &[String]) -> Advice {
+    let mut budgets: Vec<_> =
+        names.iter().filter_map(|name| snapshot.budgets.find(namespace, name)).collect();
     let (analyses, _) = pdb_analysis::analyze_all(snapshot, &budgets);
     let best = analyses.iter().min_by_key(|analysis| {
-        (analysis.can_ever_allow() == Some(false), Reverse(analysis.pods().count()))
+        let is_deletable = budget::is_deletable(snapshot, analysis.budget);
+        (is_deletable, analysis.can_ever_allow() == Some(false), Reverse(analysis.pods().count()))
     });
-    let kept = best.map_or(&names[0], |analysis| &analysis.budget.metadata.name);
-    let deleted = Vec::from_iter(names.iter().filter(|name| *name != kept).map(String::as_str));
+    let narrow = Remedy::new("narrow their selectors, so that each pod has one PDB");
+    let Some(kept) = best.map(|analysis| analysis.budget).or(budgets.first().copied()) else {
+        return narrow.into();
+    };
+    budgets.retain(|other| other.metadata.name != kept.metadata.name);
+    let Ok(mut fix) = budget::keep_only(snapshot, kept, &budgets) else { return narrow.into() };
+
     let left = snapshot.budgets.loaded_in_namespace(namespace).iter();
-    let left = left.filter(|budget| !deleted.contains(&budget.metadata.name.as_str()));
+    let left = left
+        .filter(|budget| budgets.iter().all(|other| other.metadata.name != budget.metadata.name));
     let pods = analyses.iter().flat_map(PdbAnalysis::pods);
     let exposed = pods.filter(|pod| !left.clone().any(|budget| eviction::selects(budget, pod)));
-    let cost = match BTreeSet::from_iter(exposed.map(Pod::key)).len() {
-        0 => String::new(),
-        pods => format!(", which leaves {} without a PDB", pluralize(pods, "pod")),
-    };
-    Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}")).with_command(
-        kubectl.kubectl_script([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
-    )
+    let exposed = BTreeSet::from_iter(exposed.map(Pod::key)).len();
+    if exposed > 0 {
+        fix.text.push_str(&format!(", which leaves {} without a PDB", pluralize(exposed, "pod")));
+    }
+    fix.into()
 }
 
 /// Builds a `pdb-stale` finding.

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::document::action::PlanAction;
 use crate::document::codes::Code;
 use crate::document::control_plane::{
     ControlPlaneMembers, ControlPlaneNode, ControlPlaneStatus, Reboot, StoreInfo,
@@ -14,6 +13,7 @@ use crate::document::control_plane::{
 use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
+use crate::fixes::repair;
 use crate::kubernetes::control_plane::{
     self, ControlPlane, Datastore, extract_host, node_by_address,
 };
@@ -265,7 +265,7 @@ fn grow_etcd_remedy(snapshot: &Snapshot) -> Remedy {
                 the join command on a control-plane node",
         )
         .with_command(
-            CommandBuilder::default().script(PlanAction::Shell(PRINT_JOIN_COMMAND.to_owned())),
+            CommandBuilder::default().script(repair::shell(PRINT_JOIN_COMMAND.to_owned())),
         ),
         None => Remedy::new(
             "add control-plane nodes until etcd has three members. Two are worse than one",

@@ -17,7 +17,6 @@ pub mod leases;
 pub mod pdb;
 pub mod placement;
 pub mod results;
-pub(crate) mod risks;
 pub(crate) mod rollout;
 pub(crate) mod standing;
 pub(crate) mod verify;
@@ -49,7 +48,7 @@ pub(crate) fn new_finding(
         evidence: Vec::new(),
         consequence: String::new(),
         remedy: Remedy::default(),
-        fallback_remedies: Vec::new(),
+        fix: None,
         stays_up: false,
         is_minor: false,
         is_covered: false,

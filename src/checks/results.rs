@@ -9,7 +9,6 @@ use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
 };
 use crate::document::accepted::AcceptRule;
-use crate::document::action::PlanAction;
 use crate::document::codes::Code;
 use crate::document::finding::{
     Certainty, Finding, MissingPermission, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
@@ -19,6 +18,7 @@ use crate::document::header::{API_VERSION, ClusterInfo, Header, InstallInfo};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::document::view::View;
+use crate::fixes::repair;
 use crate::gpustack::install::Install;
 use crate::kubernetes::versions;
 
@@ -318,7 +318,7 @@ fn incomplete_capture_finding(
         None => capture.to_owned(),
     };
     finding.remedy.command =
-        Some(kubectl.script(PlanAction::Shell(kubectl.command_to_rerun_on_snapshot())));
+        Some(kubectl.script(repair::shell(kubectl.command_to_rerun_on_snapshot())));
     finding
 }
 
@@ -370,9 +370,8 @@ fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) ->
         None => format!("check by hand {}", gap.what),
     };
     if gap.resolved_by_dry_run {
-        finding.remedy.command = Some(
-            kubectl.script(PlanAction::Shell(kubectl.command_to_rerun_with_dry_run(&about.name))),
-        );
+        finding.remedy.command =
+            Some(kubectl.script(repair::shell(kubectl.command_to_rerun_with_dry_run(&about.name))));
         return finding;
     }
     finding.remedy.command = entry.missing_right.as_ref().map(|right| {

@@ -2,21 +2,19 @@
 
 use std::time::Duration;
 
-use clap::{Args, FromArgMatches};
+use clap::Args;
 
-use crate::checks::drain::preflight::DrainRequest;
 use crate::checks::results::ViewOptions;
 use crate::checks::workload_ref;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::audit::Audit;
-use crate::document::drained_by::DrainedBy;
 use crate::document::finding::Verdict;
-use crate::gpustack::install::{Install, Installations};
-use crate::maintenance::audit::{self, AuditScope, Evaluator};
+use crate::gpustack::install::Installations;
+use crate::maintenance::audit::{self, AuditScope};
+use crate::remediation::lasting::events::Evaluator;
 
-use crate::commands::common::drain_flags::KubectlDrainFlags;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
     self, DowntimeFlags, DryRunFlag, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags,
@@ -77,32 +75,6 @@ pub struct AuditArgs {
     /// How the answer is printed.
     #[command(flatten)]
     pub output: OutputFlags,
-}
-
-/// Returns an evaluator whose drains have the default flags of `drain-preflight`.
-pub(super) fn evaluator<'a>(
-    options: &'a ViewOptions,
-    install: Option<&'a Install<'a>>,
-    max_downtime: Option<Duration>,
-) -> Result<Evaluator<'a>, Failure> {
-    let matches = KubectlDrainFlags::augment_args(clap::Command::new("drain"))
-        .try_get_matches_from(["drain"]);
-    let defaults = matches.and_then(|it| KubectlDrainFlags::from_arg_matches(&it));
-    let defaults = defaults.map_err(|error| Failure::usage(error.to_string(), None))?;
-    let drain = DrainRequest {
-        nodes: Vec::new(),
-        flags: defaults.to_drain_flags()?,
-        flag_args: defaults.to_args(),
-        one_by_one: false,
-        later_nodes: Vec::new(),
-        drained_by: DrainedBy::KUBECTL,
-        accept: options.accept.clone(),
-        max_downtime,
-        kubectl: options.kubectl.clone(),
-        release: None,
-        namespace: None,
-    };
-    Ok(Evaluator { options, drain, install })
 }
 
 impl ReadOnlyCommand for AuditArgs {
@@ -172,7 +144,7 @@ impl ReadOnlyCommand for AuditArgs {
         workloads.extend(named.iter().map(workload_ref));
         let scope =
             AuditScope { namespace, workloads, skips_fixes: !self.output.output.shows_plans() };
-        let evaluator = evaluator(options, installations.single(), self.downtime.max_downtime)?;
+        let evaluator = Evaluator::new(options, installations.single(), self.downtime.max_downtime);
         let document =
             audit::assess(&evaluator, snapshot, &nodes::resolve(&[], None, snapshot)?, &scope);
         if let Some(namespace) = scope

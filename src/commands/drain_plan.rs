@@ -234,7 +234,8 @@ impl ReadOnlyCommand for DrainPlanArgs {
                 concurrency: self.max_unavailable,
                 skip_plan_search: false,
             };
-            let document = drainer_run::assess(snapshot, installations, &run_options);
+            let mut document = drainer_run::assess(snapshot, installations, &run_options);
+            remediation::write_remedies(&mut document.findings, &[], &request.kubectl);
             let verdict = document.verdict;
             return Ok((DrainPlanOutput::Run(Box::new(document)), verdict));
         }

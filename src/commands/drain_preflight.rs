@@ -9,7 +9,6 @@ use tokio::time::timeout;
 use crate::catalog::drainers::Drainer;
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::checks::results;
-use crate::checks::risks::advice;
 use crate::checks::standing::facts::zone;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -17,7 +16,6 @@ use crate::cluster::objects::LabelSelector;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::accepted::AcceptRule;
-use crate::document::audit::EventKind;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drainer_run::DrainerRun;
@@ -29,6 +27,7 @@ use crate::gpustack::install::Installations;
 use crate::maintenance::drainer_run::{self, RunOptions};
 use crate::maintenance::each;
 use crate::remediation;
+use crate::remediation::proposed;
 use crate::render::by_namespace;
 use crate::render::page::{Page, Report};
 use crate::render::prometheus::Gauge;
@@ -343,16 +342,16 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             concurrency: None,
             skip_plan_search: false,
         });
-        let risks_of = |findings: &[Finding]| match self.output.output.shows_plans() {
+        let risks_of = |findings: &mut [Finding]| match self.output.output.shows_plans() {
             true => {
                 let context = FixContext::new(snapshot, installations.single());
-                advice::risks_of_each(context, EventKind::Drain, findings)
+                proposed::advise_on_drains(context, findings, &request.kubectl)
             }
             false => Vec::new(),
         };
         Ok(if let Some(run_options) = run_options.filter(|_| !self.each) {
             let mut document = drainer_run::assess(snapshot, installations, &run_options);
-            document.risks = risks_of(&document.findings);
+            document.risks = risks_of(&mut document.findings);
             let verdict = document.verdict;
             (PreflightOutput::Run(Box::new(document)), verdict)
         } else if self.each {
@@ -370,7 +369,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
                     ..each::assess(snapshot, installations, &request)
                 },
             };
-            document.risks = risks_of(&document.findings);
+            document.risks = risks_of(&mut document.findings);
             for row in &mut document.nodes {
                 row.zone = snapshot.nodes.find("", &row.node).and_then(zone).map(str::to_owned);
             }

@@ -10,6 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
 use crate::document::leases::LeaseStatus;
 use crate::gpustack::install::Installations;
+use crate::remediation::write_remedies;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -75,7 +76,8 @@ impl ReadOnlyCommand for LeasesArgs {
         installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(LeaseStatus, Verdict), Failure> {
-        let document = leases::assess(snapshot, installations.single(), request);
+        let mut document = leases::assess(snapshot, installations.single(), request);
+        write_remedies(&mut document.findings, &[], &request.kubectl);
         let verdict = document.verdict;
         Ok((document, verdict))
     }

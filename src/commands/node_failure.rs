@@ -21,7 +21,6 @@ use crate::render::prometheus::Gauge;
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::eviction::model::Effort;
 
-use crate::commands::audit;
 use crate::commands::common::drain_flags::parse_selector;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::DryRunFlag;
@@ -33,7 +32,10 @@ use crate::commands::common::nodes;
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::reading;
-use crate::maintenance::audit::attach_risks;
+use crate::remediation::lasting::{
+    self,
+    events::{Evaluator, Event},
+};
 use std::time::Duration;
 
 /// Arguments of `node-failure`.
@@ -158,9 +160,10 @@ impl NodeFailureArgs {
     ) -> Result<NodeFailure, Failure> {
         let mut document = failure::assess(&Baseline::new(snapshot), nodes, request);
         if self.output.output.shows_plans() {
-            let evaluator =
-                audit::evaluator(request.options, request.install, request.max_downtime)?;
-            attach_risks(&evaluator, snapshot, &mut document);
+            let evaluator = Evaluator::new(request.options, request.install, request.max_downtime);
+            let event = Event::Failure(document.nodes.clone());
+            document.risks =
+                lasting::advise_on_event(&evaluator, snapshot, event, &mut document.findings);
         }
         Ok(document)
     }
@@ -244,8 +247,11 @@ impl ReadOnlyCommand for NodeFailureArgs {
         }
         let mut document = each_failure::assess(snapshot, &domains, &request);
         if self.output.output.shows_plans() {
-            document.risks =
-                each_failure::risks(FixContext::new(snapshot, request.install), &document);
+            document.risks = each_failure::risks(
+                FixContext::new(snapshot, request.install),
+                &document,
+                &request.options.kubectl,
+            );
         }
         let verdict = document.verdict;
         Ok((FailureOutput::Each(Box::new(document)), verdict))

@@ -10,7 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Installations;
-use crate::remediation::advice;
+use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -94,11 +94,11 @@ impl ReadOnlyCommand for PdbArgs {
         let request =
             &ViewOptions { only: only.or_else(|| request.only.clone()), ..request.clone() };
         let mut document = pdb::assess(snapshot, installations.single(), request);
-        advice::verify_remedies(
+        lasting::advise_on_view(
             &mut document.findings,
-            snapshot,
-            installations.single(),
-            |changed, install| pdb::assess(changed, install, request).findings,
+            (snapshot, installations.single()),
+            request,
+            &|changed, install| pdb::assess(changed, install, request).findings,
         );
         if let Some(name) = &self.name {
             let others = Vec::from_iter(document.budgets.iter().map(|it| it.name.clone()));

@@ -11,7 +11,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
 use crate::document::placement::PlacementStatus;
 use crate::gpustack::install::Installations;
-use crate::remediation::advice;
+use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -95,11 +95,11 @@ impl ReadOnlyCommand for PlacementArgs {
         request: &ViewOptions,
     ) -> Result<(PlacementStatus, Verdict), Failure> {
         let mut document = placement::assess(snapshot, installations.single(), request);
-        advice::verify_remedies(
+        lasting::advise_on_view(
             &mut document.findings,
-            snapshot,
-            installations.single(),
-            |changed, install| placement::assess(changed, install, request).findings,
+            (snapshot, installations.single()),
+            request,
+            &|changed, install| placement::assess(changed, install, request).findings,
         );
         if self.view.simulates_failures() {
             outlook::add_outlooks(

@@ -15,6 +15,7 @@ use crate::document::finding::Verdict;
 use crate::document::rollout::RolloutPreflight;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::remediation::proposed;
 use crate::what_if::{self, Invocation};
 
 use crate::commands::common::failure::Failure;
@@ -210,7 +211,11 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
             request,
             searches_fixes: self.output.output.shows_plans(),
         };
-        let document = rollout::assess(snapshot, change, &options);
+        let changed = change.snapshot.clone();
+        let mut document = rollout::assess(snapshot, change, &options);
+        if options.searches_fixes {
+            proposed::advise_on_rollouts(&mut document, &changed, &request.kubectl);
+        }
         if document.rollouts.is_empty()
             && document.verdict == Verdict::Safe
             && matches!(each, Some(Scope::Namespace(_)))

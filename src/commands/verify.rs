@@ -10,7 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
 use crate::document::verify::Verification;
 use crate::gpustack::install::{self, Installations};
-use crate::remediation::advice;
+use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{FailOn, RoutineFlags, ViewFlags, fail_on_except};
@@ -120,11 +120,11 @@ impl ReadOnlyCommand for VerifyArgs {
             request,
             self.view.simulates_failures(),
         );
-        advice::verify_remedies(
+        lasting::advise_on_view(
             &mut document.findings,
-            snapshot,
-            installations.single(),
-            |changed, install| verify::findings(changed, install, request),
+            (snapshot, installations.single()),
+            request,
+            &|changed, install| verify::findings(changed, install, request),
         );
         let verdict = document.verdict;
         Ok((document, verdict))

@@ -79,6 +79,9 @@ pub struct Problem {
     /// Whether it may keep its drain or its rollout from finishing.
     #[serde(skip)]
     pub blocks: bool,
+    /// Whether it stops the one drain that the user asked about.
+    #[serde(skip)]
+    pub stops_asked_drain: bool,
     /// The workloads whose webhooks deadlock, if that is the cause.
     #[serde(skip)]
     pub culprits: Vec<WorkloadKey>,

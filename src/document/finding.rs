@@ -8,7 +8,6 @@ use crate::document::harm::{Harm, HarmClass, NotTolerated};
 use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::risk::Cause;
 use crate::document::script::Script;
-use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::excerpt::Excerpt;
 
 /// The severity of a finding, in ascending order.
@@ -152,20 +151,6 @@ pub struct Remedy {
     /// An alternative that avoids the problem but has no command, such as adding a node.
     #[serde(skip)]
     pub alternative: Option<String>,
-    /// The pod that `command` adds, so that the advice can be withdrawn if a simulation refutes it.
-    #[serde(skip)]
-    pub extra_pod: Option<ExtraPod>,
-    /// The lasting fix that the remedy describes, if it is one.
-    #[serde(skip)]
-    pub fix: Option<Box<Fix>>,
-}
-
-/// The change by which a remedy gives a workload another pod.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ExtraPod {
-    Restart(WorkloadKey),
-    /// A scale-up to this number of replicas.
-    Scale(WorkloadKey, i64),
 }
 
 impl Remedy {
@@ -192,6 +177,11 @@ impl Remedy {
     /// Sets the alternative that avoids the problem altogether.
     pub(crate) fn with_alternative(self, instead: impl Into<Option<String>>) -> Self {
         Self { alternative: instead.into(), ..self }
+    }
+
+    /// Returns whether it is a step to take before the drain.
+    pub(crate) fn is_preparation(&self) -> bool {
+        matches!(self.timing, RemedyTiming::First | RemedyTiming::Before) && !self.text.is_empty()
     }
 
     /// Returns whether the command only shows objects, and so is not the fix.
@@ -229,6 +219,32 @@ impl Remedy {
     pub(crate) fn text_before_command(&self) -> String {
         let colon = if self.command.is_some() && !self.text.is_empty() { ":" } else { "" };
         format!("{}{colon}", self.text)
+    }
+}
+
+/// What a check advises: the two fields of the same names in a [`Finding`].
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Advice {
+    pub remedy: Remedy,
+    pub fix: Option<Box<Fix>>,
+}
+
+impl Advice {
+    /// Proposes a fix, with the step for the case that a simulation refutes it.
+    pub(crate) fn fix_or(fix: Option<Fix>, remedy: Remedy) -> Self {
+        Self { remedy, fix: fix.map(Box::new) }
+    }
+}
+
+impl From<Remedy> for Advice {
+    fn from(remedy: Remedy) -> Self {
+        Self { remedy, fix: None }
+    }
+}
+
+impl From<Fix> for Advice {
+    fn from(fix: Fix) -> Self {
+        Self::fix_or(Some(fix), Remedy::default())
     }
 }
 
@@ -276,9 +292,10 @@ pub struct Finding {
     pub consequence: String,
     /// The suggested next step.
     pub remedy: Remedy,
-    /// Alternative remedies, in the order in which they are tried. The last may have no command.
+    /// The change that the check proposes. `remediation` proves or replaces it, and then writes it
+    /// into `remedy`. Until then, `remedy` is the step for the case that no fix works.
     #[serde(skip)]
-    pub fallback_remedies: Vec<Remedy>,
+    pub fix: Option<Box<Fix>>,
     /// Whether the workload only loses replicas and keeps a Ready pod.
     #[serde(skip)]
     pub stays_up: bool,
@@ -328,6 +345,11 @@ impl Finding {
         (self.code, self.object.clone())
     }
 
+    /// Returns the fix, unless it is only for one maintenance.
+    pub(crate) fn lasting_fix(&self) -> Option<&Fix> {
+        self.fix.as_deref().filter(|fix| !fix.is_temporary)
+    }
+
     /// Sets the affected node.
     pub(crate) fn on_node(self, node: impl Into<String>) -> Self {
         Self { node: Some(node.into()), ..self }
@@ -350,8 +372,9 @@ impl Finding {
     }
 
     /// Sets the suggested next step.
-    pub(crate) fn with_remedy(self, remedy: Remedy) -> Self {
-        Self { remedy, ..self }
+    pub(crate) fn with_remedy(self, advice: impl Into<Advice>) -> Self {
+        let Advice { remedy, fix } = advice.into();
+        Self { remedy, fix, ..self }
     }
 
     /// Returns whether the finding counts against the verdict.

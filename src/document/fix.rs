@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::action::{PlanAction, PlanCommand};
-use super::finding::Remedy;
+use super::finding::ObjectRef;
 use super::helm_values::HelmSetting;
 use super::kubectl::CommandBuilder;
 use super::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, capitalize_clause};
@@ -85,6 +85,50 @@ impl Cost {
     }
 }
 
+/// A kind of change.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum FixKind {
+    /// A one-time step, such as an uncordon.
+    #[default]
+    Repair,
+    Replicas,
+    Restart,
+    Spread,
+    MovePod,
+    Strategy,
+    NewBudget,
+    LooserBudget,
+    SingleBudget,
+    Exemption,
+    NewNode,
+}
+
+impl FixKind {
+    /// Names the kind in two or three words, for a table.
+    pub(crate) const fn label(self) -> &'static str {
+        match self {
+            Self::Repair => "a repair",
+            Self::Replicas => "another replica",
+            Self::Restart => "a restart",
+            Self::Spread => "a better spread",
+            Self::MovePod => "move a pod",
+            Self::Strategy => "another strategy",
+            Self::NewBudget => "a PDB",
+            Self::LooserBudget => "a looser PDB",
+            Self::SingleBudget => "one PDB only",
+            Self::Exemption => "an exemption",
+            Self::NewNode => "another node",
+        }
+    }
+}
+
+/// The identity of a fix. Problems whose fixes have the same one share that fix.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct FixId {
+    pub kind: FixKind,
+    pub object: Option<ObjectRef>,
+}
+
 /// A change of one workload, PDB or webhook.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fix {
@@ -92,8 +136,9 @@ pub struct Fix {
     pub text: String,
     /// The text that precedes the names of several workloads, such as `run another replica of`.
     pub plural: &'static str,
-    /// The kind of change in two or three words, for a table.
-    pub label: &'static str,
+    pub kind: FixKind,
+    /// The object that it changes, if that is not the workload.
+    pub object: Option<ObjectRef>,
     /// The workload whose pods it affects.
     pub workload: Option<WorkloadKey>,
     pub applicability: Applicability,
@@ -108,10 +153,27 @@ pub struct Fix {
     pub other_values: Vec<HelmSetting>,
     /// Whether the actions only imitate the chart, so that `--with` can try the values.
     pub needs_chart: bool,
+    /// Whether it is for one maintenance, and so cures nothing in an audit.
+    pub is_temporary: bool,
     pub costs: Vec<Cost>,
 }
 
 impl Fix {
+    pub(crate) fn id(&self) -> FixId {
+        let workload = self.workload.as_ref().map(|key| ObjectRef {
+            kind: key.kind.to_string(),
+            namespace: Some(key.namespace.clone()),
+            name: key.name.clone(),
+        });
+        FixId { kind: self.kind, object: self.object.clone().or(workload) }
+    }
+
+    /// Returns the workload that gets another pod for one maintenance, if that is the change.
+    pub(crate) fn workload_gaining_pod(&self) -> Option<&WorkloadKey> {
+        let adds_pod = matches!(self.kind, FixKind::Replicas | FixKind::Restart);
+        self.workload.as_ref().filter(|_| adds_pod && self.is_temporary)
+    }
+
     pub(crate) fn simulated_actions(&self) -> &[PlanAction] {
         self.stand_in.as_deref().unwrap_or(&self.actions)
     }
@@ -156,20 +218,10 @@ impl Fix {
         }
     }
 
-    /// Converts a fix for one maintenance, which no Helm upgrade is expected to interrupt.
-    pub(crate) fn into_temporary_remedy(mut self, kubectl: &CommandBuilder) -> Remedy {
-        self.costs.retain(|it| !matches!(it, Cost::Helm(_) | Cost::TakenFromHelm(_)));
-        Remedy { fix: None, ..self.into_remedy(kubectl) }
-    }
-
-    pub(crate) fn into_remedy(self, kubectl: &CommandBuilder) -> Remedy {
-        let command = script_of(kubectl, self.shown_actions().cloned());
-        let mut sentences = vec![self.describe()];
-        sentences.extend(Cost::describe_all(&self.costs));
-        let values_key = self.settings().next().cloned();
-        let more_values = self.settings().skip(1).cloned().collect();
-        let remedy = Remedy::new(sentences.join(". ")).with_command(command);
-        Remedy { values_key, more_values, fix: Some(Box::new(self)), ..remedy }
+    /// Limits a fix to one maintenance, which no Helm upgrade is expected to interrupt.
+    pub(crate) fn temporary(mut self) -> Self {
+        self.costs.retain(|cost| !matches!(cost, Cost::Helm(_) | Cost::TakenFromHelm(_)));
+        Self { is_temporary: true, ..self }
     }
 }
 
@@ -206,7 +258,6 @@ mod tests {
         let actions = vec![PlanAction::CreateBudget { object, selector: "app=web".to_owned() }];
         let plain = Fix { actions, ..Fix::default() };
         let of_chart = Fix { values: vec![HelmSetting::new("pdb", true)], ..plain.clone() };
-        let command = |fix: Fix| fix.into_remedy(&CommandBuilder::default()).command;
-        assert!(command(plain).is_some() && command(of_chart).is_none());
+        assert_eq!([plain, of_chart].map(|fix| fix.shown_actions().count()), [1, 0]);
     }
 }

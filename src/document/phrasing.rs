@@ -1,5 +1,9 @@
 //! Formats numbers, lists and objects consistently for all output.
 
+use std::collections::BTreeMap;
+
+use crate::kubernetes::workloads::WorkloadKey;
+
 use crate::document::finding::{Certainty, Finding, ObjectRef};
 
 /// Maximum number of objects, nodes or facts that a line names. The rest are counted.
@@ -160,6 +164,20 @@ pub(crate) fn format_minutes(minutes: u64) -> String {
     }
 }
 
+/// Returns the names of workloads, each with its namespace if another one has the same name.
+pub(crate) fn distinct_names<'k>(keys: impl IntoIterator<Item = &'k WorkloadKey>) -> Vec<String> {
+    let keys: Vec<&WorkloadKey> = keys.into_iter().collect();
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for key in &keys {
+        *counts.entry(&key.name).or_default() += 1;
+    }
+    let names = keys.iter().map(|key| match counts[key.name.as_str()] {
+        1 => key.name.clone(),
+        _ => format!("{}/{}", key.namespace, key.name),
+    });
+    names.collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -170,5 +188,12 @@ mod tests {
         assert_eq!(join_clauses(&clauses), "drain n1. web is down. The rest stays");
         assert_eq!(join_clauses(&clauses[..1]), "drain n1");
         assert_eq!(join_clauses(&[]), "");
+    }
+
+    #[test]
+    fn only_names_that_repeat_get_their_namespace() {
+        let keys = [("dev", "web"), ("prod", "web"), ("prod", "db")]
+            .map(|(namespace, name)| WorkloadKey::new("Deployment", namespace, name));
+        assert_eq!(distinct_names(&keys), ["dev/web", "prod/web", "db"]);
     }
 }

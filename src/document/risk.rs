@@ -7,9 +7,10 @@ use super::audit::{EventKind, Problem};
 use super::codes::Code;
 use super::finding::{Certainty, Finding, FindingKey, ObjectRef, Remedy, Severity};
 use super::fix::{Applicability, Cost, Fix, script_of};
+use super::harm::{Harm, HarmClass};
 use super::helm_values::{HelmSetting, ReleaseValues};
 use super::kubectl::CommandBuilder;
-use super::phrasing::{abbreviated_sentence_list, with_period};
+use super::phrasing::{abbreviated_sentence_list, distinct_names, with_period};
 use super::script::Script;
 
 /// The reason for a finding.
@@ -123,7 +124,50 @@ const fn title_of_code(code: Code) -> &'static str {
     }
 }
 
+/// The position of a problem in the order of harm. A greater one is worse.
+pub(crate) type Rank = (HarmClass, bool, bool, Severity, Certainty, bool, Harm);
+
 impl Problem {
+    /// Returns the rank that orders problems and risks in every command.
+    pub(crate) fn rank(&self) -> Rank {
+        let finding = &self.finding;
+        let (class, certainty) = match (self.cause, self.code) {
+            (Cause::ControlPlaneLost, _) => (HarmClass::Cascade, finding.certainty),
+            // Most programs lock their files, so the data is rarely lost.
+            (_, Code::RolloutSharesVolume) => (HarmClass::NeedsAction, Certainty::Possible),
+            (_, code)
+                if self.stops_asked_drain
+                    || matches!(code, Code::RolloutStalls | Code::RolloutRejected) =>
+            {
+                (finding.harm.class.max(HarmClass::NeedsAction), finding.certainty)
+            }
+            _ => (finding.harm.class, finding.certainty),
+        };
+        let stops_others = matches!(self.cause, Cause::WebhookDeadlock | Cause::ControlPlaneLost);
+        let is_primary = !finding.follows_from_outage();
+        (
+            class,
+            stops_others,
+            self.stops_asked_drain,
+            finding.severity,
+            certainty,
+            is_primary,
+            finding.harm,
+        )
+    }
+
+    /// Returns whether the problem is at least as harmful, severe and certain as another.
+    pub(crate) fn is_as_bad_as(&self, other: &Self) -> bool {
+        let grade = |finding: &Finding| (finding.harm.class, finding.severity, finding.certainty);
+        grade(&self.finding) >= grade(&other.finding)
+    }
+
+    /// Returns whether two problems are the same finding of the same event.
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        (self.event, &self.node, self.code, &self.object)
+            == (other.event, &other.node, other.code, &other.object)
+    }
+
     /// Returns the cause as a clause, unless the message of the finding names it.
     pub(crate) fn reason(&self) -> Option<String> {
         let it = if self.object == self.subject { "it" } else { &self.subject.name };
@@ -171,6 +215,18 @@ pub struct Risk {
     pub cure: Cure,
     /// Its findings, worst first. Each finding that counts against the verdict is in one risk.
     pub problems: Vec<Problem>,
+    /// The lasting fixes that the cure consists of.
+    #[serde(skip)]
+    pub fixes: Vec<ChosenFix>,
+}
+
+/// A lasting fix in a cure, and the problems that it prevents.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChosenFix {
+    pub fix: Fix,
+    pub prevents: Vec<Problem>,
+    /// Whether it was simulated itself. Otherwise it worked for most of a sample of the workloads.
+    pub is_simulated: bool,
 }
 
 impl Risk {
@@ -286,8 +342,7 @@ impl Cure {
     }
 
     /// Returns the cure that a finding advises, without a simulation.
-    pub(crate) fn from_finding(finding: &Finding) -> Self {
-        let remedy = &finding.remedy;
+    pub(crate) fn from_remedy(finding: &Finding, remedy: &Remedy) -> Self {
         Self {
             advised_by: Some(finding.key()),
             values: remedy.values_key.iter().chain(&remedy.more_values).cloned().collect(),
@@ -297,9 +352,9 @@ impl Cure {
         }
     }
 
-    /// Returns the cure for a remedy that describes a lasting fix, with its costs apart.
-    pub(crate) fn from_lasting_remedy(remedy: &Remedy) -> Option<Self> {
-        let fix = remedy.fix.as_deref()?;
+    /// Returns the cure for the lasting fix of a finding, with its costs apart.
+    pub(crate) fn from_lasting_fix(finding: &Finding) -> Option<Self> {
+        let (fix, remedy) = (finding.lasting_fix()?, &finding.remedy);
 
         Some(Self {
             releases: remedy.releases(),
@@ -326,7 +381,7 @@ impl Cure {
             values: fixes.iter().flat_map(|it| it.values.clone()).collect(),
             releases: ReleaseValues::merge(fixes.iter().flat_map(|fix| fix.settings())),
             costs,
-            label: fixes.first().map_or("", |it| it.label),
+            label: fixes.first().map_or("", |fix| fix.kind.label()),
             shown: script_of(kubectl, shown),
             ..Self::in_words(describe_fixes(fixes))
         }
@@ -350,7 +405,7 @@ pub(crate) fn describe_fixes(fixes: &[&Fix]) -> String {
     let mut kinds: Vec<Vec<&Fix>> = Vec::new();
     for fix in fixes {
         match kinds.iter_mut().find(|it| it[0].plural == fix.plural && !fix.plural.is_empty()) {
-            Some(kind) if kind.iter().any(|it| it.text == fix.text) => {}
+            Some(kind) if kind.iter().any(|it| it.id() == fix.id()) => {}
             Some(kind) => kind.push(fix),
             None => kinds.push(vec![fix]),
         }
@@ -358,12 +413,12 @@ pub(crate) fn describe_fixes(fixes: &[&Fix]) -> String {
     let clauses = kinds.iter().map(|kind| match kind.as_slice() {
         [one] => one.describe(),
         several => {
-            let names = several.iter().filter_map(|it| Some(it.workload.as_ref()?.name.clone()));
+            let names = distinct_names(several.iter().filter_map(|fix| fix.workload.as_ref()));
             let condition = match several[0].applicability {
                 Applicability::Safe => "",
                 Applicability::IfSupported => ", if they support that",
             };
-            let names = abbreviated_sentence_list(&Vec::from_iter(names), 2);
+            let names = abbreviated_sentence_list(&names, 2);
             format!("{} {names}{condition}", several[0].plural)
         }
     });

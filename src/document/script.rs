@@ -75,12 +75,9 @@ impl CommandBuilder {
     }
 
     /// Returns a call of kubectl that has no [`PlanAction`] of its own.
+    #[cfg(test)]
     pub fn kubectl_script(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
         self.script(PlanAction::Kubectl(to_owned_strings(args)))
-    }
-
-    pub fn uncordon(&self, nodes: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
-        self.script(PlanAction::Uncordon(to_owned_strings(nodes)))
     }
 }
 
@@ -127,7 +124,8 @@ mod tests {
 
     #[test]
     fn merges_only_commands_that_differ_in_their_object() {
-        let chained = scale("d", 2).then(CommandBuilder::default().uncordon(["n1"]));
+        let chained = scale("d", 2)
+            .then(CommandBuilder::default().script(PlanAction::Uncordon(vec!["n1".to_owned()])));
         let merged = Script::merge(&[scale("a", 2), scale("b", 3), scale("c", 2), chained]);
         assert_eq!(
             Vec::from_iter(merged.iter().map(Script::to_string)),

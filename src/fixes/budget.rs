@@ -6,13 +6,14 @@ use crate::catalog::operators;
 use crate::cluster::objects::{IntOrPercent, OwnedField, PodDisruptionBudget, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction};
+use crate::document::finding::ObjectRef;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::values;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, pod_template};
 
 use super::owner::{Owner, conflict};
-use super::{Blocker, Fix, FixContext, patch};
+use super::{Blocker, Fix, FixContext, FixKind, patch};
 
 /// A label that no pod has. A PDB that requires it selects nothing.
 const UNMATCHED_LABEL: &str = "gpustack-ha/no-pod";
@@ -80,10 +81,49 @@ pub(crate) fn edit(
     Ok(Fix {
         text: format!("let PDB {} {text}", meta.name),
         plural: "allow one eviction in the PDBs of",
-        label: "a looser PDB",
+        kind: FixKind::LooserBudget,
+        object: Some(reference(budget)),
         actions,
         undo,
         costs: Vec::from_iter(cost),
+        ..Fix::default()
+    })
+}
+
+fn reference(budget: &PodDisruptionBudget) -> ObjectRef {
+    let meta = &budget.metadata;
+    let (namespace, name) = (Some(meta.namespace.to_string()), meta.name.clone());
+    ObjectRef { kind: "PodDisruptionBudget".to_owned(), namespace, name }
+}
+
+/// Returns whether a PDB stays deleted, once it is also removed from its chart or repository.
+pub(crate) fn is_deletable(snapshot: &Snapshot, budget: &PodDisruptionBudget) -> bool {
+    operators::identify_manager(snapshot, budget).is_none()
+        && Owner::of_object(snapshot, &budget.metadata).cost_of_editing("PDB").is_ok()
+}
+
+/// Returns the deletion of the PDBs that select the same pods as `kept`.
+///
+/// # Errors
+/// Fails if an operator or the platform would create one of them again.
+pub(crate) fn keep_only(
+    snapshot: &Snapshot,
+    kept: &PodDisruptionBudget,
+    others: &[&PodDisruptionBudget],
+) -> Result<Fix, Blocker> {
+    let mut args = vec!["delete".to_owned(), "pdb".to_owned()];
+    let mut costs = Vec::new();
+    for budget in others {
+        costs.extend(Owner::of_object(snapshot, &budget.metadata).cost_of_editing("PDB")?);
+        args.push(budget.metadata.name.clone());
+    }
+    args.extend(["-n".to_owned(), kept.metadata.namespace.to_string()]);
+    Ok(Fix {
+        text: format!("narrow their selectors, or delete all but PDB {}", kept.metadata.name),
+        kind: FixKind::SingleBudget,
+        object: Some(reference(kept)),
+        actions: vec![PlanAction::Kubectl(args)],
+        costs,
         ..Fix::default()
     })
 }
@@ -161,7 +201,7 @@ pub(crate) fn create_named(
     Fix {
         text: format!("let the drain evict one pod of {} at a time", key.name),
         plural: "add a PDB for each of",
-        label: "a PDB",
+        kind: FixKind::NewBudget,
         workload: Some(key.clone()),
         actions: vec![PlanAction::CreateBudget {
             object: object.clone(),

@@ -15,7 +15,7 @@ use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{WorkloadKey, pod_template};
 
 use super::owner::Owner;
-use super::{Blocker, Cost, Fix, FixContext};
+use super::{Blocker, Cost, Fix, FixContext, FixKind};
 
 /// The requests that a new pod needs in order to become Ready, by subresource.
 const START_REQUESTS: [(Operation, &str); 3] =
@@ -73,7 +73,7 @@ pub(crate) fn exempt(
     let mut fix = Fix {
         text: format!("exempt namespace {list} from the webhooks of {}", server.name),
         plural: "exempt their own pods from the webhooks of",
-        label: "an exemption",
+        kind: FixKind::Exemption,
         workload: Some(server.clone()),
         costs: vec![
             Cost::Trade(format!("they then check nothing in {list}")),

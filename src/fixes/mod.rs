@@ -6,15 +6,20 @@
 //!
 //! - `owner` says who sets a field, and `extra_pod` whether a workload tolerates another pod.
 //! - `scale`, `restart`, `budget`, `spread`, `strategy` and `exemption` are the kinds of change.
+//! - `repair` has the one-time commands, such as an uncordon, and `emergency` those for a dead node.
+//! - `one_by_one` drains several nodes in turn.
 //! - `admission` checks that the API server admits the pods that a change adds.
 //! - `lasting` orders the fixes for each cause.
 
 pub(crate) mod admission;
 pub(crate) mod budget;
+pub(crate) mod emergency;
 pub(crate) mod exemption;
 pub(crate) mod extra_pod;
 pub(crate) mod lasting;
+pub(crate) mod one_by_one;
 pub(crate) mod owner;
+pub(crate) mod repair;
 pub(crate) mod restart;
 pub(crate) mod scale;
 pub(crate) mod spread;
@@ -33,7 +38,7 @@ use crate::gpustack::install::Install;
 use crate::gpustack::setting::ValuesLocation;
 use crate::kubernetes::workloads::WorkloadKey;
 
-pub(crate) use crate::document::fix::{Applicability, Cost, Fix};
+pub(crate) use crate::document::fix::{Applicability, Cost, Fix, FixKind};
 
 /// The cluster that a fix is for.
 #[derive(Clone, Copy)]

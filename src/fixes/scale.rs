@@ -14,7 +14,7 @@ use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscale
 
 use super::extra_pod::{ExtraPodMethod, can_add_pod};
 use super::owner::{Owner, conflict_of_workload};
-use super::{Applicability, Blocker, Fix, FixContext, patch};
+use super::{Applicability, Blocker, Fix, FixContext, FixKind, patch};
 
 /// Returns the change to `replicas`.
 ///
@@ -48,7 +48,7 @@ pub(crate) fn scale_if_supported(
         Blocker::NoEvidence if !fix.values.is_empty() => {
             let is_nfd = matches!(context.component(key), Some((_, ComponentId::NfdMaster)));
             if is_nfd {
-                fix.actions.insert(0, enable_nfd_election(key));
+                fix.actions.insert(0, enable_nfd_election(context, key));
                 return Ok(Fix { needs_chart: true, ..fix });
             }
         }
@@ -66,10 +66,17 @@ pub(crate) fn scale_if_supported(
 }
 
 /// Adds the flag that NFD's chart renders above one replica (`templates/master.yaml`).
-fn enable_nfd_election(key: &WorkloadKey) -> PlanAction {
-    let path = "/spec/template/spec/containers/0/args/-";
-    let patch =
-        json!([{"op": "add", "path": path, "value": "-enable-leader-election"}]).to_string();
+fn enable_nfd_election(context: FixContext<'_>, key: &WorkloadKey) -> PlanAction {
+    let container =
+        context.deployment(key).and_then(|master| master.spec.template.spec.containers.first());
+    let (path, flag) = ("/spec/template/spec/containers/0/args", "-enable-leader-election");
+    let operation = match container {
+        Some(container) if container.args.is_empty() => {
+            json!({"op": "add", "path": path, "value": [flag]})
+        }
+        _ => json!({"op": "add", "path": format!("{path}/-"), "value": flag}),
+    };
+    let patch = json!([operation]).to_string();
     let args = ["patch", &key.kubectl_ref(), "-n", &key.namespace, "--type=json", "-p", &patch];
     PlanAction::Kubectl(args.map(str::to_owned).to_vec())
 }
@@ -100,7 +107,7 @@ fn through_owner(
     Ok(Fix {
         other_values: Vec::from_iter(other_value),
         plural: "run another replica of",
-        label: "another replica",
+        kind: FixKind::Replicas,
         workload: Some(key.clone()),
         values: Vec::from_iter(value),
         costs: cost.into_iter().chain(change.costs).collect(),

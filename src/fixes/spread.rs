@@ -10,7 +10,7 @@ use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{TEMPLATE_HASH, Workload};
 
 use super::owner::{Owner, conflict_of_workload};
-use super::{Blocker, Cost, Fix, FixContext, patch};
+use super::{Blocker, Cost, Fix, FixContext, FixKind, patch};
 
 const REQUIRED: &str = "DoNotSchedule";
 
@@ -126,7 +126,7 @@ fn set(
     })?;
     let template = json!({"spec": {"topologySpreadConstraints": constraints}});
     Ok(Fix {
-        label: "a better spread",
+        kind: FixKind::Spread,
         workload: Some(key.clone()),
         actions: vec![patch(
             "deployment",
@@ -149,7 +149,7 @@ pub(crate) fn reschedule(key: &WorkloadKey, pod: &Pod) -> Fix {
             key.name
         ),
         plural: "delete one pod each of",
-        label: "move a pod",
+        kind: FixKind::MovePod,
         workload: Some(key.clone()),
         actions: vec![PlanAction::Kubectl(args.map(str::to_owned).to_vec())],
         ..Fix::default()

@@ -12,7 +12,7 @@ use crate::simulation::apply::edit::merge_patched;
 use crate::simulation::rollout::{Rollout, Workload};
 
 use super::owner::{Owner, conflict_of_workload};
-use super::{Applicability, Blocker, Fix, FixContext, extra_pod, spread};
+use super::{Applicability, Blocker, Fix, FixContext, FixKind, extra_pod, spread};
 
 /// A kind of patch, from mild to harsh.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,7 +123,7 @@ pub(crate) fn change(
     Ok(Fix {
         text,
         plural,
-        label: "another strategy",
+        kind: FixKind::Strategy,
         applicability,
         actions: vec![patch.action(workload)],
         values: Vec::from_iter(value),

@@ -91,7 +91,9 @@ fn a_blocking_pdb_gets_a_replica_only_for_an_integer_minimum() {
             (FixContext::new(&cluster, None), &cluster.budgets.loaded().to_vec()[0]);
         assert_eq!(budget::create(context, &key("app")), Err(Blocker::NotApplicable));
         Vec::from_iter(
-            lasting::for_blocking_budget(context, budget, &key("app")).iter().map(|it| it.label),
+            lasting::for_blocking_budget(context, budget, &key("app"))
+                .iter()
+                .map(|it| it.kind.label()),
         )
     };
     assert_eq!(labels("minAvailable: 2"), ["another replica", "a looser PDB"]);

@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use typed_arena::Arena;
 
+use crate::checks::drain::adapted_remedies;
 use crate::checks::object_ref;
 use crate::checks::results::build_header;
 use crate::cluster::objects::WorkloadKind;
@@ -32,20 +33,19 @@ use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
-use crate::document::script::Script;
 use crate::gpustack::install::{self, Installations};
 use crate::kubernetes::drain::{self, FilterResult};
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::{control_plane, workloads};
+use crate::remediation;
 use crate::remediation::step::StepPlanner;
 use crate::simulation::eviction::baseline::Baseline;
-use crate::simulation::eviction::successor;
 
 use super::window;
-use crate::checks::drain::one_by_one_command;
 use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
 use crate::checks::drain::sequence::{DrainSequence, FindingCollector, Successors};
 use crate::document::outcome::BLOCKING_CODES;
+use crate::fixes;
 
 /// Maximum number of nodes that `reorder_nodes_to_minimize_moves` reorders.
 const MAX_NODES_TO_OPTIMIZE: usize = 50;
@@ -195,7 +195,9 @@ impl Planner<'_> {
 
     /// Adapts the result of a drain to a step, which follows other drains and ends with a reboot.
     fn adapt_to_maintenance(&self, document: &mut DrainPreflight) {
-        drop_commands_for_moved_pods(document, self.sequence.current_state().snapshot());
+        remediation::write_remedies(&mut document.findings, &[], &self.request.kubectl);
+        let snapshot = self.sequence.current_state().snapshot();
+        adapted_remedies::drop_commands_for_moved_pods(document, snapshot);
         // A drained node is usually rebooted, so count a quorum loss that the reboot would cause.
         let lost =
             document.reboot.findings.iter().find(|finding| finding.code == Code::EtcdQuorumLost);
@@ -270,7 +272,7 @@ impl Planner<'_> {
                 |plan| plan.remaining_findings.clone(),
             ),
             plan,
-            waits: one_by_one_command::wait_commands(
+            waits: fixes::one_by_one::wait_commands(
                 kubectl,
                 &nodes,
                 document.evictions.iter(),
@@ -583,37 +585,6 @@ fn node_states_before_maintenance(snapshot: &Snapshot, nodes: &[String]) -> Vec<
             uid: node.metadata.uid.clone(),
         })
         .collect()
-}
-
-/// Removes the commands that name a simulated replacement, because the real one gets another name.
-fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapshot) {
-    for finding in &mut document.findings {
-        let (namespace, remedy) = (finding.object.namespace.as_deref(), &mut finding.remedy);
-        let actions = remedy.command.iter().flat_map(Script::actions);
-        let arguments = Vec::from_iter(actions.filter_map(|action| action.argv()).flatten());
-        if arguments
-            .iter()
-            .any(|argument| argument_names_replacement_pod(snapshot, namespace, argument))
-        {
-            remedy.command = None;
-        }
-    }
-}
-
-/// Returns whether a command's argument, `NAME` or `pod/NAME`, is a simulated replacement pod.
-fn argument_names_replacement_pod(
-    snapshot: &Snapshot,
-    namespace: Option<&str>,
-    argument: &str,
-) -> bool {
-    let name = argument.strip_prefix("pod/").unwrap_or(argument);
-    let pod = match namespace {
-        Some(namespace) => snapshot.pods.find(namespace, name),
-        // Few arguments have the suffix, so the others need no scan of all pods.
-        None if !name.contains(successor::REPLACEMENT_SUFFIX) => None,
-        None => snapshot.pods.loaded().iter().find(|pod| pod.metadata.name == name),
-    };
-    pod.and_then(successor::replaced_pod_name).is_some()
 }
 
 fn blocked_node_row(node: String, document: &DrainPreflight) -> BlockedNode {

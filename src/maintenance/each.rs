@@ -11,7 +11,7 @@ use crate::gpustack::install::Installations;
 use crate::simulation::eviction::baseline::Baseline;
 
 use crate::checks::drain::preflight::{self, DrainRequest};
-use crate::maintenance::independent::{combine_verdicts, evaluate_each};
+use crate::simulation::independent::{combine_verdicts, evaluate_each};
 
 /// Evaluates the drain of each node on its own. Each row agrees with `drain-preflight NODE`.
 pub fn assess(

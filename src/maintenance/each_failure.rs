@@ -5,18 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::results;
-use crate::checks::risks::advice;
-use crate::checks::risks::causes::{self, EventInfo};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::EventKind;
+use crate::document::audit::Problem;
 use crate::document::each::findings_for_summary;
 use crate::document::finding::Finding;
 use crate::document::header::Header;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::node_failure::{FailureSummary, NodeFailures, Recovery, RecoveryCause};
 use crate::document::risk::Risk;
 use crate::fixes::FixContext;
 use crate::kubernetes::node_lifecycle::zone_key;
-use crate::maintenance::independent::{combine_verdicts, evaluate_each};
+use crate::remediation::proposed;
+use crate::remediation::risks::causes::{self, EventInfo};
+use crate::simulation::independent::{combine_verdicts, evaluate_each};
 
 /// Nodes that fail together.
 #[derive(Clone, Debug)]
@@ -101,7 +103,11 @@ pub(crate) fn assess(
 }
 
 /// Returns the risks of all failures.
-pub(crate) fn risks(context: FixContext<'_>, document: &NodeFailures) -> Vec<Risk> {
+pub(crate) fn risks(
+    context: FixContext<'_>,
+    document: &NodeFailures,
+    kubectl: &CommandBuilder,
+) -> Vec<Risk> {
     let mut by_node: BTreeMap<_, Vec<Finding>> = BTreeMap::new();
     document
         .findings
@@ -116,7 +122,8 @@ pub(crate) fn risks(context: FixContext<'_>, document: &NodeFailures) -> Vec<Ris
         )
     });
     let failures = BTreeMap::from_iter(document.failures.iter().map(|it| (it.nodes.first(), it)));
-    advice::risks_in_words(context, &Vec::from_iter(problems), &|problem| {
+    let occasion = |problem: &Problem| {
         Some(format!("if {} fails", failures.get(&problem.node.as_ref())?.name()))
-    })
+    };
+    proposed::risks_of_table(context, &Vec::from_iter(problems), &occasion, kubectl)
 }

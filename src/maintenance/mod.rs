@@ -12,6 +12,5 @@ pub(crate) mod drain_plan;
 pub(crate) mod drainer_run;
 pub mod each;
 pub(crate) mod each_failure;
-mod independent;
 pub(crate) mod stuck;
 mod window;

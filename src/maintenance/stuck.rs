@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
+use crate::checks::drain::adapted_remedies;
 use crate::checks::failure::current;
 use crate::checks::results::{ViewOptions, build_header, sort_findings};
 use crate::checks::{new_finding, object_ref};
@@ -27,9 +28,11 @@ use crate::document::script::Script;
 use crate::document::stuck::{
     DrainerTimeout, FailedNode, HeldNode, HeldState, RemainingPod, StuckNodes,
 };
+use crate::fixes::repair;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{DrainFlags, DrainerRule};
 use crate::kubernetes::workloads;
+use crate::remediation;
 use crate::simulation::eviction::baseline::Baseline;
 
 use crate::checks::drain::preflight::{self, DrainRequest};
@@ -78,7 +81,9 @@ pub(crate) fn assess(
         let refusing = drainer.filter(|by| by.refusal_remedy.is_some());
         if let Some(by) = refusing.filter(|_| drain.drain.outcome == DrainOutcome::Refused) {
             // The search would add flags of kubectl, which this drainer does not take.
-            drain.findings.iter_mut().for_each(|finding| by.advise_on_refusal(finding));
+            let findings = drain.findings.into_iter();
+            drain.findings =
+                findings.map(|finding| adapted_remedies::for_drainer(by, finding)).collect();
         } else if state == HeldState::Stuck && stuck_count < MAX_SEARCHED_NODES {
             attach_plans(&mut drain, &request);
             drain.ways.extend(plan_deleting_awaited_pods(
@@ -89,6 +94,7 @@ pub(crate) fn assess(
             ));
             strip_cordons_from_plans(&mut drain, &hold, options);
         }
+        remediation::write_remedies(&mut drain.findings, &[], &request.kubectl);
         if drain.drain.outcome == DrainOutcome::Unknown {
             not_assessed.extend(drain.not_assessed.iter().cloned());
             provided.extend(drain.header.provided.clone());
@@ -285,7 +291,7 @@ fn forgotten_node_finding(node: &Node, hold: &NodeHold, options: &ViewOptions) -
     .with_consequence("no pod is scheduled there")
     .with_remedy(
         Remedy::new("if the work on it is over, uncordon it")
-            .with_command(options.kubectl.uncordon([name])),
+            .with_command(options.kubectl.script(repair::uncordon([name]))),
     )
 }
 

@@ -3,23 +3,23 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::checks::risks::causes::{self, EventInfo};
-use crate::checks::risks::text::ONE_EVENT;
-use crate::checks::risks::{self, Hazard, advice};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{FindingKey, RemedyTiming};
-use crate::document::harm::HarmClass;
 use crate::document::helm_values::ReleaseValues;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::capitalize_clause;
 use crate::document::plan::{self, Plan};
 use crate::document::preflight::DrainPreflight;
-use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
+use crate::document::risk::{Cure, CureKind, Risk, describe_fixes};
 use crate::fixes::{Fix, FixContext};
+use crate::remediation::risks::causes::{self, EventInfo};
+use crate::remediation::risks::text::ONE_EVENT;
+use crate::remediation::risks::{self, Hazard, Part, Prover, steps};
 
 use super::change::Change;
 use super::search::{Evaluation, Search};
@@ -29,26 +29,12 @@ use super::{commands, summary};
 const MAX_SEPARATE_CURES: usize = 4;
 
 fn problems(snapshot: &Snapshot, document: &DrainPreflight) -> Vec<Problem> {
-    causes::problems(
-        snapshot,
-        EventInfo::new(EventKind::Drain, &document.nodes),
-        document.findings.clone(),
-    )
-}
-
-/// Returns whether a hazard is gone, given the problems with some changes. The victims of a deadlock
-/// may keep the outages that they would have without it.
-fn is_cured(hazard: &Hazard, after: &[Problem]) -> bool {
-    let mut left = after.iter().filter(|it| it.finding.affects_verdict());
-    !left.any(|it| {
-        hazard.problems.iter().any(|own| match hazard.cause {
-            Cause::WebhookDeadlock => it.cause == own.cause,
-            _ => {
-                it.finding.key() == own.finding.key()
-                    || (it.cause, &it.subject) == (own.cause, &own.subject)
-            }
-        })
-    })
+    let event = EventInfo::new(EventKind::Drain, &document.nodes);
+    let mut problems = causes::problems(snapshot, event, document.findings.clone());
+    for problem in &mut problems {
+        problem.stops_asked_drain = document.drain.is_caused_by(&problem.finding);
+    }
+    problems
 }
 
 /// Returns whether a change is made for a hazard.
@@ -81,7 +67,7 @@ pub(super) fn of_plan(
     let snapshot = search.clusters.base;
     let left = problems(snapshot, &whole.document);
     for group in risks::group(&problems(snapshot, document)) {
-        let cured = Vec::from_iter(group.iter().filter(|it| is_cured(it, &left)));
+        let cured = Vec::from_iter(group.iter().filter(|it| it.is_cured(&left)));
         let own = changes.iter().filter(|change| cured.iter().any(|it| concerns(change, it)));
         let own = Vec::from_iter(own.cloned());
         let is_part = !own.is_empty() && own.len() < changes.len() && separate < MAX_SEPARATE_CURES;
@@ -89,7 +75,7 @@ pub(super) fn of_plan(
         let part = is_part.then(|| search.evaluate(&own)).flatten();
         let is_enough = |part: &Rc<Evaluation>| {
             let left = problems(snapshot, &part.document);
-            cured.iter().all(|it| is_cured(it, &left))
+            cured.iter().all(|it| it.is_cured(&left))
         };
         let cure = match part.filter(is_enough) {
             Some(part) => cure(search, document, &own, &part),
@@ -131,81 +117,90 @@ fn cure(
     }
 }
 
-/// Returns the risks of a drain whose plans are attached.
-pub(super) fn risks(context: FixContext<'_>, document: &DrainPreflight) -> Vec<Risk> {
-    let plan = document.ways.first();
-    let planned = |hazard: &Hazard| {
-        let mut cures = plan.into_iter().flat_map(|it| &it.cures);
-        cures.find(|(key, _)| *key == hazard.lead().finding.key()).map(|(_, cure)| cure)
-    };
-    let mut all = risks::assemble(&problems(context.snapshot, document), ONE_EVENT, |group| {
-        let parts = risks::split_by(group, |it| planned(it).is_some()).into_values();
-        let cured = parts.map(|hazards| {
-            let mut cure = match planned(hazards[0]) {
-                Some(cure) => cure.clone(),
-                None => unplanned_cure(document, plan, &hazards),
+/// Takes the cures from the first plan of a drain.
+struct PlanParts<'a> {
+    context: FixContext<'a>,
+    kubectl: &'a CommandBuilder,
+    document: &'a DrainPreflight,
+}
+
+impl Prover for PlanParts<'_> {
+    fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
+        let plan = self.document.ways.first();
+        let planned = |hazard: &Hazard| {
+            let mut cures = plan.into_iter().flat_map(|plan| &plan.cures);
+            cures.find(|(key, _)| *key == hazard.lead().finding.key()).map(|(_, cure)| cure)
+        };
+
+        let mut parts = Vec::new();
+        for hazards in risks::split_by(group, |hazard| planned(hazard).is_some()).into_values() {
+            let mut cure = match (planned(hazards[0]), plan) {
+                (Some(cure), _) => cure.clone(),
+                (None, Some(plan)) => self.unplanned_cure(plan, &hazards),
+                (None, None) => steps::advised(&hazards, self.kubectl),
             };
-            if let Some(plan) = plan.filter(|_| cure.is_whole_plan) {
+            if let Some(plan) = plan
+                && cure.is_whole_plan
+            {
                 cure.text = plan::join_steps(plan);
             }
-            let fixes =
-                hazards.iter().filter_map(|it| advice::candidates(context, it).into_iter().next());
-            let fixes = Vec::from_iter(fixes);
+            let first_fix =
+                |hazard: &&Hazard| steps::candidates(self.context, hazard).into_iter().next();
+            let fixes: Vec<Fix> = hazards.iter().filter_map(first_fix).collect();
             if !fixes.is_empty() {
                 cure.lasting = Some(describe_fixes(&Vec::from_iter(&fixes)));
                 cure.releases = ReleaseValues::merge(fixes.iter().flat_map(Fix::settings));
-                cure.values = fixes.into_iter().flat_map(|it| it.values).collect();
+                cure.values = fixes.into_iter().flat_map(|fix| fix.values).collect();
             }
-            (hazards, cure)
-        });
-        cured.collect()
-    });
-    // A drain that does not finish needs a person, as does an outage that its uncordon ends.
-    let outlasts_drain = |risk: &Risk| {
-        risk.cause == Cause::WebhookDeadlock
-            || risk.lead().is_some_and(|it| {
-                it.harm.class == HarmClass::DataLoss || it.code == Code::NotAssessed
-            })
-    };
-    let blocks =
-        |risk: &Risk| risk.problems.iter().any(|it| document.drain.is_caused_by(&it.finding));
-    if let Some(index) = all.iter().position(blocks) {
-        let worse = all[..index].iter().rposition(outlasts_drain).map_or(0, |it| it + 1);
-        all[worse..=index].rotate_right(1);
+            parts.push(Part::new(hazards, cure));
+        }
+        parts
     }
-    all
 }
 
-/// Returns the step in words for hazards that no simulated change prevents.
-fn unplanned_cure(document: &DrainPreflight, plan: Option<&Plan>, hazards: &[&Hazard]) -> Cure {
-    let Some(plan) = plan else { return advice::advised_step(hazards) };
-    let finding = &hazards[0].lead().finding;
-    let whole = Cure { is_whole_plan: true, ..Cure::default() };
-    let stays_down = || {
-        let loss = document.losses.iter().find(|it| it.matches_workload(&hazards[0].key()))?;
-        let now = Downtime::from_loss(loss);
-        let stays =
-            plan.downtime.iter().any(|it| it.subject == now.subject && it.length >= now.length);
-        (stays && loss.is_down() && document.drain.outcome == DrainOutcome::Finishes)
-            .then_some(now.name)
-    };
-    // The finding about the workload knows why its pod cannot move.
-    let own =
-        hazards[0].problems.iter().filter(|it| it.object == it.subject).map(|it| &*it.finding);
-    let instead = own.chain([&**finding]).find_map(|it| it.remedy.alternative.as_ref());
-    match (instead, plan.is_unchanged_drain) {
-        (Some(instead), true) => Cure::in_words(instead),
-        (None, true) => whole,
-        // The plan leaves this to an operator or to a dry run.
-        _ if !plan.remaining_findings.contains(&finding.key()) || plan.dry_run => whole,
-        _ if matches!(finding.code, Code::LocalData | Code::ReplicaNeverReady)
-            || finding.remedy.timing == RemedyTiming::First =>
-        {
-            advice::advised_step(hazards)
+/// Returns the risks of a drain whose plans are attached.
+pub(super) fn risks(
+    context: FixContext<'_>,
+    kubectl: &CommandBuilder,
+    document: &DrainPreflight,
+) -> Vec<Risk> {
+    let problems = problems(context.snapshot, document);
+    risks::advise(&problems, ONE_EVENT, &mut PlanParts { context, kubectl, document })
+}
+
+impl PlanParts<'_> {
+    /// Returns the step in words for hazards that no simulated change prevents.
+    fn unplanned_cure(&self, plan: &Plan, hazards: &[&Hazard]) -> Cure {
+        let (document, finding) = (self.document, &hazards[0].lead().finding);
+        let whole = Cure { is_whole_plan: true, ..Cure::default() };
+        let stays_down = || {
+            let loss = document.losses.iter().find(|it| it.matches_workload(&hazards[0].key()))?;
+            let now = Downtime::from_loss(loss);
+            let stays =
+                plan.downtime.iter().any(|it| it.subject == now.subject && it.length >= now.length);
+            (stays && loss.is_down() && document.drain.outcome == DrainOutcome::Finishes)
+                .then_some(now.name)
+        };
+        // The finding about the workload knows why its pod cannot move.
+        let own =
+            hazards[0].problems.iter().filter(|it| it.object == it.subject).map(|it| &*it.finding);
+        let instead = own.chain([&**finding]).find_map(|it| it.remedy.alternative.as_ref());
+        match (instead, plan.is_unchanged_drain) {
+            (Some(instead), true) => Cure::in_words(instead),
+            (None, true) => whole,
+            // The plan leaves this to an operator or to a dry run.
+            _ if !plan.remaining_findings.contains(&finding.key()) || plan.dry_run => whole,
+            _ if matches!(finding.code, Code::LocalData | Code::ReplicaNeverReady)
+                || finding.remedy.timing == RemedyTiming::First =>
+            {
+                steps::advised(hazards, self.kubectl)
+            }
+            _ => match stays_down() {
+                Some(name) => {
+                    Cure::in_words(format!("pick a window, as no command keeps {name} up"))
+                }
+                None => whole,
+            },
         }
-        _ => match stays_down() {
-            Some(name) => Cure::in_words(format!("pick a window, as no command keeps {name} up")),
-            None => whole,
-        },
     }
 }

@@ -1,12 +1,12 @@
 //! Explains why no plan fixes a drain.
 
-use super::WorkloadKey;
 use super::change::Change;
 use super::problem::Problem;
 use super::search::{Evaluation, Search};
 use crate::catalog::operators;
 use crate::document::finding::{Finding, Severity};
 use crate::document::no_fix_reason::NoFixReason;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// Returns a one-sentence reason for each remaining problem, without duplicates.
 pub(super) fn no_fix_reasons(search: &Search<'_>, evaluation: &Evaluation) -> Vec<NoFixReason> {

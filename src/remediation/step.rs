@@ -49,18 +49,18 @@ impl StepPlanner {
         let mut search = Search::new(snapshot, installations, &request);
         search.cache_unchanged_drain_result(document);
         let changes = search.extra_pod_changes();
-        let charge = (search.simulation_count() + super::VERIFICATION_SEEDS)
+        let charge = (search.simulation_count() + super::plans::VERIFICATION_SEEDS)
             * snapshot.pods.loaded().len().max(MIN_CHARGE);
         self.budget = self.budget.saturating_sub(charge);
         let result = search.evaluate(&changes).filter(|_| !changes.is_empty())?;
-        let plan = super::build_plan(&search, installations, &changes, &result);
+        let plan = super::plans::build_plan(&search, installations, &changes, &result);
         if result.problems.unfinished > 0 || plan.certainty != Certainty::Certain {
             return None;
         }
 
         // The restarts may fail requests, too.
         let mut prepared = result.document.clone();
-        let mut requests = super::request_findings(&search, &changes, &prepared);
+        let mut requests = super::plans::request_findings(&search, &changes, &prepared);
         requests.retain(|new| prepared.findings.iter().all(|known| known.key() != new.key()));
         prepared.findings.extend(requests);
         prepared.verdict = Verdict::from_findings(&prepared.findings);

@@ -33,6 +33,8 @@ pub struct FindingItem {
     pub sentence: String,
     /// The recommended fix.
     pub remedy: Remedy,
+    /// Whether the command of the fix only imitates its Helm values.
+    pub is_stopgap: bool,
     pub why: String,
     /// The evidence, one statement per entry.
     pub facts: Vec<String>,
@@ -54,6 +56,7 @@ impl FindingItem {
             message: String::new(),
             sentence: with_period(&finding.message),
             remedy: Remedy::default(),
+            is_stopgap: finding.lasting_fix().is_some(),
             why: String::new(),
             facts: Vec::new(),
             meaning: None,
@@ -64,7 +67,7 @@ impl FindingItem {
     /// Returns the line between the Helm values of the fix and its command, if it has both.
     pub(crate) fn command_introduction(&self) -> Option<String> {
         let remedy = &self.remedy;
-        let label = if remedy.fix.is_some() { STOPGAP_LABEL } else { "For now" };
+        let label = if self.is_stopgap { STOPGAP_LABEL } else { "For now" };
         (remedy.values_key.is_some() && remedy.command.is_some()).then(|| format!("{label}:"))
     }
 

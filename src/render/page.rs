@@ -406,8 +406,9 @@ impl Page {
     }
 
     /// Like [`Self::add_fix`], for a to-do that leaves out the costs of a lasting fix.
-    pub(crate) fn add_lasting_fix(&mut self, remedy: &Remedy) {
-        let Some(cure) = Cure::from_lasting_remedy(remedy) else { return self.add_fix(remedy) };
+    pub(crate) fn add_lasting_fix(&mut self, finding: &Finding) {
+        let remedy = &finding.remedy;
+        let Some(cure) = Cure::from_lasting_fix(finding) else { return self.add_fix(remedy) };
         self.remove_from_findings(remedy);
         self.add_section("What to do", cures::blocks(&cure, false));
     }

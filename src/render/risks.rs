@@ -118,10 +118,7 @@ pub(super) fn effect(finding: &Finding) -> String {
 
 /// Names the most harmful of some problems for a table cell, such as `vault stays down`.
 pub(super) fn describe_worst(problems: &[&Problem]) -> Option<String> {
-    let rank = |it: &&&Problem| {
-        (blocks(it), it.cause == Cause::WebhookDeadlock, it.finding.rank(), it.finding.severity)
-    };
-    let worst = problems.iter().rev().max_by_key(rank)?;
+    let worst = problems.iter().rev().max_by_key(|problem| (blocks(problem), problem.rank()))?;
     let name = &worst.subject.name;
     Some(match side_effect(worst) {
         _ if worst.cause == Cause::WebhookDeadlock => {

@@ -163,7 +163,7 @@ impl Report for Verification {
             _ => page.add_findings(&self.findings, wide),
         }
         if let Some(finding) = view::most_urgent_finding(&urgent).filter(|_| !wide) {
-            page.add_lasting_fix(&finding.remedy);
+            page.add_lasting_fix(finding);
         }
         if is_ungraded || self.survives_any_node == Some(false) {
             page.add_follow_up("All workloads", ["audit"]);

@@ -44,7 +44,7 @@ impl<T: ViewContent> Report for View<T> {
         T::add_tables(self, &mut page, wide);
         let omits_findings = page.add_findings_or_table(&self.findings, wide);
         if let Some(finding) = most_urgent_finding(&self.findings).filter(|_| !wide) {
-            page.add_lasting_fix(&finding.remedy);
+            page.add_lasting_fix(finding);
         }
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed);
@@ -101,7 +101,7 @@ pub(crate) fn headline(
             "This is the current state. `drain-preflight NODE` predicts a drain.",
         ));
     }
-    let to_do = worst.map(|finding| match Cure::from_lasting_remedy(&finding.remedy) {
+    let to_do = worst.map(|finding| match Cure::from_lasting_fix(finding) {
         Some(cure) => cure.sentence(),
         None => finding.remedy.sentence_above_command(),
     });
@@ -147,6 +147,8 @@ mod tests {
     }
 
     /// Calls `check` with the name and page of each view.
+    use crate::remediation::write_remedies;
+
     fn for_each_page(cluster: &Snapshot, check: &mut dyn FnMut(&str, PageBuilder<'_>)) {
         let Installations::One(install) = install::find(cluster, None, None) else {
             panic!("no install")
@@ -158,11 +160,14 @@ mod tests {
             namespace: None,
             only: None,
         };
-        let document = placement::assess(cluster, Some(&install), &request);
+        let mut document = placement::assess(cluster, Some(&install), &request);
+        write_remedies(&mut document.findings, &[], &request.kubectl);
         check("placement", &|wide| document.page(wide));
-        let document = leases::assess(cluster, Some(&install), &request);
+        let mut document = leases::assess(cluster, Some(&install), &request);
+        write_remedies(&mut document.findings, &[], &request.kubectl);
         check("leases", &|wide| document.page(wide));
-        let document = pdb::assess(cluster, Some(&install), &request);
+        let mut document = pdb::assess(cluster, Some(&install), &request);
+        write_remedies(&mut document.findings, &[], &request.kubectl);
         check("pdb", &|wide| document.page(wide));
     }
 

@@ -7,5 +7,6 @@
 pub(crate) mod apply;
 pub mod eviction;
 pub mod frequency;
+pub(crate) mod independent;
 pub(crate) mod parallel;
 pub(crate) mod rollout;

@@ -23,6 +23,7 @@ run:
     labels: *worker
     spec: {containers: [{name: main, readinessProbe: {httpGet: {port: 31443}}}]}
 eachFlags: [--release, gpustack-operator, -n, zone]
+skipsLaws: true
 cases:
   findings are infos if only one node is eligible:
     ask: [placement, -n, lonely]

@@ -5,6 +5,7 @@
 //! - An empty node is safe to drain.
 //! - One more Ready replica on another node never worsens the verdict.
 
+use gpustack_ha::remediation::write_remedies;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -117,7 +118,9 @@ fn run_preflight(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) 
         release: None,
         namespace: None,
     };
-    serde_json::to_value(assess(&snapshot, &installations, &request)).unwrap()
+    let mut document = assess(&snapshot, &installations, &request);
+    write_remedies(&mut document.findings, &[], &request.kubectl);
+    serde_json::to_value(document).unwrap()
 }
 
 fn is_pdb_named(object: &Value, namespace: &str, name: &str) -> bool {

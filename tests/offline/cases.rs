@@ -24,6 +24,9 @@ struct Header {
     /// Flags for the comparison with `--each`. A cluster with several installations must name one.
     #[serde(default)]
     each_flags: Vec<String>,
+    /// Whether `audit --complete` prints no document, because the state is incomplete on purpose.
+    #[serde(default)]
+    skips_laws: bool,
     /// The cases, by title.
     cases: BTreeMap<String, Case>,
     /// The other fields, which are a [`ShortForm`].
@@ -98,7 +101,10 @@ pub fn trials(file: &Path) -> Vec<Trial> {
     let in_sample =
         has_nodes && (sample::is_exhaustive() || sample::contains(&name, recordings::SAMPLE_RATIO));
     let mut trials = Vec::from_iter(in_sample.then(|| Trial::test(format!("each/{name}"), each)));
-    if has_nodes && (sample::is_exhaustive() || sample::contains(&name, LAWS_SAMPLE_RATIO)) {
+    if has_nodes
+        && !header.skips_laws
+        && (sample::is_exhaustive() || sample::contains(&name, LAWS_SAMPLE_RATIO))
+    {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("laws/{name}"), move || laws::check(&input)));
     }

@@ -3,6 +3,7 @@
 //! - With less data, no verdict and no cell of the audit becomes `safe`.
 //! - With less room, or with a provider down on another node, an `unsafe` does not improve.
 //! - Each finding that counts is in one risk, the to-do is the first cure, and that cure works.
+//! - `fixes` and `remaining` are in the order of the risks, and renaming a workload changes no cure.
 //! - The default answer names or counts every risk, every node and every workload that goes down.
 //! - The audit agrees with the command for each event, and a scoped audit with the full one.
 //!
@@ -15,6 +16,7 @@ use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
 use crate::runner::{Formats, Input, kind_of};
+use crate::seeded;
 
 /// The kinds for which a running pod is no evidence, so that nothing is assumed about them.
 const DECIDING_KINDS: [Kind; 6] = [
@@ -41,19 +43,66 @@ type Verdicts = BTreeMap<String, String>;
 
 /// Checks all laws on a complete cluster.
 pub fn check(cluster: &Input) -> Result<(), Failed> {
+    const NAMESPACES: [&str; 4] = ["rook-ceph", "longhorn-system", "cnpg-system", "storage"];
+    check_with_providers(cluster, |namespace| NAMESPACES.contains(&namespace))
+}
+
+/// `is_provider` tells whether a namespace belongs to a provider.
+fn check_with_providers(cluster: &Input, is_provider: fn(&str) -> bool) -> Result<(), Failed> {
     let audit = ask(cluster, "audit --complete")?;
-    // The state is incomplete on purpose, or has several installations.
     if audit.is_null() {
-        return Ok(());
+        return Err("the audit prints no document. If that is intended, set `skipsLaws`".into());
     }
     let violations = [
         less_data(cluster, &audit)?,
-        less_room(cluster)?,
+        less_room(cluster, is_provider)?,
         agreement(cluster, &audit)?,
         cures(cluster)?,
     ]
     .concat();
     if violations.is_empty() { Ok(()) } else { Err(violations.join("\n").into()) }
+}
+
+/// Checks all laws on the cluster of a seed.
+pub fn check_seed(seed: u64) -> Result<(), Failed> {
+    let cluster = Input::new(seeded::cluster(seed));
+    let renamed = Input::new(seeded::cluster_with_names(seed, ["web-dev", "web-staging"]));
+    let (same, different) = (cures_of_twins(&cluster)?, cures_of_twins(&renamed)?);
+    if same != different {
+        return Err(format!("with one name the cures are {same:?}, else {different:?}").into());
+    }
+    check_with_providers(&cluster, seeded::is_provider_namespace)
+}
+
+/// Returns the cause and the kind of cure of each risk of the twin workloads.
+fn cures_of_twins(cluster: &Input) -> Result<BTreeSet<String>, Failed> {
+    let arguments = ["audit", "--complete"].map(str::to_owned);
+    let audit =
+        cluster.run_in_process(&arguments, Formats::JsonAndText)?.document.unwrap_or_default();
+    let mut cures = BTreeSet::new();
+    for risk in list(&audit["risks"]) {
+        let namespaces =
+            list(&risk["workloads"]).iter().map(|workload| text(&workload["namespace"]));
+        for namespace in namespaces.filter(|namespace| seeded::TWIN_NAMESPACES.contains(namespace))
+        {
+            cures.insert(format!("{namespace}: {} {}", risk["cause"], risk["cure"]["kind"]));
+        }
+    }
+    Ok(cures)
+}
+
+/// Checks that `fixes` and `remaining` of an audit follow the order of its risks.
+fn order(audit: &Value) -> Vec<String> {
+    let risks = list(&audit["risks"]);
+    let risk_of =
+        |problem: &Value| risks.iter().position(|risk| list(&risk["problems"]).contains(problem));
+    let of_fix = |fix: &Value| list(&fix["prevents"]).iter().filter_map(risk_of).min();
+    let lists = [
+        ("fixes", list(&audit["fixes"]).iter().map(of_fix).collect::<Vec<_>>()),
+        ("remaining", list(&audit["remaining"]).iter().map(risk_of).collect()),
+    ];
+    let unsorted = lists.iter().filter(|(_, positions)| !positions.is_sorted());
+    unsorted.map(|(name, positions)| format!("{name} belong to the risks {positions:?}")).collect()
 }
 
 /// Returns the document of a command line, or `null` if it prints none.
@@ -138,14 +187,17 @@ fn less_data(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
     Ok(violations)
 }
 
-fn less_room(cluster: &Input) -> Result<Vec<String>, Failed> {
+fn less_room(cluster: &Input, is_provider: fn(&str) -> bool) -> Result<Vec<String>, Failed> {
     let nodes = cluster.objects.iter().filter(|it| it["kind"] == "Node");
     let nodes = BTreeSet::from_iter(nodes.map(|it| text(&it["metadata"]["name"])));
     let mut violations = Vec::new();
     for node in nodes.into_iter().take(MAX_SUBJECTS) {
         let worse = [
             ("less room", change_objects(cluster, |it| fill_other_node(it, node))),
-            ("providers down", change_objects(cluster, |it| stop_provider_elsewhere(it, node))),
+            (
+                "providers down",
+                change_objects(cluster, |it| stop_provider_elsewhere(it, node, is_provider)),
+            ),
         ];
         for (command, _) in NODE_COMMANDS {
             let line = format!("{command} {node} --complete");
@@ -183,11 +235,10 @@ fn fill_other_node(object: &mut Value, node: &str) {
 }
 
 /// Makes a pod of a provider, an operator or a node plugin unready, unless it runs on `node`.
-fn stop_provider_elsewhere(object: &mut Value, node: &str) {
-    const NAMESPACES: [&str; 4] = ["rook-ceph", "longhorn-system", "cnpg-system", "storage"];
+fn stop_provider_elsewhere(object: &mut Value, node: &str, is_provider: fn(&str) -> bool) {
     if object["kind"] == "Pod"
         && object["spec"]["nodeName"] != node
-        && NAMESPACES.contains(&text(&object["metadata"]["namespace"]))
+        && is_provider(text(&object["metadata"]["namespace"]))
     {
         object["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
     }
@@ -287,7 +338,7 @@ pub fn check_risks(document: &Value) -> Vec<String> {
     let counts = |it: &&Value| it["severity"] != "info" && it["accepted"] != true;
     let findings = keys(&mut list(&document["findings"]).iter().filter(counts));
     let grouped = keys(&mut risks.iter().filter(counts).flat_map(|it| list(&it["problems"])));
-    let mut violations = Vec::new();
+    let mut violations = order(document);
     if findings != grouped {
         violations.push(format!("the risks have {grouped:?}, but the findings are {findings:?}"));
     }

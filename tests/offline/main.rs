@@ -40,7 +40,7 @@ use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Arguments, Failed, Trial};
 use serde_json::Value;
 
-use crate::runner::{Input, kind_of};
+use crate::runner::kind_of;
 use crate::short_form::system_classes;
 
 /// The laws are checked on one in this many recordings and states.
@@ -53,7 +53,7 @@ fn main() {
     trials.extend(snapshots::trials());
     trials.extend(withheld::trials());
     trials.extend(seeded::QUICK_SEEDS.map(|seed| {
-        let check = move || laws::check(&Input::new(seeded::cluster(seed)));
+        let check = move || laws::check_seed(seed);
         Trial::test(format!("laws/seed-{seed}"), check)
     }));
     for file in yaml_files("tests/clusters") {

@@ -24,6 +24,22 @@ struct Generator {
 
 /// Returns the cluster of a seed. Consecutive seeds go through all providers and autoscalers.
 pub fn cluster(seed: u64) -> Vec<Value> {
+    cluster_with_names(seed, ["web", "web"])
+}
+
+/// The namespaces of two workloads that differ only in their names and nodes.
+pub const TWIN_NAMESPACES: [&str; 2] = ["dev", "staging"];
+
+/// Returns whether a namespace belongs to a provider. Only the applications' are listed, so that
+/// the laws cover a new provider.
+pub fn is_provider_namespace(namespace: &str) -> bool {
+    let applications =
+        ["shop", "team", "app", "db", "default", "policy", "gpustack-system", "kube-system"];
+    !applications.contains(&namespace) && !TWIN_NAMESPACES.contains(&namespace)
+}
+
+/// Like [`cluster`], with these names for the workloads in [`TWIN_NAMESPACES`].
+pub fn cluster_with_names(seed: u64, names: [&str; 2]) -> Vec<Value> {
     let form = json!({"nodes": NODES, "nodeFields": {"n1": {"address": NODE_ADDRESS}}, "run": {}});
     let mut generator = Generator { rng: Rng::with_seed(seed), form, others: Vec::new() };
     let volume = generator.add_storage(seed % 5);
@@ -35,6 +51,7 @@ pub fn cluster(seed: u64) -> Vec<Value> {
     if generator.rng.bool() {
         generator.add_webhook();
     }
+    generator.add_twins(names);
     let form: ShortForm = serde_json::from_value(generator.form).expect("the short form");
     [form.objects_after(&[]), generator.others].concat()
 }
@@ -114,6 +131,14 @@ impl Generator {
             replicas,
             json!({"kind": kind, "budget": budget, "requests": {"cpu": cpu}}),
         );
+    }
+
+    fn add_twins(&mut self, names: [&str; 2]) {
+        let replicas = self.rng.usize(1..=2);
+        let budget = self.rng.bool().then(|| json!({"maxUnavailable": 0}));
+        for (namespace, name) in TWIN_NAMESPACES.into_iter().zip(names) {
+            self.run(&format!("{namespace}/{name}"), replicas, json!({"budget": budget}));
+        }
     }
 
     fn add_autoscaler(&mut self, choice: u64) {

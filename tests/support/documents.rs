@@ -46,7 +46,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         evidence: Vec::new(),
         consequence: String::new(),
         remedy: Remedy::default(),
-        fallback_remedies: Vec::new(),
+        fix: None,
         stays_up: false,
         is_minor: false,
         is_covered: false,

@@ -2,9 +2,7 @@
 
 use crate::cluster::snapshot::Assumption;
 use crate::cluster::snapshot::AssumptionBasis;
-use crate::document::codes::Code;
 use crate::document::drained_by::{DrainedBy, NodeFate};
-use crate::document::finding::{Finding, Remedy};
 
 use super::marks::NodeMark;
 use crate::document::phrasing::format_minutes;
@@ -246,13 +244,6 @@ impl Drainer {
             why: "its settings were not read, or its behavior is not documented".to_owned(),
             basis: AssumptionBasis::Unknowable,
         })
-    }
-
-    /// Replaces the advice to add a flag of kubectl with the drainer's own setting.
-    pub(crate) fn advise_on_refusal(&self, finding: &mut Finding) {
-        if let Some(text) = self.refusal_remedy.filter(|_| finding.code == Code::DrainRefused) {
-            finding.remedy = Remedy::new(text);
-        }
     }
 
     /// Returns the title with its article capitalized, for the start of a sentence.

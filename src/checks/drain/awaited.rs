@@ -3,6 +3,7 @@
 use crate::checks::{grade_by_frequency, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, Severity};
+use crate::fixes::repair;
 use crate::kubernetes::drain::{DrainerRule, FilterResult, KeepReason, WaitReason};
 
 use super::{CheckContext, DrainCheck};
@@ -40,23 +41,18 @@ fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         .on_node(trace.model.node_of(candidate))
         .with_evidence(vec![why.to_string()])
         .with_consequence(format!("the node is not free before the pod ends {consequence}"));
-        let (text, words) = match trace.model.flags.drainer_rule {
+        let overwrite = matches!(why, WaitReason::NotSafeToEvict | WaitReason::OnCompletion);
+        let (text, action) = match trace.model.flags.drainer_rule {
             Some(DrainerRule::Movable) => (
                 "let cluster-autoscaler evict the pod",
-                ["annotate", "pod", name, SAFE_TO_EVICT_ANNOTATION],
+                repair::annotate_pod(namespace, name, SAFE_TO_EVICT_ANNOTATION, overwrite),
             ),
-            _ => ("once its work may be interrupted, delete the pod", ["delete", "pod", name, ""]),
+            _ => (
+                "once its work may be interrupted, delete the pod",
+                repair::delete_pods(namespace, &[name]),
+            ),
         };
-        // kubectl refuses to change an existing annotation without this flag.
-        let overwrite = matches!(why, WaitReason::NotSafeToEvict | WaitReason::OnCompletion);
-        let words = words.into_iter().filter(|word| !word.is_empty());
-        let words = words.chain(overwrite.then_some("--overwrite"));
-        Some(
-            finding.with_remedy(
-                Remedy::new(text.to_owned())
-                    .with_command(context.kubectl.kubectl_script(words.chain(["-n", namespace]))),
-            ),
-        )
+        Some(finding.with_remedy(Remedy::new(text).with_command(context.kubectl.script(action))))
     });
     awaited.collect()
 }

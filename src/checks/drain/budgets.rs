@@ -10,10 +10,11 @@ use crate::checks::{grade_by_frequency, join_names, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::document::codes::Code;
+use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::fix::script_of;
 use crate::fixes::budget::BudgetEdit;
 use crate::fixes::extra_pod::{ExtraPodMethod, can_add_pod};
+use crate::fixes::repair;
 use crate::fixes::{self, Fix};
 use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::eviction::{self, EvictionResponse};
@@ -296,7 +297,7 @@ fn relax_budget_remedy(
     index: BudgetId,
     end: &RunState<'_>,
     rejected: &[CandidateId],
-) -> Remedy {
+) -> Advice {
     let model = &context.trace.model;
     let budget = model.budgets[index].budget;
     let meta = &budget.metadata;
@@ -322,8 +323,7 @@ fn relax_budget_remedy(
                 "let PDB {} allow {disruptions} during the drain, and restore it afterwards",
                 meta.name
             );
-            let undo = script_of(kubectl, fix.undo.clone());
-            Remedy { undo, ..Fix { text, ..fix }.into_temporary_remedy(kubectl) }
+            Fix { text, ..fix }.temporary().into()
         }
         Err(blocker) => {
             let pod = Some(first_rejected_pod(context, rejected));
@@ -333,6 +333,7 @@ fn relax_budget_remedy(
                 (budget, pod),
                 &blocker,
             )
+            .into()
         }
     }
 }
@@ -345,7 +346,7 @@ fn blocking_budget_remedy(
     never_allows: bool,
     end: &RunState<'_>,
     rejected: &[CandidateId],
-) -> Remedy {
+) -> Advice {
     let trace = context.trace;
     let entry = &trace.model.budgets[index];
     let budget = entry.budget;
@@ -360,7 +361,7 @@ fn blocking_budget_remedy(
     if let Some(node) =
         blocked_pod.node().filter(|_| !context.snapshot.is_kubelet_responsive(blocked_pod))
     {
-        return context.unresponsive_node_remedy(node);
+        return context.unresponsive_node_remedy(node).into();
     }
     // An operator's own remedy does not help if draining an earlier node used up the PDB.
     let one_at_a_time = !never_allows && trace.model.nodes.len() > 1;
@@ -369,7 +370,7 @@ fn blocking_budget_remedy(
     if let Some(step) =
         manager.and_then(|manager| manager.remedy_steps(blocked_pod).into_iter().next())
     {
-        return operators::remedy_from_step(context.kubectl, step);
+        return operators::remedy_from_step(context.kubectl, step).into();
     }
     let info = operator_catalog::identify_operator(context.snapshot, blocked_pod)
         .filter(|info| info.owning_resource.is_some());
@@ -389,7 +390,8 @@ fn blocking_budget_remedy(
     match scale_to {
         _ if never_allows && has_integer_minimum && info.is_some() => info
             .and_then(|info| operators::add_replica_remedy(context.kubectl, &info))
-            .unwrap_or_default(),
+            .unwrap_or_default()
+            .into(),
         Some((key, replicas))
             if never_allows
                 && has_integer_minimum
@@ -400,27 +402,34 @@ fn blocking_budget_remedy(
             } else {
                 ", and free a node for the new one"
             };
-            super::more_replicas::extra_pod_remedy(
-                context,
-                key,
-                replicas,
-                &format!("run {replicas} replicas of {}{room}", key.name),
-            )
+            let text = format!("run {replicas} replicas of {}{room}", key.name);
+            let fix = super::more_replicas::extra_pod_remedy(context, key, replicas, &text).fix;
+            let other = relax_budget_remedy(context, index, end, rejected);
+            match fix {
+                Some(fix) => Advice::fix_or(
+                    Some(*fix),
+                    Remedy::no_fix("add or free a node that can run another replica"),
+                ),
+                None => other,
+            }
         }
         _ if never_allows => relax_budget_remedy(context, index, end, rejected),
         _ if cordoned.is_some() => {
             Remedy::new("uncordon the other node first, and wait until the Pending pods are Ready")
-                .with_command(cordoned.map(|node| context.kubectl.uncordon([node])))
+                .with_command(cordoned.map(|node| context.kubectl.script(repair::uncordon([node]))))
+                .into()
         }
-        _ if one_at_a_time => context.one_by_one_remedy(),
+        _ if one_at_a_time => context.one_by_one_remedy().into(),
         // Relaxing the PDB would lose one Ready pod per eviction, so repair the cause instead.
-        _ if let Some(why) = unready => context.repair_remedy(why),
+        _ if let Some(why) = unready => context.repair_remedy(why).into(),
         _ if entry.others.iter().all(|pod| pod.healthy) => {
             relax_budget_remedy(context, index, end, rejected)
         }
-        _ => fix_unready_pods_remedy(entry, workload).with_command(
-            context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"]),
-        ),
+        _ => fix_unready_pods_remedy(entry, workload)
+            .with_command(
+                context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"]),
+            )
+            .into(),
     }
 }
 
@@ -489,7 +498,6 @@ fn check_overlapping_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
         findings.push(
             budgets::overlap_finding(
                 context.snapshot,
-                context.kubectl,
                 context.drained_by,
                 namespace,
                 &names,

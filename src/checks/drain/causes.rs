@@ -144,7 +144,7 @@ fn returns_to_node_issue(
             entry.key.name
         ),
         evidence: vec![fact.to_owned()],
-        remedy,
+        remedy: remedy.into(),
     }
 }
 
@@ -177,14 +177,13 @@ fn scheduling_gate_issue(
             Some(gate) => Remedy::new(format!(
                 "find out which controller removes gate {gate}, and whether it runs"
             ))
-            .with_command(context.kubectl.read_only_script([
-                "get",
-                "deployments",
-                "-A",
-            ])),
-            None => Remedy::no_fix("see whether its ClusterQueue has free quota").with_command(
-                context.kubectl.read_only_script(["describe", "clusterqueues.kueue.x-k8s.io"]),
-            ),
+            .with_command(context.kubectl.read_only_script(["get", "deployments", "-A"]))
+            .into(),
+            None => Remedy::no_fix("see whether its ClusterQueue has free quota")
+                .with_command(
+                    context.kubectl.read_only_script(["describe", "clusterqueues.kueue.x-k8s.io"]),
+                )
+                .into(),
         },
     }
 }
@@ -216,7 +215,7 @@ fn readiness_gate_controller_issue(
             &format!("is not Ready while {name} is down"),
         ),
         evidence: vec![format!("its readiness gate needs {name}, which the drain evicts too")],
-        remedy: Remedy::new(format!("get a replica of {name} Ready on another node first")),
+        remedy: Remedy::new(format!("get a replica of {name} Ready on another node first")).into(),
     })
 }
 
@@ -347,7 +346,8 @@ fn untried_template_issue(
             &format!("statefulset/{}", key.name),
             "-n",
             &key.namespace,
-        ])),
+        ]))
+        .into(),
     })
 }
 
@@ -382,9 +382,10 @@ fn never_ready_issue(
         },
         evidence: vec![format!("{} of {} pods Ready", entry.ready_before, entry.pods_before)],
         remedy: match why {
-            Some(why) => context.repair_remedy(why),
+            Some(why) => context.repair_remedy(why).into(),
             None => Remedy::new("find out why it is not Ready")
-                .with_command(get_pods_command(context, key)),
+                .with_command(get_pods_command(context, key))
+                .into(),
         },
     })
 }

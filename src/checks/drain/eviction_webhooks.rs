@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::fixes::repair;
 use crate::simulation::eviction::ids::{CandidateId, WebhookId};
 
 use super::{CheckContext, DrainCheck};
@@ -59,14 +60,13 @@ fn check_eviction_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
                 "see whether this dry run passes, which evicts nothing. If so, drain without \
                     --dry-run and --timeout",
             )
-            .with_command(context.kubectl.kubectl_script([
-                "drain",
+            .with_command(context.kubectl.script(repair::drain([
                 node,
                 "--ignore-daemonsets",
                 "--delete-emptydir-data",
                 "--dry-run=server",
                 "--timeout=20s",
-            ])),
+            ]))),
         );
         findings.push(finding);
     }

@@ -1,7 +1,7 @@
 //! The result of a check on one workload, before its final severity is assigned.
 
 use crate::document::codes::Code;
-use crate::document::finding::{Remedy, Severity};
+use crate::document::finding::{Advice, Severity};
 use crate::simulation::frequency::Frequency;
 
 /// An issue found in a workload, before it is decided which issue carries the loss's severity.
@@ -12,5 +12,5 @@ pub(super) struct WorkloadIssue {
     pub(super) min_severity: Severity,
     pub(super) message: String,
     pub(super) evidence: Vec<String>,
-    pub(super) remedy: Remedy,
+    pub(super) remedy: Advice,
 }

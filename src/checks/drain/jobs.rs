@@ -7,6 +7,7 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Job;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::fixes::repair;
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::workloads::job::{self, FailureEffect};
 use crate::simulation::eviction::ids::{CandidateId, ControllerId};
@@ -80,16 +81,10 @@ fn interrupted_job_finding(
         .on_node(model.node_of(&model.candidates[pods[0]]))
         .with_fact(evidence)
         .with_consequence(consequence)
-        .with_remedy(Remedy::new("wait for the Job to finish, then drain").with_command(
-            context.kubectl.kubectl_script([
-                "wait",
-                "--for=condition=complete",
-                &format!("job/{}", meta.name),
-                "-n",
-                &meta.namespace,
-                "--timeout=1h",
-            ]),
-        )),
+        .with_remedy(
+            Remedy::new("wait for the Job to finish, then drain")
+                .with_command(context.kubectl.script(repair::wait_for_job(meta))),
+        ),
     )
 }
 

@@ -2,7 +2,7 @@
 //!
 //! `preflight` is the entry point. It simulates the drain once for each set of assumptions about
 //! unknown data, runs the checks on each trace, and keeps the findings that all traces share.
-//! `one_by_one` repeats that for each node, and `one_by_one_command` builds the matching command
+//! `one_by_one` repeats that for each node, and `fixes::one_by_one` builds the matching command
 //! line.
 //!
 //! A check is a function from [`CheckContext`] to findings, listed in its file's `CHECKS`. A trace
@@ -13,6 +13,7 @@
 //! workload's loss of pods, using the reasons from `causes`, `replacements` and `preemption`.
 //! `outcome`, `rows`, `losses` and `aftermath` fill in the other sections of the document.
 
+pub(crate) mod adapted_remedies;
 mod aftermath;
 mod awaited;
 pub(crate) mod budgets;
@@ -31,7 +32,6 @@ pub(crate) mod models;
 mod more_replicas;
 pub(crate) mod nodes;
 pub(crate) mod one_by_one;
-pub(crate) mod one_by_one_command;
 pub(crate) mod operators;
 mod outages;
 pub(crate) mod outcome;
@@ -58,12 +58,12 @@ use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::Role;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::PlanAction;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::WorkloadLoss;
 use crate::fixes::FixContext;
+use crate::fixes::repair;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::readiness::NeverReady;
@@ -177,7 +177,7 @@ impl CheckContext<'_> {
     /// Returns the remedy for a node whose kubelet is unresponsive.
     fn unresponsive_node_remedy(&self, node: &str) -> Remedy {
         Remedy::new("restart its kubelet. If the machine is lost, delete the node instead")
-            .with_command(self.kubectl.script(PlanAction::DeleteNodes(vec![node.to_owned()])))
+            .with_command(self.kubectl.script(repair::delete_node(node)))
     }
 
     /// Returns the remedy for problems that only arise from draining several nodes at once.
@@ -187,12 +187,11 @@ impl CheckContext<'_> {
             "drain one node at a time, {first} first, and uncordon it before the next. To \
                 check that plan, add --one-by-one"
         ))
-        .with_command(self.kubectl.kubectl_script([
-            "drain",
+        .with_command(self.kubectl.script(repair::drain([
             first,
             "--ignore-daemonsets",
             "--delete-emptydir-data",
-        ]))
+        ])))
     }
 }
 

@@ -10,6 +10,7 @@ use crate::document::codes::Code;
 use crate::document::control_plane::Reboot;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::models::{MigrationStep, ModelFate, ServedModel};
+use crate::fixes::repair;
 use crate::gpustack::{migration, models};
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
 use crate::simulation::eviction::ids::CandidateId;
@@ -219,14 +220,14 @@ pub(crate) fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Reme
     };
     flags.push(format!("--pod-selector={selector}"));
     let nodes = (0..model.nodes.len()).map(|position| model.node_name(position).to_owned());
-    let words = std::iter::once("drain".to_owned()).chain(nodes).chain(flags);
+    let words: Vec<String> = nodes.chain(flags).collect();
     let lost =
         if forced { ". That deletes other pods without a controller permanently" } else { "" };
     Remedy::new(format!(
         "put {node} into maintenance mode in GPUStack, then drain all but its \
             models{lost}"
     ))
-    .with_command(context.kubectl.kubectl_script(words))
+    .with_command(context.kubectl.script(repair::drain(words.iter().map(String::as_str))))
 }
 
 /// Returns whether this is one of the controller-less pods that GPUStack creates.
@@ -285,11 +286,11 @@ pub(crate) fn migration_steps(
         .flag_args
         .iter()
         .filter(|word| *word != "--force" && !word.contains(models::NON_GPUSTACK_SELECTOR));
-    let drain = ["drain", &row.node].into_iter().chain(flags.map(String::as_str));
+    let drain = repair::drain(std::iter::once(&row.node).chain(flags).map(String::as_str));
     let steps = migration::steps(
         &row.node,
-        context.kubectl.command_line(drain),
-        context.kubectl.command_line(["uncordon", &row.node]),
+        context.kubectl.script(drain).to_string(),
+        context.kubectl.script(repair::uncordon([&row.node])).to_string(),
     );
     steps
         .into_iter()

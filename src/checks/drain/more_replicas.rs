@@ -1,15 +1,15 @@
 //! Remedies that keep a workload available when a drain would evict all of its pods at once.
 
 use super::{CheckContext, is_scalable, operators, replacements};
-use crate::document::action::PlanAction;
-use crate::document::finding::{ExtraPod, Remedy};
-use crate::document::fix::script_of;
+use crate::document::finding::{Advice, Remedy};
 use crate::fixes::extra_pod::{ExtraPodMethod, can_add_pod};
-use crate::fixes::{Blocker, Fix, budget, lasting, restart, scale, spread};
+use crate::fixes::{Blocker, Fix, FixKind, budget, lasting, repair, restart, scale, spread};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::workloads::find_autoscaler;
 use crate::simulation::eviction::model::{Controller, Workload};
+
+const ACCEPT_OUTAGE: &str = "drain when the outage is acceptable";
 
 /// Returns a PVC that all replicas share and that only one node can use at a time.
 fn shared_single_node_claim<'a>(
@@ -40,7 +40,7 @@ fn template_uses_claim(controller: &Controller<'_>, claim: &str) -> bool {
 pub(super) fn add_budget_remedy(
     context: &CheckContext<'_>,
     entry: &Workload<'_>,
-) -> Option<Remedy> {
+) -> Option<Advice> {
     let (model, key) = (&context.trace.model, &entry.key);
     let several = entry.ready_before > 1 && !model.flags.disable_eviction;
     let unprotected =
@@ -54,8 +54,7 @@ pub(super) fn add_budget_remedy(
         return None;
     }
     let spread = spread::over_nodes(context.fixes(), key).ok().filter(|_| model.nodes.len() == 1);
-    let fix = spread.or_else(|| budget::create(context.fixes(), key).ok())?;
-    Some(fix.into_remedy(context.kubectl))
+    spread.or_else(|| budget::create(context.fixes(), key).ok()).map(Advice::from)
 }
 
 fn controllers_of<'c>(
@@ -70,14 +69,14 @@ fn controllers_of<'c>(
 }
 
 /// Advises running one more replica on another node.
-pub(super) fn add_replica_remedy(context: &CheckContext<'_>, entry: &Workload<'_>) -> Remedy {
+pub(super) fn add_replica_remedy(context: &CheckContext<'_>, entry: &Workload<'_>) -> Advice {
     let key = &entry.key;
     let workload = context.trace.model.workloads.find(|workload| workload.key == *key);
     let info = workload.and_then(|workload| operators::workload_operator(context, workload));
     if let Some(remedy) =
         info.and_then(|info| operators::add_replica_remedy(context.kubectl, &info))
     {
-        return remedy;
+        return remedy.into();
     }
     if matches!(
         serving::identify_component(context.snapshot, key),
@@ -86,10 +85,11 @@ pub(super) fn add_replica_remedy(context: &CheckContext<'_>, entry: &Workload<'_
         return Remedy::no_fix(
             "GPUStack supports one server replica: drain when a short outage is \
                 acceptable",
-        );
+        )
+        .into();
     }
     if !is_scalable(key) || entry.role.is_some() {
-        return Remedy::no_fix("drain when a short outage is acceptable");
+        return Remedy::no_fix("drain when a short outage is acceptable").into();
     }
     let replicas = entry.desired.unwrap_or(1) + 1;
     extra_pod_remedy(
@@ -108,49 +108,47 @@ pub(super) fn extra_pod_remedy(
     key: &WorkloadKey,
     replicas: i64,
     text: &str,
-) -> Remedy {
+) -> Advice {
     let snapshot = context.snapshot;
     let can_restart = replicas == 2
         && context.drained_by.is_kubectl()
         && can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok();
-    match scale::scale(context.fixes(), key, replicas) {
-        Ok(fix) => scale_remedy(context, key, replicas, fix, text),
-        Err(_) if can_restart => restart_remedy(context, key),
+    let fix = match scale::scale(context.fixes(), key, replicas) {
+        Ok(fix) => with_quota(context, key, fix, text),
+        Err(_) if can_restart => restart_fix(context, key),
         Err(blocker @ (Blocker::AutoscalerOwned(_) | Blocker::Proportional(_))) => {
-            Remedy::new(lasting::describe_replica_step(snapshot, key, &blocker))
+            return Remedy::new(lasting::describe_replica_step(snapshot, key, &blocker)).into();
         }
-        Err(blocker) => Remedy::no_fix(format!(
-            "drain when the outage is acceptable. {} gets no second pod, because {blocker}",
-            key.name
-        )),
+        Err(blocker) => {
+            let why = format!("{} gets no second pod, because {blocker}", key.name);
+            return Remedy::no_fix(format!("{ACCEPT_OUTAGE}. {why}")).into();
+        }
+    };
+    // The undo of the plan is printed with the plan.
+    let fix = Fix { undo: Vec::new(), ..fix.temporary() };
+    Advice::fix_or(Some(fix), Remedy::no_fix(ACCEPT_OUTAGE))
+}
+
+fn restart_fix(context: &CheckContext<'_>, key: &WorkloadKey) -> Fix {
+    let restart = restart::restart_actions(context.snapshot, std::iter::once(key));
+    Fix {
+        text: format!("restart {} on another node", key.name),
+        kind: FixKind::Restart,
+        workload: Some(key.clone()),
+        actions: std::iter::once(repair::cordon(context.drained_nodes())).chain(restart).collect(),
+        ..Fix::default()
     }
 }
 
-fn restart_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy {
-    let cordon =
-        PlanAction::Cordon(context.drained_nodes().into_iter().map(str::to_owned).collect());
-    let restart = restart::restart_actions(context.snapshot, std::iter::once(key));
-    let script = script_of(context.kubectl, std::iter::once(cordon).chain(restart));
-    let remedy = Remedy::new(format!("restart {} on another node", key.name));
-    Remedy { extra_pod: Some(ExtraPod::Restart(key.clone())), ..remedy.with_command(script) }
-}
-
-/// Advises the scale-up `fix`, after a quota that admits no other pod is raised.
-fn scale_remedy(
-    context: &CheckContext<'_>,
-    key: &WorkloadKey,
-    replicas: i64,
-    mut fix: Fix,
-    text: &str,
-) -> Remedy {
+/// Words the scale-up `fix` as `text`, and first raises a quota that admits no other pod.
+fn with_quota(context: &CheckContext<'_>, key: &WorkloadKey, mut fix: Fix, text: &str) -> Fix {
     if find_autoscaler(context.snapshot, key).is_some() {
-        return fix.into_temporary_remedy(context.kubectl);
+        return fix;
     }
     text.clone_into(&mut fix.text);
     if let Some((name, raise)) = replacements::raise_exhausted_quota_command(context, key) {
         fix.text = format!("raise quota {name}, which admits no other pod. Then {text}");
         fix.actions.splice(0..0, raise.actions().cloned());
     }
-    let extra_pod = Some(ExtraPod::Scale(key.clone(), replicas));
-    Remedy { extra_pod, ..fix.into_temporary_remedy(context.kubectl) }
+    fix
 }

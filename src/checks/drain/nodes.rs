@@ -8,6 +8,7 @@ use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::abbreviated_sentence_list;
+use crate::fixes::repair;
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
 
 use super::pods::pod_name;
@@ -153,7 +154,7 @@ fn check_already_cordoned(context: &CheckContext<'_>) -> Vec<Finding> {
         })
         .with_remedy(
             Remedy::new("if its maintenance is over, uncordon it")
-                .with_command(context.kubectl.uncordon([name])),
+                .with_command(context.kubectl.script(repair::uncordon([name]))),
         );
         findings.push(finding);
     }

@@ -12,9 +12,9 @@ use crate::document::preflight::{DrainPreflight, NodeResult, WorkloadLoss};
 use crate::gpustack::install;
 use crate::simulation::eviction::baseline::Baseline;
 
-use super::one_by_one_command;
 use super::preflight::{self, DrainRequest, EvaluationOptions};
 use super::sequence::{DrainSequence, FindingCollector};
+use crate::fixes::one_by_one;
 
 /// Maximum number of cluster states carried over from one drain to the next.
 const MAX_SUCCESSOR_STATES: usize = 4;
@@ -88,7 +88,7 @@ pub(crate) fn assess(
     let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
     (document.uncordon, document.cordoned) = (None, cordoned);
     document.undo_cordons = request.uncordon_command(&schedulable);
-    let (unattended, with_pauses) = one_by_one_command::command_line_for_nodes(
+    let (unattended, with_pauses) = one_by_one::command_line_for_nodes(
         &request.kubectl,
         &request.nodes,
         &request.flag_args,

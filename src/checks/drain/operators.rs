@@ -9,10 +9,10 @@ use crate::catalog::operators::{self, OperatorInfo, RemedyStep};
 use crate::checks::budgets::{budget_finding, format_threshold};
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::cluster::objects::Pod;
-use crate::document::action::PlanAction;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
+use crate::fixes::repair;
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::model::Budget;
@@ -30,7 +30,8 @@ pub(super) const CHECKS: &[DrainCheck] = &[
 
 /// Converts an operator's step into a remedy.
 pub(crate) fn remedy_from_step(kubectl: &CommandBuilder, step: RemedyStep) -> Remedy {
-    let command = (!step.command.is_empty()).then(|| kubectl.script(PlanAction::Run(step.command)));
+    let command =
+        (!step.command.is_empty()).then(|| kubectl.script(repair::of_operator(step.command)));
     Remedy::new(step.text).with_command(command)
 }
 
@@ -189,7 +190,7 @@ fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) ->
         finding.remedy.text =
             "drain, and if that fails, drain again once the pod runs on another node".to_owned();
         finding.remedy.command =
-            Some(context.kubectl.script(PlanAction::Drain(context.drain_command())));
+            Some(context.kubectl.script(repair::shell(context.drain_command())));
     }
     Some(finding)
 }

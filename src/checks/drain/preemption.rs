@@ -120,7 +120,8 @@ pub(super) fn preemption_issue(
             "free room on another node before the drain, or raise the priority of the \
                 pods that must keep running",
         )
-        .with_command(command),
+        .with_command(command)
+        .into(),
     })
 }
 

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::checks::impact::conclusion::{Alternatives, Conclusion};
+use crate::checks::results::ViewOptions;
 use crate::checks::results::build_header;
 use crate::checks::{control_plane, object_ref};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
-use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::action::PlanCommand;
 use crate::document::conditional::ConditionalResult;
 use crate::document::coverage::Unsettled;
 use crate::document::drained_by::DrainedBy;
@@ -23,6 +24,7 @@ use crate::document::preflight::{
     CountRange, DrainPreflight, DrainResult, EvictionRow, WorkloadLoss,
 };
 use crate::document::risk::Risks;
+use crate::fixes::repair;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::DrainFlags;
 use crate::simulation::eviction::assumptions::Assumptions;
@@ -64,6 +66,28 @@ pub struct DrainRequest {
 }
 
 impl DrainRequest {
+    /// Returns a drain without nodes, with the default flags of `drain-preflight`.
+    pub(crate) fn with_default_flags(
+        options: &ViewOptions,
+        max_downtime: Option<Duration>,
+    ) -> Self {
+        Self {
+            nodes: Vec::new(),
+            flags: DrainFlags::default(),
+            flag_args: ["--ignore-daemonsets", "--delete-emptydir-data"]
+                .map(str::to_owned)
+                .to_vec(),
+            one_by_one: false,
+            later_nodes: Vec::new(),
+            drained_by: DrainedBy::KUBECTL,
+            accept: options.accept.clone(),
+            max_downtime,
+            kubectl: options.kubectl.clone(),
+            release: None,
+            namespace: None,
+        }
+    }
+
     /// Returns whether several nodes are drained, each uncordoned before the next.
     pub(crate) fn drains_nodes_one_by_one(&self) -> bool {
         self.one_by_one && self.nodes.len() > 1
@@ -78,7 +102,7 @@ impl DrainRequest {
 
     /// Returns the command that uncordons `nodes`, or `None` if there are none.
     pub(super) fn uncordon_command(&self, nodes: &[String]) -> Option<PlanCommand> {
-        let action = PlanAction::Uncordon(nodes.to_vec());
+        let action = repair::uncordon(nodes);
         (!nodes.is_empty()).then(|| PlanCommand::new(&self.kubectl, action))
     }
 }

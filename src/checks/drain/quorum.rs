@@ -6,6 +6,7 @@ use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
+use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy};
 use crate::document::harm::{Harm, HarmClass};
 use crate::fixes::budget;
@@ -87,7 +88,7 @@ fn quorum_remedy(
     entry: &Workload<'_>,
     members: i64,
     ready_after: i64,
-) -> Remedy {
+) -> Advice {
     let (key, kubectl) = (&entry.key, context.kubectl);
     let name = &key.name;
     if entry.ready_before < members {
@@ -98,33 +99,39 @@ fn quorum_remedy(
         } else {
             Remedy::repair(text)
         };
-        return remedy.with_command(kubectl.read_only_script([
-            "get",
-            "pods",
-            "-n",
-            &key.namespace,
-            "-o",
-            "wide",
-        ]));
+        return remedy
+            .with_command(kubectl.read_only_script([
+                "get",
+                "pods",
+                "-n",
+                &key.namespace,
+                "-o",
+                "wide",
+            ]))
+            .into();
     }
     if context.trace.model.flags.disable_eviction {
-        return Remedy::new(format!("evict the pods of {name} under a PDB with maxUnavailable 1"));
+        return Remedy::new(format!("evict the pods of {name} under a PDB with maxUnavailable 1"))
+            .into();
     }
     if ready_after < members && context.trace.model.nodes.len() > 1 {
-        return context.one_by_one_remedy();
+        return context.one_by_one_remedy().into();
     }
     if ready_after < members {
         return Remedy::no_fix("drain when a pause is acceptable")
-            .with_alternative(format!("move a pod of {name} to another node"));
+            .with_alternative(format!("move a pod of {name} to another node"))
+            .into();
     }
     match pacing_selector(context.snapshot, key) {
         Some(labels) => {
             budget::create_named(key, "poddisruptionbudget", pacing_budget_name(key), &labels)
-                .into_temporary_remedy(kubectl)
+                .temporary()
+                .into()
         }
         None => Remedy::new(format!(
             "evict one pod of {name} at a time, with maxUnavailable 1 in its PDB"
-        )),
+        ))
+        .into(),
     }
 }
 

@@ -8,9 +8,12 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, StatefulSet};
 use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
+use crate::document::finding::Advice;
 use crate::document::finding::{Remedy, Severity};
+use crate::document::fix::script_of;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
+use crate::fixes::repair;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::{NodeSet, Rejection};
@@ -118,7 +121,8 @@ pub(super) fn port_collision_issue(
                     })
                 },
             ),
-        ),
+        )
+        .into(),
     }
 }
 
@@ -166,7 +170,8 @@ pub(super) fn not_running_issue(
         remedy: Remedy::new(format!(
             "fix that on {all}, or keep {} away from there. Then check again",
             entry.key.name
-        )),
+        ))
+        .into(),
     }
 }
 
@@ -268,7 +273,7 @@ pub(super) fn not_created_issue(
                 }
             ),
         ),
-        remedy: match (webhook_remedy, quota_command) {
+        remedy: Advice::from(match (webhook_remedy, quota_command) {
             (Some(repair), _) => repair,
             (None, Some((name, command))) => {
                 Remedy::repair(format!("raise quota {name}")).with_command(command)
@@ -296,7 +301,7 @@ pub(super) fn not_created_issue(
                         "wide",
                     ]))
             }
-        },
+        }),
         evidence: reasons,
     }
 }
@@ -316,16 +321,16 @@ fn undo_rollout_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy 
     let ordered = set.filter(|set| stateful_set::is_ordered(set));
     let pods = ordered.into_iter().flat_map(|set| unready_updated_pods(context, set));
     let pods: Vec<&str> = pods.map(|pod| pod.metadata.name.as_str()).collect();
-    let set = format!("statefulset/{}", key.name);
-    let mut command =
-        context.kubectl.kubectl_script(["rollout", "undo", &set, "-n", &key.namespace]);
     let mut text = format!("undo the rollout of {}", key.name);
+    let mut actions = match repair::undo_rollout(context.fixes(), key) {
+        Ok(undo) => vec![undo],
+        Err(blocker) => return Remedy::new(format!("{text} where it is set: {blocker}")),
+    };
     if !pods.is_empty() {
-        let words = ["delete", "pod"].into_iter().chain(pods.iter().copied());
-        let delete = context.kubectl.kubectl_script(words.chain(["-n", &key.namespace]));
-        command = command.then(delete);
+        actions.push(repair::delete_pods(&key.namespace, &pods));
         text.push_str(&format!(", and delete its stuck pod {}", pods.join(", ")));
     }
+    let command = script_of(context.kubectl, actions);
     Remedy::new(format!("{text}. Then check again")).with_command(command)
 }
 
@@ -356,19 +361,11 @@ fn raise_quota_command(
         if bounds.is_empty() || !applied.controllers.contains(&controller) {
             return None;
         }
-        let bounds: Vec<String> =
-            bounds.iter().map(|(name, amount)| format!(r#""{name}":"{amount}""#)).collect();
+        let bounds: Vec<_> =
+            bounds.iter().map(|(name, amount)| (name.to_string(), amount.to_string())).collect();
         let name = applied.quota.name();
-        let command = context.kubectl.kubectl_script([
-            "patch",
-            "resourcequota",
-            name,
-            "-n",
-            applied.quota.namespace(),
-            "--type=merge",
-            "-p",
-            &format!(r#"{{"spec":{{"hard":{{{}}}}}}}"#, bounds.join(",")),
-        ]);
+        let command =
+            context.kubectl.script(repair::raise_quota(applied.quota.namespace(), name, &bounds));
         Some((name.to_owned(), command))
     })
 }
@@ -544,14 +541,15 @@ pub(super) fn pending_issue(
             )
             .collect(),
         remedy: if pinned {
-            volumes::volume_remedy(context, entry, uncordon_helps)
+            volumes::volume_remedy(context, entry, uncordon_helps).into()
         } else if !uncordon_helps && is_rolling_out(context, index) {
-            undo_rollout_remedy(context, &entry.key)
+            undo_rollout_remedy(context, &entry.key).into()
         } else if uncordon_helps {
             Remedy::new(format!("uncordon {nodes} before you drain the next node"))
-                .with_command(context.kubectl.uncordon(context.drained_nodes()))
+                .with_command(context.kubectl.script(repair::uncordon(context.drained_nodes())))
                 .after_drain()
                 .with_alternative((!retried_periodically).then_some(another_node))
+                .into()
         } else {
             let scheduler_reason =
                 reasons.first().map(|first| format!(". The scheduler says: {}", first.reason));
@@ -559,6 +557,7 @@ pub(super) fn pending_issue(
                 "{another_node}, then check again{}",
                 scheduler_reason.unwrap_or_default()
             ))
+            .into()
         },
     };
     if rejections.iter().any(Rejection::is_existing_anti_affinity) {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::checks::join_names;
 use crate::document::finding::Remedy;
+use crate::fixes::repair;
 use crate::simulation::eviction::api_call::ApiCall;
 use crate::simulation::eviction::model::{Backend, Model, ModelWebhook};
 use crate::simulation::eviction::state::RunState;
@@ -79,11 +80,9 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
         let configured = self.hooks.first().map(|hook| &hook.configured);
         let edit = configured.map(|configured| {
             let name = &configured.configuration.metadata.name;
-            context.kubectl.kubectl_script([
-                "edit",
-                &configured.configuration_kind().to_lowercase(),
-                name,
-            ])
+            context
+                .kubectl
+                .script(repair::edit(&[&configured.configuration_kind().to_lowercase(), name]))
         });
         Remedy::new(format!(
             "set failurePolicy of webhook {} to Ignore, drain, and set it back",

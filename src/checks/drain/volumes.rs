@@ -9,6 +9,7 @@ use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::fixes::repair;
 use crate::kubernetes::scheduling::{self, Occupant};
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, Workload};
@@ -78,7 +79,7 @@ pub(crate) fn volume_remedy(
             "uncordon the node as soon as you can, as the pod runs only where its volume is",
         )
         .with_alternative("move its volume, or add a node that can use it".to_owned())
-        .with_command(context.kubectl.uncordon(nodes))
+        .with_command(context.kubectl.script(repair::uncordon(nodes)))
         .after_drain();
     }
     if let Some((claim, other)) = read_write_once_pod_conflict(context, entry) {

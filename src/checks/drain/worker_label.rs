@@ -8,6 +8,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, StringMap};
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::Remedy;
+use crate::fixes::repair;
 use crate::gpustack::components::COMPONENT_LABEL;
 use crate::gpustack::models;
 use crate::simulation::eviction::ids::WorkloadId;
@@ -73,27 +74,18 @@ pub(super) fn explain_worker_anti_affinity(
         entry.key.kind == WorkloadKind::Deployment
             && !deployment.spec.selector.match_labels.contains_key(COMPONENT_LABEL)
     });
-    let change = format!(
-        r#"{{"spec":{{"template":{{"metadata":{{"labels":{{"{COMPONENT_LABEL}":"{name}"}}}}}}}}}}"#
-    );
-    issue.remedy = Remedy::new(format!(
+    let text = format!(
         "give the pods of {name} another value of that label. Or keep GPUStack's workers \
             off a node with worker.nodeSelector{}",
-        if can_relabel { ":" } else { ". The label is in its selector, so recreate it" }
-    ))
-    .with_command(can_relabel.then(|| {
-        let (kind, namespace) = ("deployment", entry.key.namespace.as_str());
-        context.kubectl.kubectl_script([
-            "patch",
-            kind,
-            name,
-            "-n",
-            namespace,
-            "--type=merge",
-            "-p",
-            &change,
-        ])
-    }));
+        if can_relabel { "" } else { ". The label is in its selector, so recreate it" }
+    );
+    let mut remedy = Remedy::new(text);
+    if can_relabel
+        && let Ok(action) = repair::label_pods(context.fixes(), &entry.key, (COMPONENT_LABEL, name))
+    {
+        remedy = remedy.with_command(context.kubectl.script(action));
+    }
+    issue.remedy = remedy.into();
 }
 
 fn is_worker_daemon_set(set: &DaemonSet) -> bool {

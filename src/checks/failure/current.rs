@@ -3,12 +3,13 @@
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Node;
-use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{pluralize, singular_or_plural};
 use crate::document::stuck::{FailedNode, WaitingPod};
+use crate::fixes;
 use crate::kubernetes::node_lifecycle::{TaintTiming, UNREACHABLE_TAINTS};
 use crate::kubernetes::workloads::ReplacementTiming;
 use crate::simulation::eviction::assumptions::Assumptions;
@@ -39,11 +40,11 @@ pub(crate) fn failed_node(
         waiting,
         emergency_steps: PlanCommand::from_actions(
             kubectl,
-            emergency::pod_removal_steps(&model, &nodes),
+            fixes::emergency::remove_pods(&nodes, [].iter(), emergency::tolerating_pods(&model)),
         ),
         after_repair: PlanCommand::from_actions(
             kubectl,
-            [PlanAction::ReturnToService(nodes.to_vec())],
+            [fixes::emergency::after_repair(&nodes, false)],
         ),
     })
 }

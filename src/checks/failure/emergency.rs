@@ -1,10 +1,12 @@
 //! Lists the steps that release the pods and volumes of failed nodes.
 
-use crate::document::action::{ActionObject, PlanAction, PlanCommand};
+use crate::cluster::objects::Pod;
+use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
-use crate::document::phrasing::{self, singular_or_plural};
+use crate::document::phrasing::{self};
+use crate::fixes::emergency;
 use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
 use crate::kubernetes::workloads::replica_set;
 use crate::simulation::eviction::model::{Candidate, Model};
@@ -77,50 +79,27 @@ pub(super) fn emergency_steps(
     if !helps && !restores_some && !holds_volume {
         return (Vec::new(), Vec::new());
     }
-    let nodes = context.nodes.to_vec();
-    let mut steps = pod_removal_steps(context.model, &nodes);
-    // The taint starts the replacements, so the warning comes right before it.
-    let left_behind = findings.iter().filter(|it| it.code == Code::LocalData);
-    let warnings = left_behind.map(|it| PlanAction::Manual(format!("note that {}", it.message)));
-    steps.splice(1..1, warnings.take(phrasing::MAX_LISTED_NAMES));
-    let after_repair = match context.stage {
-        EmergencyStage::Taint => PlanAction::ReturnToService(nodes),
-        EmergencyStage::Deletion => {
-            // The taint ends with its Node, and a volume would then wait for the forced detach.
-            let attachments = attachment_names(context);
-            steps
-                .extend((!attachments.is_empty()).then_some(PlanAction::WaitDetached(attachments)));
-            let names = phrasing::describe_nodes(&nodes);
-            steps.push(PlanAction::DeleteNodes(nodes));
-            PlanAction::Manual(format!(
-                "join {names} to the cluster again, and restore the labels and taints"
-            ))
-        }
-    };
+    let left_behind = findings.iter().filter(|finding| finding.code == Code::LocalData);
+    let warnings = left_behind.map(|finding| &finding.message).take(phrasing::MAX_LISTED_NAMES);
+    let mut steps = emergency::remove_pods(context.nodes, warnings, tolerating_pods(context.model));
+    let deletes_nodes = context.stage == EmergencyStage::Deletion;
+    if deletes_nodes {
+        steps.extend(emergency::delete_nodes(context.nodes, attachment_names(context)));
+    }
+    let after_repair = emergency::after_repair(context.nodes, deletes_nodes);
     (
         PlanCommand::from_actions(context.kubectl, steps),
         PlanCommand::from_actions(context.kubectl, [after_repair]),
     )
 }
 
-/// Returns the steps that remove the pods of the failed nodes, but keep the Node objects.
-pub(super) fn pod_removal_steps(model: &Model<'_>, nodes: &[String]) -> Vec<PlanAction> {
-    let is = singular_or_plural(nodes.len(), "is", "are");
-    let mut steps = vec![
-        PlanAction::Manual(format!(
-            "first make sure that {} {is} powered off, or two pods may write to one disk",
-            phrasing::describe_nodes(nodes)
-        )),
-        PlanAction::MarkOutOfService(nodes.to_vec()),
-    ];
-    for candidate in
-        model.candidates.iter().filter(|candidate| tolerates_out_of_service_taint(model, candidate))
-    {
-        let (namespace, name) = candidate.pod.key();
-        let (namespace, name) = (namespace.to_owned(), name.to_owned());
-        steps.push(PlanAction::StartDeletion(ActionObject { resource: "pod", namespace, name }));
-    }
-    steps
+/// Returns the pods that the out-of-service taint does not remove.
+pub(super) fn tolerating_pods<'m>(model: &'m Model<'_>) -> impl Iterator<Item = &'m Pod> {
+    let tolerating = model
+        .candidates
+        .iter()
+        .filter(|candidate| tolerates_out_of_service_taint(model, candidate));
+    tolerating.map(|candidate| candidate.pod)
 }
 
 /// Returns whether a pod that would be replaced tolerates the out-of-service taint.

@@ -56,9 +56,12 @@ impl NodeSupply {
             Self::Possible(node) => {
                 finding.evidence.insert(0, node.fact());
                 finding.condition = Some(format!("unless {}", node.clause()));
-                if finding.remedy.command.is_none() {
-                    finding.remedy =
-                        Remedy::new("check that the autoscaler's limits allow another node");
+                let has_command =
+                    finding.fix.as_ref().is_some_and(|fix| fix.shown_actions().next().is_some());
+                if !has_command && finding.remedy.command.is_none() {
+                    return finding.with_remedy(Remedy::new(
+                        "check that the autoscaler's limits allow another node",
+                    ));
                 }
             }
         }

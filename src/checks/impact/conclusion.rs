@@ -8,9 +8,7 @@ use crate::checks::results::{GapGroup, not_assessed_findings, sort_findings};
 use crate::document::accepted::AcceptRule;
 use crate::document::conditional::ConditionalResult;
 use crate::document::coverage::Unsettled;
-use crate::document::finding::Remedy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
-use crate::document::fix::Cost;
 use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 
@@ -78,26 +76,12 @@ impl Alternatives {
     ) -> Conclusion {
         let groups = GapGroup::group_by_cause(gaps, self.differ);
         let mut findings = self.proven;
-        findings.iter_mut().for_each(|it| warn_of_helm_conflict(&mut it.remedy, kubectl));
         findings.extend(not_assessed_findings(&groups, about, kubectl));
         sort_findings(&mut findings);
         let provided =
             ConditionalResult::new(GapGroup::conditions(&groups, affected), &self.best_case)
                 .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown);
         Conclusion { findings, not_assessed: GapGroup::entries(&groups), provided }
-    }
-}
-
-/// Says if the command of a remedy can make the next Helm upgrade fail.
-fn warn_of_helm_conflict(remedy: &mut Remedy, kubectl: &CommandBuilder) {
-    let mut costs = remedy.fix.iter().flat_map(|fix| &fix.costs);
-    if costs.any(|cost| matches!(cost, Cost::TakenFromHelm(_))) {
-        return;
-    }
-    let actions = remedy.command.iter().flat_map(|it| it.actions());
-    if let Some(warning) = kubectl.helm_conflict_warning(actions) {
-        let prefer = remedy.values_key.as_ref().map_or("", |_| ", so prefer the Helm value");
-        remedy.text = format!("{}. {warning}{prefer}", remedy.text);
     }
 }
 

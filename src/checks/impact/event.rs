@@ -148,11 +148,13 @@ impl Circumstances {
             Some(MemberLoss::Covered(_)) if finding.affects_verdict() => {}
             Some(MemberLoss::Covered(why)) => {
                 (finding.is_covered, finding.harm.class) = (true, HarmClass::Degraded);
-                (finding.consequence, finding.remedy) = (why.clone(), Remedy::default());
+                finding = finding.with_consequence(why).with_remedy(Remedy::default());
             }
             Some(MemberLoss::Noticed { consequence, effect, remedy, .. }) => {
                 (finding.consequence, finding.effect) = (consequence.clone(), *effect);
-                finding.remedy = remedy.map_or(finding.remedy, Remedy::new);
+                if let Some(text) = remedy {
+                    finding = finding.with_remedy(Remedy::new(*text));
+                }
             }
         }
         finding

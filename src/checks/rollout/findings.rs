@@ -5,6 +5,7 @@ use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
 use crate::cluster::change_lookups::{Rejection, RejectionCause};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::risk::Cause;
@@ -144,7 +145,7 @@ pub(super) fn crash_loop_finding(predicted: &Predicted, stall: &Finding) -> Opti
             "without a readiness probe it is Ready at each start, so an old pod may stop and leave {} of {}",
             predicted.lowest, predicted.replicas
         ));
-    Some(finding.with_remedy(stall.remedy.clone()))
+    Some(finding.with_remedy(Advice { remedy: stall.remedy.clone(), fix: stall.fix.clone() }))
 }
 
 impl Assessment<'_> {
@@ -183,8 +184,8 @@ impl Assessment<'_> {
             .with_remedy(self.rejection_remedy(key, rejection.cause))
     }
 
-    fn rejection_remedy(&self, key: &WorkloadKey, cause: RejectionCause) -> Remedy {
-        Remedy::new(match (cause, key.kind.as_str()) {
+    fn rejection_remedy(&self, key: &WorkloadKey, cause: RejectionCause) -> Advice {
+        let text = match (cause, key.kind.as_str()) {
             (RejectionCause::Conflict, _) => {
                 "give the chart the value that the cluster has, or upgrade with --force-conflicts to overwrite it"
             }
@@ -194,9 +195,8 @@ impl Assessment<'_> {
                     .and_then(|it| strategy::change(self.fixes(), &it, Patch::Recreate).ok());
                 let text = "remove rollingUpdate first, and keep Recreate in the manifest. This restarts no pod";
                 return match fix {
-                    Some(fix) => Fix { text: text.to_owned(), ..fix }
-                        .into_temporary_remedy(&self.options.request.kubectl),
-                    None => Remedy::new("remove rollingUpdate from the strategy"),
+                    Some(fix) => Fix { text: text.to_owned(), ..fix }.temporary().into(),
+                    None => Remedy::new("remove rollingUpdate from the strategy").into(),
                 };
             }
             (RejectionCause::ClaimTemplates, _) => {
@@ -242,7 +242,8 @@ impl Assessment<'_> {
                 | RejectionCause::Denied,
                 _,
             ) => "correct the change",
-        })
+        };
+        Remedy::new(text).into()
     }
 
     pub(super) fn stall_finding(
@@ -286,11 +287,9 @@ impl Assessment<'_> {
             finding =
                 finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        Some(
-            finding.with_remedy(
-                fix.map_or_else(|| Remedy::new(manual), |fix| self.remedy(rollout, fix)),
-            ),
-        )
+        Some(finding.with_remedy(
+            fix.map_or_else(|| Remedy::new(manual).into(), |fix| self.remedy(rollout, fix)),
+        ))
     }
 
     /// Returns a patch as a remedy, with its simulated result as a cost.
@@ -298,8 +297,8 @@ impl Assessment<'_> {
         &self,
         rollout: &Rollout,
         PatchedRollout { patch, result }: &PatchedRollout,
-    ) -> Remedy {
-        let (name, kubectl) = (rollout.key().name, &self.options.request.kubectl);
+    ) -> Advice {
+        let name = rollout.key().name;
         let cost = match result.goes_down {
             Frequency::Never => Cost::Result(format!(
                 "then {name} finishes, and keeps {} of {} pods Ready",
@@ -317,13 +316,16 @@ impl Assessment<'_> {
                     fix.costs.iter().any(|it| matches!(it, Cost::Git { .. } | Cost::Helm(_)));
                 fix.costs.extend((!has_owner && fix.values.is_empty()).then_some(Cost::Manifest));
                 fix.costs.push(cost);
-                fix.into_remedy(kubectl)
+                fix.into()
             }
             Err(Blocker::Operator { owner, field }) => Remedy::new(format!(
                 "{change}. Set the {field} in {owner}, whose operator may revert a patch. {}",
                 Cost::describe_all([&cost]).join(". ")
-            )),
-            Err(blocker) => Remedy::new(format!("no command can {change}, because {blocker}")),
+            ))
+            .into(),
+            Err(blocker) => {
+                Remedy::new(format!("no command can {change}, because {blocker}")).into()
+            }
         }
     }
 
@@ -349,7 +351,9 @@ impl Assessment<'_> {
             .then(|| self.search(|it| search::try_patch(it, rollouts, index, Patch::Recreate)));
         let remedy = match patched.flatten() {
             Some(fix) => self.remedy(&rollouts[index], &fix),
-            None => Remedy::new("stop the old pod before the new one starts, with maxSurge: 0"),
+            None => {
+                Remedy::new("stop the old pod before the new one starts, with maxSurge: 0").into()
+            }
         };
         let mut finding = new_finding(Code::RolloutSharesVolume, severity, certainty, workload_ref(&key), message)
             .with_fact("ReadWriteOnce limits a volume to one node, not to one pod")
@@ -375,7 +379,8 @@ impl Assessment<'_> {
             Some(patched) => self.remedy(rollout, &patched),
             None => Remedy::new(
                 "check the placement afterwards, and delete a pod where there are too many",
-            ),
+            )
+            .into(),
         };
         Some(
             new_finding(

@@ -25,7 +25,6 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use crate::catalog::providers::ProviderIndex;
-use crate::checks::risks::advice;
 use crate::cluster::change_lookups::Rejection;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
@@ -490,10 +489,7 @@ impl<'a> Assessment<'a> {
             change,
             rollouts: self.rows,
             unchanged,
-            risks: match self.options.searches_fixes {
-                true => advice::risks_of_rollouts(self.snapshot, &findings, &request.kubectl),
-                false => Default::default(),
-            },
+            risks: Default::default(),
             findings,
             not_assessed,
         }

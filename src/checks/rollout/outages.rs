@@ -9,6 +9,7 @@ use crate::checks::impact::workload::{self, Role, WorkloadImpact};
 use crate::checks::impact::{Grade, Outage};
 use crate::checks::{join_names, new_finding, object_ref, saturating_i64, workload_ref};
 use crate::document::codes::Code;
+use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy};
 use crate::document::harm::Harm;
 use crate::document::phrasing::pluralize;
@@ -154,24 +155,27 @@ impl<'a> Assessment<'a> {
         };
         let ends = stays_down == Frequency::Never;
         let remedy = match (ends, rollout.deleted_by) {
-            (true, Some(PodDeletion::Hook)) => Remedy::new(
+            (true, Some(PodDeletion::Hook)) => Advice::from(Remedy::new(
                 "it is a hook, which Helm deletes first. Make it an ordinary object of the chart",
-            ),
+            )),
             (true, Some(PodDeletion::Flag)) => {
                 Remedy::new("remove --recreate-pods, and use kubectl rollout restart afterwards")
+                    .into()
             }
-            (true, None) => match self.overlapping_rollout(rollout) {
-                Some(patched) => match self.remedy(rollout, &patched).fix {
-                    // Nothing shows that two of its pods may run at all.
-                    Some(fix) if predicted.replicas == 1 => {
-                        fix.without_commands().into_remedy(&self.options.request.kubectl)
-                    }
-                    _ => self.remedy(rollout, &patched),
-                },
-                None => self.outage_remedy(&key, Code::SingleReplica),
+            (true, None) => match self
+                .overlapping_rollout(rollout)
+                .map(|patched| self.remedy(rollout, &patched))
+            {
+                // Nothing shows that two of its pods may run at all.
+                Some(Advice { fix: Some(fix), .. }) if predicted.replicas == 1 => {
+                    fix.without_commands().into()
+                }
+                Some(advice) => advice,
+                None => self.outage_remedy(&key, Code::SingleReplica).into(),
             },
             (false, _) => {
                 Remedy::new("do not start the rollout before the cause of its stall is removed")
+                    .into()
             }
         };
         let consequence =

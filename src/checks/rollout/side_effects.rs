@@ -201,7 +201,9 @@ impl Assessment<'_> {
             .with_fact(fact)
             .with_consequence(format!("its clients cannot reach {}", key.name))
             .with_remedy(Remedy::new(remedy));
-        findings.iter_mut().for_each(|it| it.remedy = finding.remedy.clone());
+        for other in &mut findings {
+            (other.remedy, other.fix) = (finding.remedy.clone(), None);
+        }
         let harm = Harm::of_outage(impact.role.importance(None), successor.is_some(), duration);
         findings.extend((!is_deleted(&key)).then_some(Finding { harm, ..finding }));
         Some(findings)

@@ -13,7 +13,9 @@ use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
+use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::risk::Cause;
 use crate::fixes::budget::{self, BudgetEdit};
 use crate::fixes::lasting;
 use crate::gpustack::components::ComponentId;
@@ -288,10 +290,8 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 "a drain may evict all replicas on its nodes together, before their \
                 replacements are Ready",
             );
-            finding.with_remedy(match budget::create(facts.fixes(), &workload.key) {
-                Ok(fix) => fix.into_remedy(facts.kubectl),
-                Err(_) => Remedy::new("allow one eviction at a time"),
-            })
+            let fix = budget::create(facts.fixes(), &workload.key).ok();
+            finding.with_remedy(Advice::fix_or(fix, Remedy::new("allow one eviction at a time")))
         })
         .collect()
 }
@@ -422,7 +422,7 @@ fn with_eviction_fixes(
         false => BudgetEdit::AllowOne,
     };
     let relaxed = match budget::edit(snapshot, analysis.budget, &edit) {
-        Ok(fix) => fix.into_remedy(facts.kubectl),
+        Ok(fix) => fix,
         Err(blocker) => {
             let remedy = budgets::managed_budget_remedy(
                 snapshot,
@@ -438,11 +438,13 @@ fn with_eviction_fixes(
     {
         return finding.with_remedy(remedy);
     }
-    let fixes = match (scalable.as_slice(), analysis.covered.len()) {
-        ([key], 1) => lasting::for_blocking_budget(facts.fixes(), analysis.budget, key),
-        _ => Vec::new(),
-    };
-    super::with_fixes(facts, finding, fixes, relaxed)
+    let [key] = scalable[..] else { return finding.with_remedy(relaxed) };
+    if analysis.covered.len() > 1 {
+        return finding.with_remedy(relaxed);
+    }
+    let first =
+        lasting::for_blocking_budget(facts.fixes(), analysis.budget, key).into_iter().next();
+    Finding { cause: Some(Cause::BlockingBudget), ..finding }.with_remedy(first.unwrap_or(relaxed))
 }
 
 /// Reports PDBs whose status the disruption controller cannot compute.
@@ -476,7 +478,6 @@ pub(crate) fn check_overlap(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             let names = Vec::from_iter(budgets.into_iter().map(str::to_owned));
             budgets::overlap_finding(
                 facts.snapshot,
-                facts.kubectl,
                 DrainedBy::KUBECTL,
                 namespace,
                 &names,

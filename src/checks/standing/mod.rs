@@ -19,7 +19,6 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::helm_values::HelmSetting;
 use crate::document::script::Script;
-use crate::fixes::Fix;
 
 use self::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_finding, object_ref};
@@ -76,7 +75,7 @@ pub(crate) fn run_checks(topic: Topic, facts: &ClusterFacts<'_>) -> Vec<Finding>
     let checks = CHECKS.iter().filter(|(raised_by, _)| raised_by.contains(&topic));
     let mut findings: Vec<Finding> = checks.flat_map(|(_, check)| check(facts)).collect();
     if facts.install.is_some_and(|install| install.is_registered_remotely(facts.snapshot)) {
-        for finding in findings.iter_mut().filter(|finding| finding.remedy.values_key.is_some()) {
+        for finding in findings.iter_mut().filter(|finding| has_values(finding)) {
             finding.evidence.push(
                 "GPUStack applies this release: set values in the cluster's Chart Values there, \
                     as it undoes `helm upgrade --set`"
@@ -118,19 +117,9 @@ fn redundancy_severity(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -
     }
 }
 
-/// Gives a finding the first of some fixes as its remedy, and the others as fallbacks in case that
-/// a simulation refutes it. `last_resort` is the advice if there is no fix, or if none works.
-fn with_fixes(
-    facts: &ClusterFacts<'_>,
-    mut finding: Finding,
-    fixes: impl IntoIterator<Item = Fix>,
-    last_resort: Remedy,
-) -> Finding {
-    let mut remedies =
-        fixes.into_iter().map(|it| it.into_remedy(facts.kubectl)).chain([last_resort]);
-    finding.remedy = remedies.next().unwrap_or_default();
-    finding.fallback_remedies = remedies.collect();
-    finding
+fn has_values(finding: &Finding) -> bool {
+    let mut settings = finding.fix.iter().flat_map(|fix| fix.settings());
+    finding.remedy.values_key.is_some() || settings.next().is_some()
 }
 
 /// Builds a remedy with an optional command and an optional Helm values key.

@@ -1,10 +1,14 @@
 //! Replica count checks: `replicas-not-ready`, `below-ha-replicas`.
 
+use crate::checks::object_ref;
 use crate::checks::saturating_i64;
 use crate::document::codes::Code;
+use crate::document::finding::Advice;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::placement::ReplicaState;
+use crate::document::risk::Cause;
 use crate::fixes::lasting;
+use crate::fixes::{Fix, repair, spread};
 use crate::gpustack::components::{COMPONENT_LABEL, ComponentId, LossImpact, PART_OF_LABEL};
 use crate::gpustack::values;
 
@@ -53,10 +57,7 @@ pub(crate) fn check_not_ready(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 if ready == 1 { "is" } else { "are" }
             ),
         };
-        finding.remedy = unready_replica_remedy(facts, workload);
-        finding.fallback_remedies =
-            vec![new_remedy("add a node for it, or run fewer replicas", None, None)];
-        findings.push(finding);
+        findings.push(finding.with_remedy(unready_replica_remedy(facts, workload)));
     }
     findings
 }
@@ -74,10 +75,7 @@ fn is_cache_leader(workload: &WorkloadFacts<'_>) -> bool {
 }
 
 /// Suggests uncordoning a node that could run a replica of the workload and has none.
-pub(super) fn uncordon_remedy(
-    facts: &ClusterFacts<'_>,
-    workload: &WorkloadFacts<'_>,
-) -> Option<Remedy> {
+pub(super) fn uncordon_fix(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Option<Fix> {
     let suitable = facts.suitable_nodes(workload).unwrap_or_default();
     let node = suitable.iter().find(|node| {
         node.spec.unschedulable
@@ -85,11 +83,12 @@ pub(super) fn uncordon_remedy(
     })?;
     let name = &node.metadata.name;
     let text = format!("uncordon {name} once its maintenance is over");
-    Some(new_remedy(text, Some(facts.kubectl.uncordon([name])), None))
+    let object = Some(object_ref("Node", "", name));
+    Some(Fix { text, object, actions: vec![repair::uncordon([name])], ..Fix::default() })
 }
 
 /// Suggests a fix for the unready replica that is in the worst state.
-fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Remedy {
+fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Advice {
     let namespace = workload.key.namespace.as_str();
     let worst = workload
         .pods
@@ -108,21 +107,26 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
                 namespace,
             ])),
             None,
-        );
+        )
+        .into();
     };
     let name = pod.metadata.name.as_str();
     let describe =
         || Some(facts.kubectl.read_only_script(["describe", "pod", name, "-n", namespace]));
+    let add_node = Remedy::new("add a node for it, or run fewer replicas");
     if state == ReplicaState::CrashLoops && facts.conflicting_host_port(pod).is_some() {
-        let key = workload.values_key(facts, values::spread_advice);
-        return new_remedy(
-            "keep its replicas on different nodes, and delete the one that cannot start",
-            Some(facts.kubectl.kubectl_script(["delete", "pod", name, "-n", namespace])),
-            key,
-        );
+        let fix = Fix {
+            text: "keep its replicas on different nodes, and delete the one that cannot start"
+                .to_owned(),
+            values: workload.values_key(facts, values::spread_advice).into_iter().collect(),
+            ..spread::reschedule(&workload.key, pod)
+        };
+        return Advice::fix_or(Some(fix), add_node);
     }
-    match (state, uncordon_remedy(facts, workload)) {
-        (ReplicaState::Pending, Some(uncordon)) if pod.node().is_none() => uncordon,
+    let remedy = match (state, uncordon_fix(facts, workload)) {
+        (ReplicaState::Pending, Some(uncordon)) if pod.node().is_none() => {
+            return Advice::fix_or(Some(uncordon), add_node);
+        }
         (ReplicaState::Pending, _) if pod.node().is_none() => {
             new_remedy("fix what keeps its pod Pending", describe(), None)
         }
@@ -139,7 +143,8 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
             None,
         ),
         _ => new_remedy("fix what keeps its pod from becoming Ready", describe(), None),
-    }
+    };
+    remedy.into()
 }
 
 /// Reports components that run a single replica.
@@ -200,7 +205,8 @@ pub(super) fn with_standby_fixes(
         Ok(fixes) => {
             let add_node =
                 Remedy::new("add a node that can run a second replica, then scale it up");
-            super::with_fixes(facts, finding, fixes, add_node)
+            let finding = Finding { cause: Some(Cause::OneReplica), ..finding };
+            finding.with_remedy(Advice::fix_or(fixes.into_iter().next(), add_node))
         }
         Err(blocker) => {
             let step = lasting::describe_replica_step(facts.snapshot, &workload.key, &blocker);

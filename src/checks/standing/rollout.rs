@@ -9,6 +9,7 @@ use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Pod};
 use crate::document::codes::Code;
+use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::fixes::Cost;
 use crate::fixes::strategy::{self, Patch};
@@ -187,6 +188,11 @@ pub(crate) fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Findin
                 values::strategy_advice(location, id, "Recreate")
             })
         });
+        let mut advice = stall_remedy(facts, next);
+        match &mut advice.fix {
+            Some(fix) => fix.values = values_key.into_iter().collect(),
+            None => advice.remedy.values_key = values_key,
+        }
         findings.push(
             stall_finding(Code::SurgePortCollision, key, next, stall)
                 .with_consequence(match next.predicted.stalls {
@@ -195,7 +201,7 @@ pub(crate) fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Findin
                     }
                     _ => "the rollout, and with it the upgrade, may not finish on its own",
                 })
-                .with_remedy(stall_remedy(facts, next).with_values_key(values_key)),
+                .with_remedy(advice),
         );
     }
     findings
@@ -248,24 +254,26 @@ fn patch_remedy(
     workload: &rollout::Workload,
     patch: Patch,
     cost: Option<Cost>,
-) -> Remedy {
+) -> Advice {
     match strategy::change(facts.fixes(), workload, patch) {
         Ok(mut fix) => {
             fix.costs.extend(cost);
-            fix.into_remedy(facts.kubectl)
+            fix.into()
         }
         Err(blocker) => {
             let (change, _) = patch.describe(&workload.key().name);
-            Remedy::new(format!("{change}. No command does that, because {blocker}"))
+            Remedy::new(format!("{change}. No command does that, because {blocker}")).into()
         }
     }
 }
 
-fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
+fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Advice {
     let workload = &next.rollout.workload;
     let manual = next.stall.as_ref().map(|it| manual_remedy(facts.snapshot, workload, it));
     let manual = manual.unwrap_or_default();
-    let Some(PatchedRollout { patch, result }) = &next.fix else { return Remedy::new(manual) };
+    let Some(PatchedRollout { patch, result }) = &next.fix else {
+        return Remedy::new(manual).into();
+    };
     let cost = match result.goes_down {
         Frequency::Never => Cost::Result(format!("if it should stay as it is, {manual}")),
         _ => Cost::Trade(format!("each rollout is then an outage. To avoid that, {manual}")),

@@ -9,8 +9,12 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, TopologySpreadConstraint};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::finding::Advice;
 use crate::document::finding::{Finding, Remedy, Severity};
+use crate::document::fix::script_of;
+use crate::document::risk::Cause;
 use crate::fixes;
+use crate::fixes::{Fix, repair};
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::{
@@ -20,7 +24,7 @@ use crate::kubernetes::selectors;
 use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
 
 use super::facts::{ClusterFacts, WorkloadFacts, zone};
-use super::replicas::uncordon_remedy;
+use super::replicas::uncordon_fix;
 use super::{at_risk_finding, new_remedy, workload_finding};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -95,25 +99,22 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             );
             continue;
         }
-        let moved = delete_one_pod_remedy(facts, workload, pods);
-        let uncordon = uncordon_remedy(facts, workload).map(|it| append_pod_deletion(it, &moved));
-        let last_resort = uncordon.unwrap_or_else(|| manual_move_remedy(facts, workload, node));
-        // The later fixes for a shared node do not move these replicas.
-        let spread = fixes::spread::over_nodes(facts.fixes(), &workload.key);
-        let mut remedies =
-            spread.into_iter().map(|it| it.into_remedy(facts.kubectl)).chain([moved, last_resort]);
-        finding.remedy = remedies.next().unwrap_or_default();
-        finding.fallback_remedies = remedies.collect();
-        findings.push(finding);
+        let moved = delete_one_pod(facts, workload, pods);
+        let last_resort = match uncordon_fix(facts, workload) {
+            // An uncordon alone moves no running pod.
+            Some(uncordon) => {
+                let deletion = moved.iter().flat_map(|fix| fix.actions.clone());
+                let command =
+                    script_of(facts.kubectl, uncordon.actions.into_iter().chain(deletion));
+                new_remedy(format!("{}, then delete one", uncordon.text), command, None)
+            }
+            None => manual_move_remedy(facts, workload, node),
+        };
+        let fix = fixes::spread::over_nodes(facts.fixes(), &workload.key).ok().or(moved);
+        finding.cause = Some(Cause::SharedNode);
+        findings.push(finding.with_remedy(Advice::fix_or(fix, last_resort)));
     }
     findings
-}
-
-/// Appends the pod deletion to an uncordon, because an uncordon alone moves no running pod.
-fn append_pod_deletion(uncordon: Remedy, moved: &Remedy) -> Remedy {
-    let both = uncordon.command.clone().zip(moved.command.clone());
-    let command = both.map(|(uncordon, delete)| uncordon.then(delete));
-    new_remedy(format!("{}, then delete one", uncordon.text), command, None)
 }
 
 /// Builds the fallback advice for when no command moves a replica off `node`.
@@ -142,19 +143,21 @@ fn manual_move_remedy(
 
 /// Suggests deleting one of `pods` so that it is rescheduled. Prefers a pod that is not Ready, then
 /// one that is not a leader.
-fn delete_one_pod_remedy(
+fn delete_one_pod(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
     pods: &[&Pod],
-) -> Remedy {
+) -> Option<Fix> {
     let chosen = pods.iter().min_by_key(|pod| (facts.is_ready(pod), is_leader(workload, pod)));
     let key = if is_spread_enforced(facts.snapshot, workload) {
         None
     } else {
         workload.values_key(facts, values::spread_advice)
     };
-    let fix = chosen.map(|pod| fixes::spread::reschedule(&workload.key, pod));
-    fix.map(|it| it.into_remedy(facts.kubectl)).unwrap_or_default().with_values_key(key)
+    Some(Fix {
+        values: key.into_iter().collect(),
+        ..fixes::spread::reschedule(&workload.key, chosen?)
+    })
 }
 
 fn is_leader(workload: &WorkloadFacts<'_>, pod: &Pod) -> bool {
@@ -336,12 +339,11 @@ pub(crate) fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         } else {
             new_remedy(
                 "give the constraint the selector of its own pods",
-                Some(facts.kubectl.kubectl_script([
-                    "edit",
+                Some(facts.kubectl.script(repair::edit(&[
                     &workload.kubectl_ref(),
                     "-n",
                     &workload.key.namespace,
-                ])),
+                ]))),
                 None,
             )
         };
@@ -446,7 +448,7 @@ pub(crate) fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                         == Some(domain)
             })
             .collect();
-        finding.remedy = delete_one_pod_remedy(facts, workload, &in_domain);
+        finding.fix = delete_one_pod(facts, workload, &in_domain).map(Box::new);
         findings.push(finding);
     }
     findings

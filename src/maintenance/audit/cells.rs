@@ -17,7 +17,7 @@ use crate::document::gap::{Gap, GapSubjects};
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::AuditScope;
-use super::events::{self, Event};
+use crate::remediation::lasting::events::{self, Event};
 
 /// The workloads of a cluster, and where they run.
 pub(super) struct Residents<'a> {

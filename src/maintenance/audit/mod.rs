@@ -1,13 +1,9 @@
 //! `audit`: evaluates every drain, rollout and node failure, and searches for permanent fixes.
 //!
-//! `events` evaluates and weighs them, and `cells` splits them by workload. `cures` chooses the fixes
-//! of each risk, `proof` simulates them, and `fix_list` checks them together.
+//! `remediation::lasting` evaluates the events and finds the fixes, and `cells` splits their results
+//! by workload.
 
 mod cells;
-mod cures;
-mod events;
-mod fix_list;
-mod proof;
 mod self_admission;
 
 use std::cmp::Reverse;
@@ -15,25 +11,27 @@ use std::collections::BTreeSet;
 
 use crate::checks::impact::conclusion::keep_worst_per_object;
 use crate::checks::impact::requests::RequestCheck;
-use crate::checks::risks::causes::{self, EventInfo};
-use crate::checks::risks::notes;
-use crate::checks::risks::text::{MANY_EVENTS, ONE_EVENT};
 use crate::checks::{object_ref, results, rollout, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{Audit, EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef, Severity, Verdict};
+use crate::document::finding::{ObjectRef, Severity, Verdict};
 use crate::document::gap::Gap;
-use crate::document::node_failure::NodeFailure;
 use crate::document::risk::{Cause, Risk, Risks};
 use crate::fixes::FixContext;
+use crate::remediation::risks::causes::{self, EventInfo};
+use crate::remediation::risks::notes;
+use crate::remediation::risks::text::MANY_EVENTS;
 
+use crate::document::finding::Certainty;
+use crate::document::harm::HarmClass;
+use crate::remediation::lasting::events::{Depth, Evaluator, Event};
+use crate::remediation::lasting::proof::Simulation;
+use crate::remediation::lasting::{cures, fix_list};
+use crate::remediation::write_remedies;
 use cells::{CellTable, Residents};
-use cures::SimulatedFix;
-use events::{Depth, Outcomes, total_weight, weight};
-pub(crate) use events::{Evaluator, Event};
-use proof::Prover;
+use std::collections::BTreeMap;
 
 /// The workloads that an audit is about.
 #[derive(Debug, Default)]
@@ -68,7 +66,7 @@ pub(crate) fn assess(
     let counts = |event: &Event, problem: &Problem| {
         residents.concerned_by(event, problem).iter().any(|object| scope.contains(object))
     };
-    let mut prover = Prover::new(evaluator, snapshot, outcomes.clone());
+    let mut simulation = Simulation::new(evaluator, snapshot, outcomes.clone());
     // An event decides its gaps for all workloads together. The table decides them for each.
     outcomes.values_mut().for_each(|all| all.retain(|it| it.code != Code::NotAssessed));
     let mut table = CellTable::new(&residents, scope, nodes);
@@ -93,7 +91,7 @@ pub(crate) fn assess(
     let mut by_event = Vec::from_iter(by_event);
     by_event.iter_mut().for_each(|all| {
         all.sort_by_key(|it| {
-            Reverse((it.finding.affects_verdict(), it.finding.severity, weight(it)))
+            Reverse((it.finding.affects_verdict(), it.finding.severity, it.rank()))
         })
     });
     by_event.sort_by_cached_key(|all| {
@@ -110,10 +108,13 @@ pub(crate) fn assess(
             .flat_map(|(kind, it)| causes::problems_by_node(snapshot, *kind, &it.findings));
         let unread = Vec::from_iter(unread);
         let all = Vec::from_iter(problems.iter().copied().chain(&unread));
-        let found =
-            cures::find(&mut prover, &all, MANY_EVENTS, |problem| scope.contains(&problem.subject));
-        findings.extend(found.revealed.into_iter().map(|problem| *problem.finding));
-        (risks, fixes) = (found.risks, fix_list::build(&prover, found.fixes));
+        let revealed;
+        (risks, revealed) = cures::find(&mut simulation, &all, MANY_EVENTS, &|problem| {
+            scope.contains(&problem.subject)
+        });
+        findings.extend(revealed.into_iter().map(|problem| *problem.finding));
+        fixes = fix_list::build(&simulation, &risks);
+
         let in_scope = keys.iter().filter(|key| scope.contains(&workload_ref(key)));
         let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
         let mut notes = self_admission::risks(context, in_scope.clone(), &risks, &options.kubectl);
@@ -129,16 +130,16 @@ pub(crate) fn assess(
     }
     findings.extend(unchecked.into_iter().flat_map(|(_, it)| it.findings));
     results::sort_findings(&mut findings);
+    write_remedies(&mut findings, &risks, &evaluator.options.kubectl);
 
-    let is_prevented = |it: &Problem| {
-        fixes.iter().flat_map(|fix| &fix.prevents).any(|other| proof::is_same(it, other))
-    };
-    let mut open = Vec::from_iter(
-        problems.iter().filter(|it| weight(it) > 0 && !is_prevented(it)).map(|it| (*it).clone()),
-    );
-    open.sort_by_key(|it| -weight(it));
+    let prevented: Vec<&Problem> = fixes.iter().flat_map(|fix| &fix.prevents).collect();
+    let open = risks.iter().flat_map(|risk| &risk.problems).filter(|problem| {
+        problem.finding.affects_verdict()
+            && problem.finding.severity != Severity::Unknown
+            && !prevented.iter().any(|other| problem.is_same(other))
+    });
     let (unavoidable, remaining) =
-        open.into_iter().partition(|it| it.cause == Cause::WorkerRollout);
+        open.cloned().partition(|problem| problem.cause == Cause::WorkerRollout);
     Audit {
         header: results::build_header("Audit", snapshot, evaluator.install),
         verdict: Verdict::from_findings(&findings),
@@ -152,25 +153,6 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
-}
-
-/// Adds the risks of a failure. A finding whose cure was simulated gets that fix as its remedy.
-pub(crate) fn attach_risks(
-    evaluator: &Evaluator<'_>,
-    snapshot: &Snapshot,
-    document: &mut NodeFailure,
-) {
-    let event = Event::Failure(document.nodes.clone());
-    let problems = events::problems(snapshot, &event, document.findings.clone());
-    let mut prover = Prover::new(evaluator, snapshot, Outcomes::from([(event, problems.clone())]));
-    let found = cures::find(&mut prover, &Vec::from_iter(&problems), ONE_EVENT, |_| false);
-    for SimulatedFix { fix, prevents, .. } in found.fixes {
-        let remedy = fix.into_remedy(&evaluator.options.kubectl);
-        let is_prevented =
-            |finding: &&mut Finding| prevents.iter().any(|it| it.finding.key() == finding.key());
-        document.findings.iter_mut().filter(is_prevented).for_each(|it| it.remedy = remedy.clone());
-    }
-    document.risks = found.risks;
 }
 
 /// Returns the workloads of a `KIND/NAME` whose kind has no rollouts of its own, such as a custom
@@ -191,4 +173,31 @@ pub(crate) fn find_other_workloads(
             && namespace.is_none_or(|namespace| key.namespace == namespace)
     });
     named.map(workload_ref).collect()
+}
+
+/// Rates the harm of a problem, so that events can be compared by their sums.
+fn weight(Problem { finding, .. }: &Problem) -> i64 {
+    let harm = match finding.harm.class {
+        _ if !finding.affects_verdict() || finding.severity == Severity::Unknown => 0,
+        HarmClass::Degraded => 1,
+        HarmClass::Outage => 4,
+        HarmClass::Extension | HarmClass::MinorDataLoss => 8,
+        HarmClass::Dependency => 16,
+        HarmClass::Platform => 24,
+        HarmClass::NeedsAction => 40,
+        HarmClass::DataLoss => 60,
+        HarmClass::Cascade => 100,
+    };
+    let factors = [finding.severity == Severity::Unsafe, finding.certainty == Certainty::Certain];
+    factors.into_iter().fold(harm, |harm, applies| if applies { 2 * harm } else { harm })
+}
+
+/// Returns the harm of one event. A workload counts once, with its worst problem.
+fn total_weight<'p>(problems: impl Iterator<Item = &'p Problem>) -> i64 {
+    let mut worst: BTreeMap<&ObjectRef, i64> = BTreeMap::new();
+    for problem in problems {
+        let known = worst.entry(&problem.subject).or_default();
+        *known = weight(problem).max(*known);
+    }
+    worst.into_values().sum()
 }

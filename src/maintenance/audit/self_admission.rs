@@ -1,16 +1,16 @@
 //! Reports a `Fail` webhook that must admit its own pods, although no single event stops them all.
 
-use crate::checks::risks::causes::{self, EventInfo};
-use crate::checks::risks::text::ONE_EVENT;
-use crate::checks::risks::{self, Hazard};
 use crate::checks::{new_finding, workload_ref};
 use crate::document::audit::EventKind;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Remedy, Severity};
+use crate::document::finding::{Advice, Certainty, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, Risk};
 use crate::fixes::{FixContext, exemption};
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::remediation::risks::causes::{self, EventInfo};
+use crate::remediation::risks::text::ONE_EVENT;
+use crate::remediation::risks::{self, Hazard, Part};
 use crate::what_if;
 
 /// Returns a risk of severity `info` for each such workload that has no deadlock among `known`.
@@ -35,10 +35,8 @@ fn risk(context: FixContext<'_>, key: &WorkloadKey, kubectl: &CommandBuilder) ->
         after.is_ok_and(|it| exemption::webhooks_gating(&it, key, key).is_empty())
     });
     let words = format!("exempt the pods of {} from its own webhooks", key.name);
-    let (cure, remedy) = match proven {
-        Some((cure, fix)) => (cure, fix.into_remedy(kubectl)),
-        None => (Cure::in_words(&words), Remedy::new(words)),
-    };
+    let (cure, fix) = proven.unzip();
+    let cure = cure.unwrap_or_else(|| Cure::in_words(&words));
     let message = format!("the webhooks of {} must admit its own pods", key.name);
     let finding = new_finding(
         Code::WebhookDeadlock,
@@ -48,10 +46,10 @@ fn risk(context: FixContext<'_>, key: &WorkloadKey, kubectl: &CommandBuilder) ->
         message,
     )
     .with_consequence("if all of its pods stop, none can start again")
-    .with_remedy(remedy);
+    .with_remedy(Advice::fix_or(fix, Remedy::new(words)));
     let problem =
         causes::problem(context.snapshot, EventInfo::new(EventKind::NodeFailure, &[]), finding);
     let hazard =
         Hazard { cause: problem.cause, subject: workload_ref(key), problems: vec![problem] };
-    risks::build(&[&hazard], cure, ONE_EVENT)
+    risks::build(Part::new(vec![&hazard], cure), ONE_EVENT)
 }

@@ -12,6 +12,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, FindingKey, Remedy, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::NodeResult;
+use crate::fixes::repair;
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult, KeepReason};
 use crate::kubernetes::workloads;
 
@@ -65,7 +66,6 @@ impl ExcludedNode<'_> {
     pub(super) fn finding(&self, options: &RunOptions<'_>) -> Finding {
         let severity = if self.leaves_work_undone() { Severity::AtRisk } else { Severity::Info };
         let verb = if self.exclusion.is_label { "label" } else { "annotate" };
-        let removal = format!("{}-", self.exclusion.key);
         let (code, object) = self.finding_key();
         new_finding(code, severity, Certainty::Certain, object, self.reason())
             .on_node(self.name)
@@ -73,9 +73,11 @@ impl ExcludedNode<'_> {
             .with_consequence(self.exclusion.misses.unwrap_or("the node and its pods keep running"))
             .with_remedy(
                 Remedy::new("if the node may be drained, remove the mark and check again")
-                    .with_command(
-                        options.request.kubectl.kubectl_script([verb, "node", self.name, &removal]),
-                    ),
+                    .with_command(options.request.kubectl.script(repair::unmark_node(
+                        verb,
+                        self.name,
+                        self.exclusion.key,
+                    ))),
             )
     }
 }

@@ -59,7 +59,7 @@ pub(super) fn search_and_attach_plan(
     }
     append_missing_items(&mut downtime, best.costs);
     if best.before.is_empty() {
-        remediation::retract_extra_pod_advice(&mut run.findings);
+        remediation::drop_extra_pod_fixes(&mut run.findings, |_| true);
         return;
     }
     let (drain, command) = (&best.run.drain, format!("# {}", options.drainer.title));

@@ -8,6 +8,7 @@ use crate::catalog::drainers::{
     self, Drainer, DrainerSetting, NewNodeTiming, OldNodeFate, PdbPrecondition, PodSelection,
 };
 use crate::checks::budgets::format_threshold;
+use crate::checks::drain::adapted_remedies;
 use crate::checks::drain::sequence::FindingCollector;
 use crate::checks::results::build_header;
 use crate::checks::{new_finding, object_ref, saturating_i64};
@@ -16,7 +17,7 @@ use crate::cluster::objects::{Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drainer_run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
-use crate::document::finding::{Certainty, Finding, Remedy, RemedyTiming, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainResult, EvictionRow, NodeResult, PodAction};
@@ -99,7 +100,7 @@ pub(super) fn build_run_document(
                 .findings
                 .iter()
                 .filter(is_reported)
-                .map(|finding| replace_kubectl_only_advice(options, finding)),
+                .map(|finding| adapted_remedies::for_drainer(&options.drainer, finding.clone())),
         );
         collector.add_unknowns(&batch.document);
     }
@@ -435,17 +436,6 @@ fn awaited_pod_deletion_suffix(drainer: &Drainer) -> String {
         PodSelection::ClusterApi => ", before it has finished".to_owned(),
         _ => String::new(),
     }
-}
-
-/// Copies a finding, replacing advice that works only for kubectl.
-fn replace_kubectl_only_advice(options: &RunOptions<'_>, finding: &Finding) -> Finding {
-    let mut finding = finding.clone();
-    if options.drainer.old_node == OldNodeFate::Gone && finding.remedy.timing == RemedyTiming::After
-    {
-        finding.remedy = Remedy::new("add or free a node that can run it");
-    }
-    options.drainer.advise_on_refusal(&mut finding);
-    finding
 }
 
 /// Returns the pods that the run leaves Pending, and how many extra nodes they need if adding nodes

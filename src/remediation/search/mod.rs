@@ -24,6 +24,7 @@ use crate::checks::drain::one_by_one;
 use crate::checks::drain::preflight::{self, DrainRequest, EvaluationOptions};
 use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::objects::WorkloadKind;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction};
@@ -33,7 +34,6 @@ use crate::gpustack::install::Installations;
 use crate::gpustack::models;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::remediation::Snapshot;
 use crate::simulation::eviction::baseline::Baseline;
 
 use super::change::{Change, NamespacedName, with_change, without_change};

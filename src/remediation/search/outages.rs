@@ -9,7 +9,7 @@ use super::{Goal, MAX_RETRIES, Score, Search, score};
 use crate::document::downtime::OutageLength;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::change::{Change, with_change};
-use crate::remediation::leaves_other_workloads_pending;
+use crate::remediation::plans::leaves_other_workloads_pending;
 use crate::remediation::problem::Outage;
 
 impl Search<'_> {

@@ -65,7 +65,7 @@ pub(super) fn check_blocked_evictions(context: &CheckContext<'_>) -> Vec<Finding
         ))
         .with_remedy(match trace.model.webhooks[hook].backend {
             Some(backend) => add_endpoint_remedy(context, backend),
-            None => Remedy::new("get the webhook running first"),
+            None => Remedy::new("get the webhook running first").into(),
         });
         findings.push(finding);
     }

@@ -5,6 +5,7 @@ use crate::checks::impact::autoscaler::NewNode;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::{Grade, Outage};
 use crate::document::drained_by::NODE_PLACEHOLDER;
+use crate::document::finding::Advice;
 use crate::document::finding::Remedy;
 use crate::document::preflight::OutageEnd;
 use crate::simulation::eviction::ids::BackendId;
@@ -94,14 +95,15 @@ pub(super) fn describe_endpoints(context: &CheckContext<'_>, backend: BackendId)
 }
 
 /// Advises how to give the backend an endpoint on another node.
-pub(super) fn add_endpoint_remedy(context: &CheckContext<'_>, backend: BackendId) -> Remedy {
+pub(super) fn add_endpoint_remedy(context: &CheckContext<'_>, backend: BackendId) -> Advice {
     let trace = context.trace;
     let entry = &trace.model.backends[backend];
     if entry.namespace.is_empty() {
         return Remedy::new(format!(
             "have the API server call the webhook through a Service instead of {}",
             entry.name
-        ));
+        ))
+        .into();
     }
     let workload = entry
         .candidates
@@ -121,12 +123,15 @@ pub(super) fn add_endpoint_remedy(context: &CheckContext<'_>, backend: BackendId
             &entry.namespace,
             "-l",
             &format!("kubernetes.io/service-name={}", entry.name),
-        ]));
+        ]))
+        .into();
     };
     let replicas = (workload.desired.unwrap_or(1) + 1).max(2);
     let text = format!("run a replica of {} on another node before the drain", workload.key.name);
-    more_replicas::extra_pod_remedy(context, &workload.key, replicas, &text)
-        .with_alternative(format!("get a replica of {} Ready on another node", workload.key.name))
+    let mut advice = more_replicas::extra_pod_remedy(context, &workload.key, replicas, &text);
+    advice.remedy.alternative =
+        Some(format!("get a replica of {} Ready on another node", workload.key.name));
+    advice
 }
 
 /// Returns the node of the first endpoint that may be removed.

@@ -90,6 +90,7 @@ pub(crate) fn problem(snapshot: &Snapshot, event: EventInfo<'_>, mut finding: Fi
         subject: subject(snapshot, &finding).or(own).unwrap_or_else(|| finding.object.clone()),
         cause: own_cause(&finding).unwrap_or(Cause::Other(finding.code)),
         blocks: finding.code == Code::RolloutStalls,
+        stops_asked_drain: false,
         culprits: Vec::new(),
         finding: Box::new(finding),
     }

@@ -1,23 +1,24 @@
 //! Evaluates drains, rollouts and node failures, and weighs their problems.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::results::ViewOptions;
-use crate::checks::risks::causes::{self, EventInfo};
 use crate::checks::rollout;
 use crate::checks::{object_ref, workload_ref};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::coverage::Unsettled;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
+use crate::document::finding::{Finding, ObjectRef};
 use crate::document::harm::HarmClass;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::maintenance::independent::evaluate_each;
+use crate::remediation::risks::causes::{self, EventInfo};
 use crate::simulation::eviction::model::Effort;
+use crate::simulation::independent::evaluate_each;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Event {
@@ -25,27 +26,29 @@ pub(crate) enum Event {
     Rollout(WorkloadKey),
     /// These nodes fail together.
     Failure(Vec<String>),
+    /// The checks of a view run. Their findings are about the next failure of a node.
+    View,
 }
 
 impl Event {
-    pub(super) fn kind(&self) -> EventKind {
+    pub(crate) fn kind(&self) -> EventKind {
         match self {
             Self::Drain(_) => EventKind::Drain,
             Self::Rollout(_) => EventKind::Rollout,
-            Self::Failure(_) => EventKind::NodeFailure,
+            Self::Failure(_) | Self::View => EventKind::NodeFailure,
         }
     }
 
-    pub(super) fn node(&self) -> Option<&String> {
+    pub(crate) fn node(&self) -> Option<&String> {
         match self {
             Self::Drain(node) => Some(node),
             Self::Failure(nodes) => nodes.first(),
-            Self::Rollout(_) => None,
+            Self::Rollout(_) | Self::View => None,
         }
     }
 
     /// Returns the node or the workload that the event happens to.
-    pub(super) fn object(&self) -> ObjectRef {
+    pub(crate) fn object(&self) -> ObjectRef {
         match self {
             Self::Rollout(key) => workload_ref(key),
             _ => object_ref("Node", "", self.node().map_or("", String::as_str)),
@@ -53,20 +56,20 @@ impl Event {
     }
 
     /// Returns the drain and the failure of a node.
-    pub(super) fn of_node(node: &str) -> [Self; 2] {
+    pub(crate) fn of_node(node: &str) -> [Self; 2] {
         [Self::Drain(node.to_owned()), Self::Failure(vec![node.to_owned()])]
     }
 }
 
 /// The problems of each event that was evaluated.
-pub(super) type Outcomes = BTreeMap<Event, Vec<Problem>>;
+pub(crate) type Outcomes = BTreeMap<Event, Vec<Problem>>;
 
 /// What is not known about each event that has gaps.
-pub(super) type OpenQuestions = BTreeMap<Event, Unsettled>;
+pub(crate) type OpenQuestions = BTreeMap<Event, Unsettled>;
 
 /// How much work an evaluation does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Depth {
+pub(crate) enum Depth {
     /// Runs only a few simulations.
     Quick,
     /// Runs all simulations that decide the problems.
@@ -81,11 +84,25 @@ pub(crate) struct Evaluator<'a> {
     /// A drain without nodes, which has the flags.
     pub drain: DrainRequest,
     pub install: Option<&'a Install<'a>>,
+    pub view: Option<ViewChecks<'a>>,
 }
 
-impl Evaluator<'_> {
+/// Returns the findings of a view for a cluster.
+pub(crate) type ViewChecks<'a> =
+    &'a (dyn Fn(&Snapshot, Option<&Install<'_>>) -> Vec<Finding> + Sync);
+
+impl<'a> Evaluator<'a> {
+    pub(crate) fn new(
+        options: &'a ViewOptions,
+        install: Option<&'a Install<'a>>,
+        max_downtime: Option<Duration>,
+    ) -> Self {
+        let drain = DrainRequest::with_default_flags(options, max_downtime);
+        Self { options, drain, install, view: None }
+    }
+
     /// Returns the problems of some events, and what could not be checked.
-    pub(super) fn evaluate(
+    pub(crate) fn evaluate(
         &self,
         snapshot: &Snapshot,
         events: &BTreeSet<Event>,
@@ -138,6 +155,12 @@ impl Evaluator<'_> {
             }
         }
         let (mut outcomes, mut questions) = (Outcomes::new(), OpenQuestions::new());
+        if let Some(checks) = self.view
+            && events.contains(&Event::View)
+        {
+            let findings = checks(snapshot, installations.single());
+            outcomes.insert(Event::View, problems(snapshot, &Event::View, findings));
+        }
         for (event, (problems, unsettled)) in results {
             questions.extend((!unsettled.gaps.is_empty()).then(|| (event.clone(), unsettled)));
             outcomes.insert(event, problems);
@@ -147,44 +170,18 @@ impl Evaluator<'_> {
 }
 
 /// Keeps the findings above `info`, and names the workload and the cause of each.
-pub(super) fn problems(snapshot: &Snapshot, event: &Event, findings: Vec<Finding>) -> Vec<Problem> {
+pub(crate) fn problems(snapshot: &Snapshot, event: &Event, findings: Vec<Finding>) -> Vec<Problem> {
     let (nodes, restarted) = match event {
         Event::Drain(node) => (std::slice::from_ref(node), None),
         Event::Failure(nodes) => (nodes.as_slice(), None),
         Event::Rollout(key) => (&[][..], Some(key)),
+        Event::View => (&[][..], None),
     };
     let on_node = findings.into_iter().map(|it| Finding { node: event.node().cloned(), ..it });
     causes::problems(snapshot, EventInfo { kind: event.kind(), nodes, restarted }, on_node)
 }
 
 /// Returns whether an outage needs a person, or loses data that matters.
-pub(super) fn is_lasting(finding: &Finding) -> bool {
+pub(crate) fn is_lasting(finding: &Finding) -> bool {
     finding.harm.class >= HarmClass::NeedsAction
-}
-
-/// Rates the harm of a problem, so that the gains of fixes can be compared.
-pub(super) fn weight(Problem { finding, .. }: &Problem) -> i64 {
-    let harm = match finding.harm.class {
-        _ if !finding.affects_verdict() || finding.severity == Severity::Unknown => 0,
-        HarmClass::Degraded => 1,
-        HarmClass::Outage => 4,
-        HarmClass::Extension | HarmClass::MinorDataLoss => 8,
-        HarmClass::Dependency => 16,
-        HarmClass::Platform => 24,
-        HarmClass::NeedsAction => 40,
-        HarmClass::DataLoss => 60,
-        HarmClass::Cascade => 100,
-    };
-    let factors = [finding.severity == Severity::Unsafe, finding.certainty == Certainty::Certain];
-    factors.into_iter().fold(harm, |harm, applies| if applies { 2 * harm } else { harm })
-}
-
-/// Returns the harm of one event. A workload counts once, with its worst problem.
-pub(super) fn total_weight<'p>(problems: impl Iterator<Item = &'p Problem>) -> i64 {
-    let mut worst: BTreeMap<&ObjectRef, i64> = BTreeMap::new();
-    for problem in problems {
-        let known = worst.entry(&problem.subject).or_default();
-        *known = weight(problem).max(*known);
-    }
-    worst.into_values().sum()
 }

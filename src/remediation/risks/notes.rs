@@ -21,7 +21,8 @@ fn risk(snapshot: &Snapshot, event: EventInfo<'_>, code: Code, all: &[Finding]) 
         severity: Severity::Info,
         text: requests::describe(&own)?,
         workloads: own.iter().map(|it| it.object.clone()).collect(),
-        cure: Cure::from_finding(own.first()?),
+        cure: Cure::from_remedy(own.first()?, &own.first()?.remedy),
+        fixes: Vec::new(),
         problems: own.iter().map(|it| causes::problem(snapshot, event, (*it).clone())).collect(),
     })
 }

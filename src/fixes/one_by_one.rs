@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::operators::{self, Recreation};
-use crate::checks::saturating_i64;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -194,7 +193,7 @@ fn ready_count_to_wait_for(
     let unready = Vec::from_iter(
         pods.iter().filter(|pod| !pod.is_ready() && !has_ready_sibling(pod, drained, &pods)),
     );
-    let ready = saturating_i64(pods.len() - unready.len());
+    let ready = i64::try_from(pods.len() - unready.len()).unwrap_or(i64::MAX);
     if *kind == WorkloadKind::StatefulSet {
         let desired = stateful_set::desired_replicas(snapshot.stateful_sets.find(namespace, name)?);
         let broken = unready.iter().any(|pod| !pod.is_starting());

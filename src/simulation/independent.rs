@@ -7,7 +7,7 @@ use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::parallel;
 
 /// Evaluates each event, in order. The events are split across the CPUs, each with its own caches.
-pub(super) fn evaluate_each<E: Sync, R: Send>(
+pub(crate) fn evaluate_each<E: Sync, R: Send>(
     snapshot: &Snapshot,
     events: &[E],
     evaluate: impl Fn(&Baseline<'_>, &E) -> R + Sync,
@@ -19,7 +19,7 @@ pub(super) fn evaluate_each<E: Sync, R: Send>(
 }
 
 /// Returns the worst verdict and, if it is unknown, the one that holds if all gaps are harmless.
-pub(super) fn combine_verdicts<'a>(
+pub(crate) fn combine_verdicts<'a>(
     results: impl Iterator<Item = (Verdict, Option<&'a ConditionalResult>)> + Clone,
 ) -> (Verdict, Option<ConditionalResult>) {
     let verdicts = results.clone().map(|(verdict, _)| verdict);

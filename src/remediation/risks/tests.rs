@@ -3,6 +3,8 @@
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::EventKind;
+use crate::document::finding::Certainty;
+use crate::document::kubectl::CommandBuilder;
 
 use super::causes::EventInfo;
 use super::*;
@@ -21,12 +23,18 @@ fn problem(name: &str, cause: Cause, severity: Severity, class: HarmClass) -> Pr
     causes::problem(&Snapshot::default(), EventInfo::new(EventKind::Drain, &nodes), finding)
 }
 
-fn risks(problems: &[Problem]) -> Vec<Risk> {
-    assemble(problems, text::MANY_EVENTS, |group| {
+struct Advised;
+
+impl Prover for Advised {
+    fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
         let hazards = Vec::from_iter(group);
-        let cure = advice::advised_step(&hazards);
-        vec![(hazards, cure)]
-    })
+        let cure = steps::advised(&hazards, &CommandBuilder::default());
+        vec![Part::new(hazards, cure)]
+    }
+}
+
+fn risks(problems: &[Problem]) -> Vec<Risk> {
+    advise(problems, text::MANY_EVENTS, &mut Advised)
 }
 
 fn names(problems: &[Problem]) -> Vec<String> {

@@ -5,20 +5,19 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use crate::checks::risks::Hazard;
-use crate::checks::risks::text::{MANY_EVENTS, describe_occasion};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{ObjectRef, Severity};
-use crate::document::risk::Cause;
 use crate::fixes::{Cost, Fix, lasting};
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::remediation::risks::Hazard;
+use crate::remediation::risks::text::{MANY_EVENTS, describe_occasion};
 use crate::simulation::apply::node_pool;
 use crate::what_if;
 
-use super::events::{Depth, Evaluator, Event, Outcomes, is_lasting, weight};
+use super::events::{Depth, Evaluator, Event, Outcomes, is_lasting};
 
 /// In a cluster of up to this many pods, each cure is checked against all events.
 const SMALL_CLUSTER: usize = 1000;
@@ -33,14 +32,14 @@ const MAX_ROUNDS: usize = 8;
 
 /// A change to simulate.
 #[derive(Clone, Debug)]
-pub(super) struct Candidate {
+pub(crate) struct Candidate {
     pub fix: Fix,
     /// The node of which it adds a copy.
     pub node_like: Option<String>,
 }
 
 /// The search for the fix of one hazard.
-pub(super) struct Attempt<'h> {
+pub(crate) struct Attempt<'h> {
     pub hazard: &'h Hazard,
     pub current: Candidate,
     /// The number of candidates that failed before the current one.
@@ -50,7 +49,7 @@ pub(super) struct Attempt<'h> {
 
 impl<'h> Attempt<'h> {
     /// Returns `None` without a candidate.
-    pub(super) fn new(
+    pub(crate) fn new(
         hazard: &'h Hazard,
         candidates: impl IntoIterator<Item = Candidate>,
     ) -> Option<Self> {
@@ -69,26 +68,27 @@ impl<'h> Attempt<'h> {
             .as_ref()
             .is_some_and(|it| crate::checks::workload_ref(it) == *object)
     }
-
-    /// Returns whether a problem after the fix is the hazard, or takes its place.
-    fn is_left(&self, after: &Problem) -> bool {
-        let Hazard { cause, problems, .. } = self.hazard;
-        let mut same =
-            problems.iter().filter(|it| it.event == after.event && it.subject == after.subject);
-        let is_alike = after.cause == *cause
-            || (*cause, after.cause) == (Cause::OneReplica, Cause::SharedNode);
-        after.finding.affects_verdict() && same.any(|_| is_alike)
-    }
 }
+
+/// New findings of a view that do not disqualify a fix. They come with a scale-up and are fixed by
+/// its values, or they clear up on their own.
+const TOLERATED_CODES: [Code; 5] = [
+    Code::PdbMissing,
+    Code::StrategyRecreate,
+    Code::LeaderElectionDisabled,
+    Code::LeaseHolderGone,
+    Code::LeaseMissing,
+];
 
 /// The indexes of the attempts that failed.
 type Failed = BTreeSet<usize>;
 
 fn check(failed: impl IntoIterator<Item = usize>) -> Result<(), Failed> {
-    Some(Failed::from_iter(failed)).filter(|it| !it.is_empty()).map_or(Ok(()), Err)
+    let failed = Failed::from_iter(failed);
+    if failed.is_empty() { Ok(()) } else { Err(failed) }
 }
 
-pub(super) struct Prover<'a> {
+pub(crate) struct Simulation<'a> {
     pub evaluator: &'a Evaluator<'a>,
     pub snapshot: &'a Snapshot,
     /// The events that were asked about.
@@ -97,8 +97,8 @@ pub(super) struct Prover<'a> {
     pub before: Outcomes,
 }
 
-impl<'a> Prover<'a> {
-    pub(super) fn new(
+impl<'a> Simulation<'a> {
+    pub(crate) fn new(
         evaluator: &'a Evaluator<'a>,
         snapshot: &'a Snapshot,
         before: Outcomes,
@@ -106,13 +106,13 @@ impl<'a> Prover<'a> {
         Self { evaluator, snapshot, asked: before.keys().cloned().collect(), before }
     }
 
-    pub(super) fn is_small(&self) -> bool {
+    pub(crate) fn is_small(&self) -> bool {
         self.snapshot.pods.loaded().len() <= SMALL_CLUSTER
     }
 
     /// Returns the attempts that succeed together, and the problems with them. Unless `is_strict`,
     /// the fixes only have to help in a few simulations, which suits those without commands.
-    pub(super) fn prove<'h>(
+    pub(crate) fn prove<'h>(
         &mut self,
         mut attempts: Vec<Attempt<'h>>,
         is_strict: bool,
@@ -183,13 +183,13 @@ impl<'a> Prover<'a> {
         let mut applied = Vec::new();
         for (index, Attempt { current, .. }) in attempts.iter().enumerate() {
             // Hazards may share a fix, such as a new node or the change of a PDB.
-            if applied.contains(&&current.fix.text) {
+            if applied.contains(&current.fix.id()) {
                 continue;
             }
             match self.apply_one(&cluster, current, seed) {
                 Some(changed) => {
                     cluster = changed;
-                    applied.push(&current.fix.text);
+                    applied.push(current.fix.id());
                 }
                 None => failed.extend([index]),
             }
@@ -219,6 +219,9 @@ impl<'a> Prover<'a> {
 
     /// Returns the events of the hazards, and those that stop a pod of a changed workload.
     fn affected_events(&self, attempts: &[Attempt<'_>], cluster: &Snapshot) -> BTreeSet<Event> {
+        if self.asked.contains(&Event::View) {
+            return self.asked.clone();
+        }
         let is_group = |it: &&Event| matches!(it, Event::Failure(nodes) if nodes.len() > 1);
         let mut events = BTreeSet::from_iter(self.asked.iter().filter(is_group).cloned());
         for Attempt { hazard, current, .. } in attempts {
@@ -238,23 +241,27 @@ impl<'a> Prover<'a> {
     fn check_cured(&self, attempts: &[Attempt<'_>], after: &Outcomes) -> Result<(), Failed> {
         let problems = Vec::from_iter(after.values().flatten());
         let is_left = |attempt: &Attempt<'_>| {
-            problems.iter().any(|it| attempt.is_left(it) || self.takes_its_place(attempt, it))
+            !attempt.hazard.is_cured(problems.iter().copied())
+                || problems.iter().any(|problem| self.takes_its_place(attempt, problem))
         };
         check((0..attempts.len()).filter(|index| is_left(&attempts[*index])))
     }
 
     /// Returns whether the changed workload has a new problem that is as bad as its hazard.
     fn takes_its_place(&self, attempt: &Attempt<'_>, after: &Problem) -> bool {
-        let same = attempt.hazard.problems.iter().filter(|it| it.event == after.event);
+        let mut same =
+            attempt.hazard.problems.iter().filter(|own| own.event == after.event).peekable();
         attempt.changes(&after.subject)
-            && same.map(weight).max().is_some_and(|worst| weight(after) >= worst)
+            && same.peek().is_some()
+            && same.all(|own| after.is_as_bad_as(own))
             && self.is_new(after)
     }
 
-    pub(super) fn is_new(&self, after: &Problem) -> bool {
+    pub(crate) fn is_new(&self, after: &Problem) -> bool {
         let key = |it: &Problem| (it.event, it.cause, it.subject.clone());
         after.finding.affects_verdict()
             && after.code != Code::NotAssessed
+            && !TOLERATED_CODES.contains(&after.code)
             && !self
                 .before
                 .values()
@@ -269,7 +276,7 @@ impl<'a> Prover<'a> {
             && costs.iter().any(|it| matches!(it, Cost::Trade(_)));
         let own =
             after.values().flatten().filter(|it| attempt.changes(&it.subject) && self.is_new(it));
-        if let Some(worst) = own.max_by_key(|it| weight(it)).filter(|_| !names_rollout) {
+        if let Some(worst) = own.max_by_key(|problem| problem.rank()).filter(|_| !names_rollout) {
             let text =
                 format!("after that, {}{}", describe_occasion(worst, MANY_EVENTS), worst.message);
             attempt.current.fix.costs.push(Cost::Trade(text));
@@ -287,24 +294,20 @@ impl<'a> Prover<'a> {
     }
 }
 
-pub(super) fn is_same(one: &Problem, other: &Problem) -> bool {
-    (one.event, &one.node, one.code, &one.object)
-        == (other.event, &other.node, other.code, &other.object)
-}
-
-/// Returns whether a problem is gone, and nothing as bad took its place in its event.
-pub(super) fn is_gone(problem: &Problem, after: &Outcomes) -> bool {
-    let same_event = after.iter().filter(|(event, _)| {
-        event.kind() == problem.event && (event.node() == problem.node.as_ref())
-    });
-    let mut others = same_event.flat_map(|(_, all)| all);
-    !others.any(|it| {
-        is_same(problem, it) || it.subject == problem.subject && weight(it) >= weight(problem)
+/// Returns whether the event of a problem still has its finding, or one as bad for its workload.
+pub(crate) fn is_still_reported(problem: &Problem, after: &Outcomes) -> bool {
+    let is_same_event =
+        |left: &&Problem| (left.event, &left.node) == (problem.event, &problem.node);
+    after.values().flatten().filter(is_same_event).any(|left| {
+        let is_as_bad = left.finding.affects_verdict()
+            && left.code != Code::NotAssessed
+            && left.is_as_bad_as(problem);
+        problem.is_same(left) || left.subject == problem.subject && is_as_bad && left.node.is_some()
     })
 }
 
 /// Returns the objects whose worst outcome in some kind of event gets worse.
-pub(super) fn harmed_objects<'o>(
+pub(crate) fn harmed_objects<'o>(
     before: &Outcomes,
     after: &'o Outcomes,
 ) -> BTreeSet<&'o ObjectRef> {
@@ -314,7 +317,9 @@ pub(super) fn harmed_objects<'o>(
         let known = worst.entry((&problem.subject, problem.event)).or_insert(grade(problem));
         *known = grade(problem).max(*known);
     }
-    let open = after.values().flatten().filter(|it| it.finding.affects_verdict());
+    let open = after.values().flatten().filter(|problem| {
+        problem.finding.affects_verdict() && !TOLERATED_CODES.contains(&problem.code)
+    });
     let worse = open
         .filter(|it| worst.get(&(&it.subject, it.event)).is_none_or(|known| grade(it) > *known));
     worse.map(|it| &it.subject).collect()

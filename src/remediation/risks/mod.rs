@@ -5,13 +5,13 @@
 //! ```
 //!
 //! `causes` gives each finding its workload and its cause. A hazard is one cause for one workload,
-//! and a group has the hazards that may share a risk. The caller chooses the cures, because only it
-//! can simulate them, and splits a group whose kinds of cure differ. `advice` has the candidates and
-//! the steps in words, and `text` words a risk. `notes` has the risks of severity `info`.
+//! and a group has the hazards that may share a risk. A [`Prover`] chooses the cures, and splits a
+//! group whose kinds of cure differ. `steps` has the candidates and the steps in words, and `text`
+//! words a risk. `notes` has the risks of severity `info`.
 
-pub(crate) mod advice;
 pub(crate) mod causes;
 pub(crate) mod notes;
+pub(crate) mod steps;
 pub(crate) mod text;
 
 use std::cmp::Reverse;
@@ -19,12 +19,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, ObjectRef, Severity};
-use crate::document::harm::{Harm, HarmClass};
-use crate::document::risk::{Cause, Cure, CureKind, Risk};
+use crate::document::finding::{ObjectRef, Severity};
+use crate::document::harm::HarmClass;
+use crate::document::risk::{Cause, ChosenFix, Cure, CureKind, Rank, Risk};
 use crate::kubernetes::workloads::WorkloadKey;
 
-use super::workload_ref;
+use crate::checks::{object_ref, workload_ref};
+use crate::fixes::Fix;
 use text::Occasion;
 
 /// The problems that one cause gives one workload. Those of a deadlock or of a lost control plane
@@ -46,24 +47,70 @@ impl Hazard {
     pub(crate) fn key(&self) -> WorkloadKey {
         causes::workload_key(&self.subject)
     }
+
+    /// Returns the lasting fix that the check of one of its findings has proposed.
+    pub(crate) fn proposed_fix(&self) -> Option<&Fix> {
+        self.problems.iter().find_map(|problem| problem.finding.lasting_fix())
+    }
+
+    /// Returns whether the hazard is gone, given the problems after some changes.
+    pub(crate) fn is_cured<'p>(&self, after: impl IntoIterator<Item = &'p Problem>) -> bool {
+        !after.into_iter().any(|left| self.problems.iter().any(|own| persists_as(own, left)))
+    }
 }
 
-/// The position of a problem in the order of harm. A greater one is worse.
-type Rank = (HarmClass, bool, Severity, Certainty, bool, Harm);
+/// Returns whether a problem after some changes is `own` again, perhaps on another node.
+fn persists_as(own: &Problem, left: &Problem) -> bool {
+    let has_same_cause = left.cause == own.cause
+        || (own.cause, left.cause) == (Cause::OneReplica, Cause::SharedNode);
+    // These causes prolong an outage that remains without them.
+    let only_prolongs =
+        matches!(own.cause, Cause::WebhookDeadlock | Cause::NoRoom | Cause::VolumePinned);
+    let is_same_finding = !only_prolongs && own.is_same(left);
+    left.event == own.event
+        && left.finding.affects_verdict()
+        && (is_same_finding || has_same_cause && left.subject == own.subject)
+}
 
-fn rank(problem: &Problem) -> Rank {
-    let finding = &problem.finding;
-    let (class, certainty) = match (problem.cause, problem.code) {
-        (Cause::ControlPlaneLost, _) => (HarmClass::Cascade, finding.certainty),
-        (_, Code::RolloutStalls | Code::RolloutRejected) => {
-            (finding.harm.class.max(HarmClass::NeedsAction), finding.certainty)
-        }
-        // Most programs lock their files, so the data is rarely lost.
-        (_, Code::RolloutSharesVolume) => (HarmClass::NeedsAction, Certainty::Possible),
-        _ => (finding.harm.class, finding.certainty),
-    };
-    let stops_others = matches!(problem.cause, Cause::WebhookDeadlock | Cause::ControlPlaneLost);
-    (class, stops_others, finding.severity, certainty, !finding.follows_from_outage(), finding.harm)
+/// The hazards of a group that share a cure.
+pub(crate) struct Part<'h> {
+    /// Worst first.
+    pub hazards: Vec<&'h Hazard>,
+    pub cure: Cure,
+    pub fixes: Vec<ChosenFix>,
+    /// Problems of later groups that the cure ends, too.
+    pub absorbed: Vec<Problem>,
+    /// Whether the lasting fixes that its findings propose were tried, and do not work.
+    pub is_refuted: bool,
+}
+
+impl<'h> Part<'h> {
+    pub(crate) fn new(hazards: Vec<&'h Hazard>, cure: Cure) -> Self {
+        Self { hazards, cure, fixes: Vec::new(), absorbed: Vec::new(), is_refuted: false }
+    }
+}
+
+/// Chooses the cures of a command.
+pub(crate) trait Prover {
+    /// Splits a group into parts, each with its cure. It may change the `later` groups, which are
+    /// in the order of harm, if a cure ends or reveals problems.
+    fn cure<'h>(&mut self, group: &'h [Hazard], later: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>>;
+}
+
+/// Returns the risks of some problems, worst first, each with its cure.
+pub(crate) fn advise<'p>(
+    problems: impl IntoIterator<Item = &'p Problem>,
+    occasion: Occasion<'_>,
+    prover: &mut impl Prover,
+) -> Vec<Risk> {
+    let (mut groups, mut risks) = (group(problems), Vec::new());
+    while !groups.is_empty() {
+        let group = groups.remove(0);
+        let parts = prover.cure(&group, &mut groups);
+        risks.extend(parts.into_iter().filter_map(|part| build(part, occasion)));
+    }
+    sort(&mut risks);
+    risks
 }
 
 /// Sorts problems so that the one that names the cause comes first, and then the worst.
@@ -74,12 +121,12 @@ fn sort_problems(problems: &mut [Problem]) {
             Cause::Other(code) => it.code == code,
             _ => false,
         };
-        Reverse((names_cause, rank(it), it.code == Code::WebhookUnserved))
+        Reverse((names_cause, it.rank(), it.code == Code::WebhookUnserved))
     });
 }
 
 fn worst_rank<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Rank> {
-    problems.into_iter().map(rank).max()
+    problems.into_iter().map(Problem::rank).max()
 }
 
 /// Returns the groups of the problems that count against the verdict, worst first.
@@ -88,7 +135,7 @@ pub(crate) fn group<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Vec<
     let mut depended_on = BTreeSet::new();
     for problem in problems.into_iter().filter(|it| it.finding.affects_verdict()) {
         let subject = match problem.cause {
-            Cause::ControlPlaneLost => super::object_ref("Cluster", "", "cluster"),
+            Cause::ControlPlaneLost => object_ref("Cluster", "", "cluster"),
             _ => problem.culprits.first().map_or_else(|| problem.subject.clone(), workload_ref),
         };
         let class = problem.finding.harm.class;
@@ -115,25 +162,37 @@ pub(crate) fn group<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Vec<
     groups
 }
 
-/// Builds the risk of some hazards of one group, given worst first.
-pub(crate) fn build(hazards: &[&Hazard], cure: Cure, occasion: Occasion<'_>) -> Option<Risk> {
-    let first = hazards.first()?;
-    let problems = Vec::from_iter(hazards.iter().flat_map(|it| it.problems.clone()));
+pub(crate) fn build(part: Part<'_>, occasion: Occasion<'_>) -> Option<Risk> {
+    let Part { hazards, cure, fixes, absorbed, is_refuted } = part;
+    let mut problems: Vec<Problem> =
+        hazards.iter().flat_map(|hazard| hazard.problems.clone()).collect();
     let mut seen = BTreeSet::new();
-    let subjects = problems.iter().map(|it| &it.subject).filter(|it| it.namespace.is_some());
+    let subjects = problems.iter().map(|problem| &problem.subject);
+    let workloads = subjects
+        .filter(|subject| subject.namespace.is_some() && seen.insert(*subject))
+        .cloned()
+        .collect();
+
+    for finding in problems.iter_mut().map(|problem| &mut problem.finding) {
+        if is_refuted && finding.lasting_fix().is_some() && !finding.remedy.text.is_empty() {
+            finding.fix = None;
+        }
+    }
+    problems.extend(absorbed);
     Some(Risk {
-        cause: first.cause,
-        severity: problems.iter().map(|it| it.finding.severity).max()?,
-        text: text::describe(hazards, occasion),
-        workloads: subjects.filter(|it| seen.insert(*it)).cloned().collect(),
+        cause: hazards.first()?.cause,
+        severity: problems.iter().map(|problem| problem.finding.severity).max()?,
+        text: text::describe(&hazards, occasion),
+        workloads,
         cure,
         problems,
+        fixes,
     })
 }
 
 /// Sorts risks by harm. What was not checked leads only if it decides the verdict, and what is by
 /// design only if nothing else counts.
-pub(crate) fn sort(risks: &mut Vec<Risk>) {
+fn sort(risks: &mut Vec<Risk>) {
     let is_unsafe = risks.iter().any(|it| it.severity == Severity::Unsafe);
     risks.sort_by_cached_key(|risk| {
         let tier = match (risk.severity, risk.cure.kind) {
@@ -172,20 +231,6 @@ fn merge_lesser_outages(risks: &mut Vec<Risk>) {
         }
     }
     *risks = merged;
-}
-
-/// Returns the risks of some problems. `cures` splits a group into parts, each with its cure.
-pub(crate) fn assemble<'p>(
-    problems: impl IntoIterator<Item = &'p Problem>,
-    occasion: Occasion<'_>,
-    cures: impl for<'h> Fn(&'h [Hazard]) -> Vec<(Vec<&'h Hazard>, Cure)>,
-) -> Vec<Risk> {
-    let groups = group(problems);
-    let parts = groups.iter().flat_map(|group| cures(group));
-    let mut risks =
-        Vec::from_iter(parts.filter_map(|(hazards, cure)| build(&hazards, cure, occasion)));
-    sort(&mut risks);
-    risks
 }
 
 /// Splits hazards by a key, and keeps their order.

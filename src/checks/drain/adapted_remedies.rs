@@ -1,0 +1,53 @@
+//! Adapts the remedies of a drain to a drainer other than kubectl, or to a later step of a plan.
+
+use crate::catalog::drainers::{Drainer, OldNodeFate};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Remedy, RemedyTiming};
+use crate::document::preflight::DrainPreflight;
+use crate::document::script::Script;
+use crate::simulation::eviction::successor;
+
+/// Replaces the advice that works only for kubectl: to uncordon the node, or to add a flag.
+pub(crate) fn for_drainer(drainer: &Drainer, finding: Finding) -> Finding {
+    match drainer.refusal_remedy {
+        Some(text) if finding.code == Code::DrainRefused => finding.with_remedy(Remedy::new(text)),
+        _ if drainer.old_node == OldNodeFate::Gone
+            && finding.remedy.timing == RemedyTiming::After =>
+        {
+            finding.with_remedy(Remedy::new("add or free a node that can run it"))
+        }
+        _ => finding,
+    }
+}
+
+/// Removes the commands that name a simulated replacement, because the real one gets another name.
+pub(crate) fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapshot) {
+    for finding in &mut document.findings {
+        let (namespace, remedy) = (finding.object.namespace.as_deref(), &mut finding.remedy);
+        let actions = remedy.command.iter().flat_map(Script::actions);
+        let arguments = Vec::from_iter(actions.filter_map(|action| action.argv()).flatten());
+        if arguments
+            .iter()
+            .any(|argument| argument_names_replacement_pod(snapshot, namespace, argument))
+        {
+            remedy.command = None;
+        }
+    }
+}
+
+/// Returns whether a command's argument, `NAME` or `pod/NAME`, is a simulated replacement pod.
+fn argument_names_replacement_pod(
+    snapshot: &Snapshot,
+    namespace: Option<&str>,
+    argument: &str,
+) -> bool {
+    let name = argument.strip_prefix("pod/").unwrap_or(argument);
+    let pod = match namespace {
+        Some(namespace) => snapshot.pods.find(namespace, name),
+        // Few arguments have the suffix, so the others need no scan of all pods.
+        None if !name.contains(successor::REPLACEMENT_SUFFIX) => None,
+        None => snapshot.pods.loaded().iter().find(|pod| pod.metadata.name == name),
+    };
+    pod.and_then(successor::replaced_pod_name).is_some()
+}

@@ -1,0 +1,140 @@
+//! One-time commands that the remedies of findings contain.
+//!
+//! A command that changes an object's spec is withheld if the object's owner would revert it.
+
+use crate::cluster::objects::{HorizontalPodAutoscaler, Meta};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::PlanAction;
+use crate::kubernetes::workloads::WorkloadKey;
+
+use super::owner::Owner;
+use super::{Blocker, FixContext};
+
+fn kubectl<'w>(words: impl IntoIterator<Item = &'w str>) -> PlanAction {
+    PlanAction::Kubectl(words.into_iter().map(str::to_owned).collect())
+}
+
+pub(crate) fn cordon(nodes: impl IntoIterator<Item = impl Into<String>>) -> PlanAction {
+    PlanAction::Cordon(nodes.into_iter().map(Into::into).collect())
+}
+
+pub(crate) fn uncordon(nodes: impl IntoIterator<Item = impl Into<String>>) -> PlanAction {
+    PlanAction::Uncordon(nodes.into_iter().map(Into::into).collect())
+}
+
+/// Returns `kubectl drain` with these nodes and flags.
+pub(crate) fn drain<'w>(arguments: impl IntoIterator<Item = &'w str>) -> PlanAction {
+    kubectl(std::iter::once("drain").chain(arguments))
+}
+
+pub(crate) fn delete_node(node: &str) -> PlanAction {
+    PlanAction::DeleteNodes(vec![node.to_owned()])
+}
+
+/// Removes a label or an annotation from a node. `verb` is `label` or `annotate`.
+pub(crate) fn unmark_node(verb: &str, node: &str, key: &str) -> PlanAction {
+    kubectl([verb, "node", node, &format!("{key}-")])
+}
+
+pub(crate) fn delete_pods(namespace: &str, names: &[&str]) -> PlanAction {
+    kubectl([&["delete", "pod"], names, &["-n", namespace]].concat())
+}
+
+/// Sets a pod's annotation, given as `KEY=VALUE`. kubectl changes an existing one only with `overwrite`.
+pub(crate) fn annotate_pod(
+    namespace: &str,
+    name: &str,
+    entry: &str,
+    overwrite: bool,
+) -> PlanAction {
+    let flags: &[&str] = if overwrite { &["--overwrite"] } else { &[] };
+    kubectl([&["annotate", "pod", name, entry], flags, &["-n", namespace]].concat())
+}
+
+pub(crate) fn wait_for_job(job: &Meta) -> PlanAction {
+    let reference = format!("job/{}", job.name);
+    kubectl(["wait", "--for=condition=complete", &reference, "-n", &job.namespace, "--timeout=1h"])
+}
+
+/// Opens an object in the user's editor.
+pub(crate) fn edit(arguments: &[&str]) -> PlanAction {
+    kubectl([&["edit"], arguments].concat())
+}
+
+/// Sets limits of a ResourceQuota, given as names and amounts.
+pub(crate) fn raise_quota(namespace: &str, name: &str, limits: &[(String, String)]) -> PlanAction {
+    let limits: Vec<_> =
+        limits.iter().map(|(name, amount)| format!(r#""{name}":"{amount}""#)).collect();
+    let patch = format!(r#"{{"spec":{{"hard":{{{}}}}}}}"#, limits.join(","));
+    kubectl(["patch", "resourcequota", name, "-n", namespace, "--type=merge", "-p", &patch])
+}
+
+/// Rolls a workload back to its previous template.
+///
+/// # Errors
+/// Fails if its owner reverts that.
+pub(crate) fn undo_rollout(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+) -> Result<PlanAction, Blocker> {
+    Owner::of_workload(context, key).cost_of_editing("template")?;
+    Ok(PlanAction::UndoRollout(key.into()))
+}
+
+/// Sets a label in the pod template of a Deployment.
+///
+/// # Errors
+/// Fails if its owner reverts that.
+pub(crate) fn label_pods(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    (label, value): (&str, &str),
+) -> Result<PlanAction, Blocker> {
+    Owner::of_workload(context, key).cost_of_editing("template")?;
+    let patch = serde_json::json!({"spec": {"template": {"metadata": {"labels": {label: value}}}}});
+    Ok(super::patch("deployment", &key.namespace, &key.name, patch))
+}
+
+/// Deletes an autoscaler.
+///
+/// # Errors
+/// Fails if its owner creates it again.
+pub(crate) fn delete_autoscaler(
+    snapshot: &Snapshot,
+    autoscaler: &HorizontalPodAutoscaler,
+) -> Result<PlanAction, Blocker> {
+    let meta = &autoscaler.metadata;
+    Owner::of_object(snapshot, meta).cost_of_editing("autoscaler")?;
+    Ok(kubectl(["delete", "hpa", &meta.name, "-n", &meta.namespace]))
+}
+
+/// Applies JSON patch operations to an autoscaler. With `is_preview`, it only prints the result.
+///
+/// # Errors
+/// Fails if its owner reverts the change.
+pub(crate) fn patch_autoscaler(
+    snapshot: &Snapshot,
+    autoscaler: &HorizontalPodAutoscaler,
+    operations: &[String],
+    is_preview: bool,
+) -> Result<PlanAction, Blocker> {
+    let (meta, patch) = (&autoscaler.metadata, format!("[{}]", operations.join(",")));
+    let mut words =
+        vec!["patch", "hpa", &meta.name, "-n", &meta.namespace, "--type=json", "-p", &patch];
+    if is_preview {
+        words.extend(["--dry-run=client", "-o", "yaml"]);
+    } else {
+        Owner::of_object(snapshot, meta).cost_of_editing("autoscaler")?;
+    }
+    Ok(kubectl(words))
+}
+
+/// Returns a command that is not a call of kubectl, or that is already a whole line.
+pub(crate) fn shell(line: String) -> PlanAction {
+    PlanAction::Shell(line)
+}
+
+/// Returns a command of an operator's catalog entry.
+pub(crate) fn of_operator(words: Vec<String>) -> PlanAction {
+    PlanAction::Run(words)
+}

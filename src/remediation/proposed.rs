@@ -1,0 +1,93 @@
+//! Cures that take the proposed fixes as they are, without a simulation of their own.
+
+use crate::cluster::snapshot::Snapshot;
+use crate::document::audit::{EventKind, Problem};
+use crate::document::finding::Finding;
+use crate::document::kubectl::CommandBuilder;
+use crate::document::risk::{Cure, Risk, Risks, describe_fixes};
+use crate::document::rollout::RolloutPreflight;
+use crate::fixes::{Fix, FixContext};
+
+use super::risks::causes::{self, EventInfo};
+use super::risks::text::{MANY_EVENTS, ONE_EVENT, Occasion};
+use super::risks::{Hazard, Part, Prover, advise, notes, split_by, steps};
+use super::write_remedies;
+
+/// Takes the patches that the check of a rollout has simulated.
+struct RolloutPatches<'a>(&'a CommandBuilder);
+
+impl Prover for RolloutPatches<'_> {
+    fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
+        let parts = split_by(group, |hazard| hazard.proposed_fix().map(|fix| fix.applicability));
+        let parts = parts.into_values().map(|hazards| {
+            let fixes: Vec<&Fix> =
+                hazards.iter().filter_map(|hazard| hazard.proposed_fix()).collect();
+            let cure = if fixes.is_empty() {
+                steps::advised(&hazards, self.0)
+            } else {
+                Cure::from_fixes(&fixes, self.0)
+            };
+            Part::new(hazards, cure)
+        });
+        parts.collect()
+    }
+}
+
+/// Adds the risks and the remedies to the result of rollouts.
+pub(crate) fn advise_on_rollouts(
+    document: &mut RolloutPreflight,
+    snapshot: &Snapshot,
+    kubectl: &CommandBuilder,
+) {
+    let event = EventInfo::new(EventKind::Rollout, &[]);
+    let problems = causes::problems(snapshot, event, document.findings.clone());
+    let counted = advise(&problems, ONE_EVENT, &mut RolloutPatches(kubectl));
+    document.risks = Risks { counted, notes: notes::risks(snapshot, event, &document.findings) };
+    write_remedies(&mut document.findings, &document.risks, kubectl);
+}
+
+/// Names the first candidate of each hazard, because a search would take several times as long as a
+/// table of events.
+struct FirstCandidates<'a>(FixContext<'a>, &'a CommandBuilder);
+
+impl Prover for FirstCandidates<'_> {
+    fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
+        let Self(context, kubectl) = *self;
+        let first_fix = |hazard: &Hazard| steps::candidates(context, hazard).into_iter().next();
+        let parts = split_by(group, |hazard| first_fix(hazard).map(|fix| fix.applicability));
+        let parts = parts.into_values().map(|hazards| {
+            let fixes: Vec<Fix> = hazards.iter().filter_map(|hazard| first_fix(hazard)).collect();
+            let cure = if fixes.is_empty() {
+                steps::lasting(context, &hazards, kubectl)
+            } else {
+                Cure {
+                    costs: vec!["`audit` simulates that, and has the commands".to_owned()],
+                    ..Cure::in_words(describe_fixes(&Vec::from_iter(&fixes)))
+                }
+            };
+            Part::new(hazards, cure)
+        });
+        parts.collect()
+    }
+}
+
+/// Returns the risks of the drains of several nodes, and writes the remedies of their findings.
+pub(crate) fn advise_on_drains(
+    context: FixContext<'_>,
+    findings: &mut [Finding],
+    kubectl: &CommandBuilder,
+) -> Vec<Risk> {
+    let problems = causes::problems_by_node(context.snapshot, EventKind::Drain, findings);
+    write_remedies(findings, &[], kubectl);
+    risks_of_table(context, &problems, MANY_EVENTS, kubectl)
+}
+
+/// Returns the risks of a table of events, with cures in words.
+pub(crate) fn risks_of_table(
+    context: FixContext<'_>,
+    problems: &[Problem],
+    occasion: Occasion<'_>,
+    kubectl: &CommandBuilder,
+) -> Vec<Risk> {
+    advise(problems, occasion, &mut FirstCandidates(context, kubectl))
+}

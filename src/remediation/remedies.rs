@@ -1,0 +1,57 @@
+//! Derives the remedy of each finding from its fix.
+
+use std::collections::BTreeMap;
+
+use crate::document::finding::{Finding, Remedy};
+use crate::document::fix::{Cost, Fix, script_of};
+use crate::document::kubectl::CommandBuilder;
+use crate::document::risk::Risk;
+
+/// Sets the remedy of each finding: the fix that its risk has chosen, or else the one that its check
+/// has proposed. A finding without either keeps the check's step in words.
+pub fn write_remedies(findings: &mut [Finding], risks: &[Risk], kubectl: &CommandBuilder) {
+    let mut chosen = BTreeMap::new();
+    for risk in risks {
+        let proposed =
+            risk.problems.iter().map(|problem| (problem, problem.finding.fix.as_deref()));
+        let proven = risk
+            .fixes
+            .iter()
+            .flat_map(|chosen| chosen.prevents.iter().map(|problem| (problem, Some(&chosen.fix))));
+        for (problem, fix) in proposed.chain(proven) {
+            chosen.insert((problem.code, &problem.object, &problem.message), fix);
+        }
+    }
+
+    for finding in findings {
+        if let Some(fix) = chosen.get(&(finding.code, &finding.object, &finding.message)).copied() {
+            finding.fix = fix.cloned().map(Box::new);
+        }
+        if let Some(fix) = &finding.fix {
+            let alternative = finding.remedy.alternative.take();
+            finding.remedy = from_fix(fix, kubectl).with_alternative(alternative);
+        }
+    }
+}
+
+pub(super) fn from_fix(fix: &Fix, kubectl: &CommandBuilder) -> Remedy {
+    let mut sentences = vec![fix.describe()];
+    sentences.extend(Cost::describe_all(&fix.costs));
+    let mut settings = fix.settings().cloned();
+    let values_key = settings.next();
+    if !fix.costs.iter().any(|cost| matches!(cost, Cost::TakenFromHelm(_)))
+        && let Some(warning) = kubectl.helm_conflict_warning(fix.shown_actions())
+    {
+        let prefer = if values_key.is_some() { ", so prefer the Helm value" } else { "" };
+        sentences.push(format!("{warning}{prefer}"));
+    }
+
+    let undo = if fix.is_temporary { script_of(kubectl, fix.undo.clone()) } else { None };
+    Remedy {
+        command: script_of(kubectl, fix.shown_actions().cloned()),
+        undo,
+        values_key,
+        more_values: settings.collect(),
+        ..Remedy::new(sentences.join(". "))
+    }
+}
