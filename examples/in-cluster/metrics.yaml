@@ -122,6 +122,7 @@ rules:
   - longhorn.io
   resources:
   - replicas
+  - settings
   verbs:
   - list
 - apiGroups:

@@ -25,6 +25,7 @@ const DATA_DIRECTORIES: &[&str] = &[
     "/var/lib/clickhouse",
     "/var/lib/etcd",
     "/var/lib/gpustack",
+    "/var/lib/grafana",
     "/var/lib/influxdb",
     "/var/lib/influxdb2",
     "/var/lib/kafka",
@@ -177,11 +178,41 @@ fn classify_mount(spec: &PodSpec, container: &Container, mount: &str) -> EmptyDi
     } else if !within(DATA_DIRECTORIES) && !holds_configured_directory(container, path) {
         let is_generated = ["conf", "config", "etc"].iter().any(|name| path.ends_with(name));
         if is_generated { EmptyDirContent::Scratch } else { EmptyDirContent::Unknown }
+    } else if !holds_configured_directory(container, path)
+        && (is_on_a_claim(spec, path) || is_cache(container))
+    {
+        EmptyDirContent::Scratch
     } else if is_replicated(spec, path) {
         EmptyDirContent::ReplicatedData
     } else {
         EmptyDirContent::Data
     }
+}
+
+/// Returns whether a claim holds the data of the directory in which an emptyDir is mounted at
+/// `mount`. The deepest mount at or above a data directory holds it.
+fn is_on_a_claim(spec: &PodSpec, mount: &Path) -> bool {
+    let is_data_directory = |path: &Path| {
+        DATA_DIRECTORIES.iter().any(|known| path == Path::new(known))
+            || ["data", "db", "pgdata"].iter().any(|name| path.ends_with(name))
+    };
+    // The template of a StatefulSet has no volume for its claim templates.
+    let is_claim = |name: &str| {
+        let volume = spec.volumes.iter().find(|volume| volume.name == name);
+        volume.is_none_or(|volume| volume.persistent_volume_claim.is_some())
+    };
+    let mounts = spec.containers.iter().flat_map(|container| container.volume_mounts.iter());
+    let mut claims =
+        mounts.filter(|other| is_claim(&other.name)).map(|other| Path::new(&other.mount_path));
+    claims.any(|claim| {
+        let is_inside = claim != mount && claim.starts_with(mount) && is_data_directory(claim);
+        is_inside || mount.starts_with(claim) && !is_data_directory(mount)
+    })
+}
+
+/// Returns whether a container is a Milvus node that only caches the object store.
+fn is_cache(container: &Container) -> bool {
+    container.args.iter().any(|argument| ["querynode", "indexnode"].contains(&argument.as_str()))
 }
 
 /// Returns whether a flag puts the container's data on the volume that is mounted at `mount`.
@@ -199,4 +230,36 @@ fn holds_configured_directory(container: &Container, mount: &Path) -> bool {
 /// Alertmanager's replicas gossip their silences. Replicas alone prove nothing: they may be shards.
 fn is_replicated(spec: &PodSpec, path: &Path) -> bool {
     path.starts_with("/alertmanager") || spec.containers.iter().any(|it| it.name == "sentinel")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    use crate::cluster::objects::from_json;
+
+    fn content(empty_dir: &str, claim: &str) -> EmptyDirContent {
+        let spec: PodSpec = from_json(&serde_json::json!({
+            "containers": [{"name": "main", "volumeMounts":
+                [{"name": "scratch", "mountPath": empty_dir}, {"name": "claim", "mountPath": claim}]}],
+            "volumes": [{"name": "scratch", "emptyDir": {}},
+                {"name": "claim", "persistentVolumeClaim": {"claimName": "claim"}}],
+        }))
+        .unwrap();
+        classify_mount(&spec, &spec.containers[0], empty_dir)
+    }
+
+    #[test]
+    fn the_deepest_mount_holds_the_data() {
+        assert_eq!(
+            content("/var/jenkins_home/casc", "/var/jenkins_home"),
+            EmptyDirContent::Scratch
+        );
+        assert_eq!(
+            content("/bitnami/elasticsearch", "/bitnami/elasticsearch/data"),
+            EmptyDirContent::Scratch
+        );
+        assert_eq!(content("/var/jenkins_home", "/var"), EmptyDirContent::Data);
+        assert_eq!(content("/var/jenkins_home", "/backup"), EmptyDirContent::Data);
+    }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{PersistentVolume, Pod, Service, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::autoscaling::{self, NodeAutoscaler};
@@ -101,6 +102,29 @@ pub(crate) fn longhorn_volume(volume: &PersistentVolume) -> Option<(&str, usize)
 
 pub(crate) fn uses_longhorn(snapshot: &Snapshot) -> bool {
     snapshot.volumes.loaded().iter().any(|volume| longhorn_volume(volume).is_some())
+}
+
+/// The setting with which Longhorn force-deletes the Terminating pods of a node that is down
+/// (longhorn/longhorn: `enhancements/20200817-improve-node-failure-handling.md`).
+pub(crate) const POD_DELETION_SETTING: &str = "node-down-pod-deletion-policy";
+pub(crate) const DELETE_BOTH: &str = "delete-both-statefulset-and-deployment-pod";
+
+pub(crate) fn has_longhorn_volume(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let claims = pod
+        .spec
+        .claim_names()
+        .filter_map(|name| snapshot.claims.find(&pod.metadata.namespace, name));
+    let mut volumes = claims.filter_map(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
+    volumes.any(|volume| longhorn_volume(volume).is_some())
+}
+
+/// Returns whether Longhorn is set to delete the pods of this kind of workload.
+pub(crate) fn longhorn_deletes_pods(snapshot: &Snapshot, kind: &WorkloadKind) -> bool {
+    let own = format!("delete-{}-pod", kind.to_lowercase());
+    snapshot.longhorn_settings.loaded().iter().any(|setting| {
+        setting.metadata.name == POD_DELETION_SETTING
+            && [DELETE_BOTH, &own].contains(&setting.value.0.as_str())
+    })
 }
 
 /// Returns whether a share manager serves a volume.

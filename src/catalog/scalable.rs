@@ -1,6 +1,6 @@
 //! Applications whose makers document several replicas without further settings.
 
-use crate::cluster::objects::Deployment;
+use crate::cluster::objects::{Deployment, PodTemplate};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::flag_value;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -40,6 +40,18 @@ pub(crate) fn is_scalable(deployment: &Deployment) -> bool {
         labels.iter().all(|(key, value)| template.metadata.labels.get_str(key) == Some(value))
             && template.spec.containers.iter().any(|it| it.image.contains(image))
     })
+}
+
+/// Returns the chart's value for the replicas of an application that only its chart can scale, and
+/// what else that value does.
+pub(crate) fn value_that_scales(template: &PodTemplate) -> Option<(&'static str, &'static str)> {
+    match template.metadata.labels.get_str(NAME)? {
+        // hashicorp/vault-helm: `injector.leaderElector` in `values.yaml`.
+        "vault-agent-injector" => Some(("injector.replicas", "turns its leader election on")),
+        // prometheus-community/helm-charts: `charts/alertmanager/templates/statefulset.yaml`.
+        "alertmanager" => Some(("replicaCount", "joins the replicas into a cluster")),
+        _ => None,
+    }
 }
 
 /// Returns the ConfigMap of the proportional autoscaler that sets a workload's replicas at each poll

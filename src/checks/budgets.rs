@@ -4,7 +4,6 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::catalog::operators;
-use crate::cluster::objects::IntOrPercent;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -75,7 +74,7 @@ pub(crate) fn uncomputable_finding(
     let name = &budget.metadata.name;
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
     let remedy =
-        match budget::edit(snapshot, budget, &BudgetEdit::MinAvailable(IntOrPercent::Int(keep))) {
+        match budget::lasting_edit(snapshot, budget, &BudgetEdit::IntegerMinAvailable(keep)) {
             Ok(fix) => Advice::from(Fix {
                 text: format!("give PDB {name} an integer minAvailable"),
                 ..fix

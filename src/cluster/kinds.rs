@@ -69,6 +69,7 @@ macro_rules! kind_table {
             NodePool => node_pools: NodePool, ("karpenter.sh", "v1", "nodepools", "NodePool", false);
             /// A copy of a Longhorn volume.
             LonghornReplica => longhorn_replicas: LonghornReplica, ("longhorn.io", "v1beta2", "replicas", "Replica", true);
+            LonghornSetting => longhorn_settings: LonghornSetting, ("longhorn.io", "v1beta2", "settings", "Setting", true);
             Ingress => ingresses: Ingress, ("networking.k8s.io", "v1", "ingresses", "Ingress", true);
             HttpRoute => http_routes: GatewayRoute, ("gateway.networking.k8s.io", "v1", "httproutes", "HTTPRoute", true);
             GrpcRoute => grpc_routes: GatewayRoute, ("gateway.networking.k8s.io", "v1", "grpcroutes", "GRPCRoute", true);
@@ -150,6 +151,7 @@ impl Kind {
                 | Self::Machine
                 | Self::NodePool
                 | Self::LonghornReplica
+                | Self::LonghornSetting
                 | Self::HttpRoute
                 | Self::GrpcRoute
         )

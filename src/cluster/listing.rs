@@ -13,10 +13,10 @@ use super::kinds::Kind;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
     DeviceClass, EndpointSlice, EtcdMember, GatewayRoute, HorizontalPodAutoscaler, Ingress, Job,
-    Lease, LimitRange, LonghornReplica, Machine, Meta, Namespace, Node, NodeClaim, NodePool,
-    PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, PriorityClass, ReplicaSet,
-    ResourceClaim, ResourceQuota, RuntimeClass, Service, ServiceAccount, StatefulSet, StorageClass,
-    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, VolumeAttachment,
+    Lease, LimitRange, LonghornReplica, LonghornSetting, Machine, Meta, Namespace, Node, NodeClaim,
+    NodePool, PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, PriorityClass,
+    ReplicaSet, ResourceClaim, ResourceQuota, RuntimeClass, Service, ServiceAccount, StatefulSet,
+    StorageClass, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, VolumeAttachment,
     WebhookConfiguration,
 };
 use super::pod_overlay::PodOverlay;
@@ -60,6 +60,7 @@ objects!(
     Lease,
     LimitRange,
     LonghornReplica,
+    LonghornSetting,
     Machine,
     Namespace,
     Node,

@@ -152,7 +152,8 @@ impl Snapshot {
     pub(crate) fn has_forbidden_lists(&self) -> bool {
         // Older roles lack these kinds, and an assumption replaces them.
         let kinds = Kind::ALL.iter().filter(|kind| {
-            !matches!(kind, Kind::NodePool | Kind::LonghornReplica) && !kind.is_route()
+            !matches!(kind, Kind::NodePool | Kind::LonghornReplica | Kind::LonghornSetting)
+                && !kind.is_route()
         });
         let outcomes = kinds.flat_map(|kind| self.objects.coverage(*kind));
         let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());

@@ -18,6 +18,8 @@ pub struct DrainedBy {
     pub node_fate: NodeFate,
     /// Whether the drainer gives up on a node that does not drain, and leaves that node in service.
     pub skips_blocked_nodes: bool,
+    /// Whether the user can raise its time limit.
+    pub can_wait_longer: bool,
 }
 
 impl DrainedBy {
@@ -25,6 +27,7 @@ impl DrainedBy {
         title: "kubectl drain",
         node_fate: NodeFate::Uncordoned,
         skips_blocked_nodes: false,
+        can_wait_longer: true,
     };
 
     /// Returns whether the user runs the drain, and can therefore pass flags to it.

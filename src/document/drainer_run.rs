@@ -283,6 +283,11 @@ impl DrainerRun {
                 };
                 format!("{subject} {finishes}, but deletes {all} {despite}{after}")
             }
+            DrainOutcome::Finishes
+                if self.drain.certainty == Certainty::Possible && self.verdict != Verdict::Safe =>
+            {
+                format!("{subject} may not finish: {why}")
+            }
             _ if self.verdict == Verdict::Safe => {
                 // An outage that is accepted, or short and only possible, leaves the verdict safe.
                 if let Some(down) = describe_grouped_outages(&self.downtime()).first() {

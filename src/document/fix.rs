@@ -20,6 +20,32 @@ pub enum Applicability {
     IfSupported,
 }
 
+/// What the next apply of an object's unchanged manifest does after a fix.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum NextApply {
+    Keeps,
+    /// It undoes the fix if the manifest sets the field, which is not known.
+    MayUndo,
+    Undoes,
+    /// It fails, unless it is forced.
+    Conflicts,
+    /// It fails, even if it is forced. The fix therefore has no command.
+    IsRejected,
+}
+
+impl NextApply {
+    /// Completes the advice to make a change at its source. `apply` is the subject of a sentence.
+    fn describe(self, apply: &str) -> String {
+        match self {
+            Self::Keeps => format!(", too, though {apply} keeps it"),
+            Self::MayUndo => format!(", too, or {apply} may undo it"),
+            Self::Undoes => format!(", too, or {apply} undoes it"),
+            Self::Conflicts => format!(", too, or {apply} fails with a conflict"),
+            Self::IsRejected => format!(". After a patch, {apply} would be rejected"),
+        }
+    }
+}
+
 /// A side effect of a fix, or a step that it needs besides its commands.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cost {
@@ -29,14 +55,18 @@ pub enum Cost {
     Result(String),
     /// The workload with this name is rolled out.
     Restarts(String),
-    /// The next `kubectl apply` sets the field again.
-    Manifest,
+    /// The same, with a strategy that stops all of its pods first.
+    Outage(String),
+    /// The object may have a manifest. The outcome is known if `kubectl apply` has applied it.
+    Manifest(Option<NextApply>),
     /// A GitOps controller applies the object again.
     Git { program: &'static str, application: String },
     /// The next upgrade of the Helm release with this name applies the object again.
-    Helm(String),
+    Helm(String, NextApply),
     /// Helm applies this object on the server, and another manager owns the field already.
     TakenFromHelm(String),
+    /// The server rejects the changed manifest, unless the commands have run before.
+    PatchFirst,
 }
 
 impl Cost {
@@ -45,9 +75,12 @@ impl Cost {
         let mut kinds: BTreeMap<Self, Vec<String>> = BTreeMap::new();
         for cost in costs {
             let (kind, name) = match cost {
-                Self::Trade(_) | Self::Result(_) | Self::Manifest => (cost.clone(), ""),
+                Self::Trade(_) | Self::Result(_) | Self::Manifest(_) | Self::PatchFirst => {
+                    (cost.clone(), "")
+                }
+                Self::Outage(name) => (Self::Outage(String::new()), name.as_str()),
                 Self::Restarts(name) => (Self::Restarts(String::new()), name.as_str()),
-                Self::Helm(name) => (Self::Helm(String::new()), name.as_str()),
+                Self::Helm(name, next) => (Self::Helm(String::new(), *next), name.as_str()),
                 Self::TakenFromHelm(name) => (Self::TakenFromHelm(String::new()), name.as_str()),
                 Self::Git { program, application } => {
                     (Self::Git { program, application: String::new() }, application.as_str())
@@ -62,7 +95,10 @@ impl Cost {
             let names = abbreviated_sentence_list(&all, MAX_LISTED_NAMES);
             match kind {
                 Self::Trade(text) | Self::Result(text) => capitalize_clause(&text),
-                Self::Manifest => "Put that in its manifest, too".to_owned(),
+                Self::Manifest(None) => "Put that in its manifest, too".to_owned(),
+Self::Manifest(Some(next)) => format!("Put that in its manifest{}", next.describe("its next apply")),
+Self::PatchFirst => "Run the command before that upgrade, which is rejected otherwise".to_owned(),
+Self::Outage(_) => format!("That is an outage of {names}, whose rollout stops all pods first"),
                 Self::Restarts(_) => format!("That restarts {names}"),
                 Self::Git { program, .. } if all.is_empty() => {
                     format!("Set that in git, too, or {program} undoes it")
@@ -73,13 +109,9 @@ impl Cost {
                 Self::TakenFromHelm(_) => format!(
                     "This upgrade needs --force-conflicts, because an edit took that field of {names} from Helm"
                 ),
-                Self::Helm(_) if all.len() == 1 => {
-                    format!("Set that in Helm release {names}, too, or its next upgrade undoes it")
-                }
-                Self::Helm(_) => {
-                    format!("Set that in Helm releases {names}, too, or their upgrades undo it")
-                }
-            }
+                Self::Helm(_, next) if all.len() == 1 => format!("Set that in Helm release {names}{}", next.describe("its next upgrade")),
+Self::Helm(_, next) => format!("Set that in Helm releases {names}{}", next.describe("the next upgrade of each")),
+}
         });
         sentences.collect()
     }
@@ -100,6 +132,7 @@ pub enum FixKind {
     LooserBudget,
     SingleBudget,
     Exemption,
+    NodeLabel,
     NewNode,
 }
 
@@ -117,6 +150,7 @@ impl FixKind {
             Self::LooserBudget => "a looser PDB",
             Self::SingleBudget => "one PDB only",
             Self::Exemption => "an exemption",
+            Self::NodeLabel => "a node label",
             Self::NewNode => "another node",
         }
     }
@@ -195,10 +229,21 @@ impl Fix {
         Self { stand_in: Some(self.simulated_actions().to_vec()), actions: Vec::new(), ..self }
     }
 
+    /// Returns whether its costs say that Helm 4 has a conflict.
+    pub(crate) fn names_conflict(&self) -> bool {
+        self.costs.iter().any(|cost| {
+            matches!(cost, Cost::TakenFromHelm(_) | Cost::Helm(_, NextApply::Conflicts))
+        })
+    }
+
     /// Adds a change that has to be made before this one.
     pub(crate) fn after(mut self, first: Self) -> Self {
         if let Some(stand_in) = &mut self.stand_in {
             stand_in.splice(0..0, first.simulated_actions().iter().cloned());
+        }
+        if first.stand_in.is_some() && self.stand_in.is_none() {
+            self = self.without_commands();
+            return self.after(first);
         }
         if !self.actions.is_empty() {
             self.actions.splice(0..0, first.actions);
@@ -220,7 +265,12 @@ impl Fix {
 
     /// Limits a fix to one maintenance, which no Helm upgrade is expected to interrupt.
     pub(crate) fn temporary(mut self) -> Self {
-        self.costs.retain(|cost| !matches!(cost, Cost::Helm(_) | Cost::TakenFromHelm(_)));
+        self.costs.retain(|cost| {
+            !matches!(
+                cost,
+                Cost::Helm(..) | Cost::TakenFromHelm(_) | Cost::Manifest(_) | Cost::PatchFirst
+            )
+        });
         Self { is_temporary: true, ..self }
     }
 }
@@ -241,7 +291,7 @@ mod tests {
     #[test]
     fn costs_of_one_kind_share_a_sentence() {
         let costs = ["a", "b", "a"].map(|it| Cost::Restarts(it.to_owned()));
-        let all = costs.into_iter().chain([Cost::Helm("shop".to_owned())]);
+        let all = costs.into_iter().chain([Cost::Helm("shop".to_owned(), NextApply::Undoes)]);
         assert_eq!(
             Cost::describe_all(&Vec::from_iter(all)),
             [

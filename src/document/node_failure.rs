@@ -184,6 +184,9 @@ pub struct WorkloadRecovery {
     /// What an autoscaler may do for it, as a clause.
     #[serde(skip)]
     pub new_node: Option<String>,
+    /// Whether Longhorn can delete its lost pods, because they have volumes of Longhorn.
+    #[serde(skip)]
+    pub uses_longhorn: bool,
 }
 
 impl WorkloadRecovery {

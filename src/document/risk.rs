@@ -5,7 +5,7 @@ use serde::{Serialize, Serializer};
 use super::action::{PlanAction, PlanCommand};
 use super::audit::{EventKind, Problem};
 use super::codes::Code;
-use super::finding::{Certainty, Finding, FindingKey, ObjectRef, Remedy, Severity};
+use super::finding::{Certainty, Finding, FindingKey, ObjectRef, Remedy, RemedyTiming, Severity};
 use super::fix::{Applicability, Cost, Fix, script_of};
 use super::harm::{Harm, HarmClass};
 use super::helm_values::{HelmSetting, ReleaseValues};
@@ -89,6 +89,7 @@ const fn title_of_code(code: Code) -> &'static str {
         Code::ProbeMissing => "no readiness probe",
         Code::PreStopMissing => "no preStop hook",
         Code::HostPortCollision | Code::SurgePortCollision => "host port is in use",
+        Code::PdbMissing => "no PDB",
         Code::PdbOverlap => "PDBs overlap",
         Code::PdbStale | Code::PdbStatusUncomputable => "a PDB blocks drains",
         Code::EvictionBypassesBudget => "a PDB is bypassed",
@@ -316,6 +317,9 @@ pub struct Cure {
     pub releases: Vec<ReleaseValues>,
     /// Its side effects and conditions, one sentence each.
     pub costs: Vec<String>,
+    /// Whether no change removes the risk, so that it can only be accepted; absent if one does.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_inevitable: bool,
     /// For a step in words: the steps of the risk's other workloads, where they differ.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_steps: Vec<String>,
@@ -331,6 +335,9 @@ pub struct Cure {
     /// The finding whose remedy it repeats, if it was not simulated.
     #[serde(skip)]
     pub advised_by: Option<FindingKey>,
+    /// Whether the commands are needed along with the Helm values.
+    #[serde(skip)]
+    pub needs_commands: bool,
     /// Whether it is the whole plan of a drain.
     #[serde(skip)]
     pub is_whole_plan: bool,
@@ -348,6 +355,7 @@ impl Cure {
             values: remedy.values_key.iter().chain(&remedy.more_values).cloned().collect(),
             releases: remedy.releases(),
             shown: remedy.command.clone(),
+            is_inevitable: remedy.timing == RemedyTiming::Never,
             ..Self::in_words(&remedy.text)
         }
     }
@@ -359,6 +367,7 @@ impl Cure {
         Some(Self {
             releases: remedy.releases(),
             costs: Cost::describe_all(&fix.costs),
+            needs_commands: fix.costs.contains(&Cost::PatchFirst),
             shown: remedy.command.clone(),
             ..Self::in_words(fix.describe())
         })
@@ -370,7 +379,8 @@ impl Cure {
         let accepted = fixes.iter().filter(|it| it.stand_in.is_none());
         let actions = PlanAction::merge_all(accepted.flat_map(|it| it.actions.clone()));
         let shown = PlanAction::merge_all(fixes.iter().flat_map(|it| it.shown_actions().cloned()));
-        let without_values = fixes.iter().filter(|fix| fix.settings().next().is_none());
+        let without_values =
+            fixes.iter().filter(|fix| fix.settings().next().is_none() && !fix.names_conflict());
         // A harmless result for each of many workloads would bury the costs.
         let is_shown = |cost: &&Cost| fixes.len() == 1 || !matches!(cost, Cost::Result(_));
         let mut costs = Cost::describe_all(fixes.iter().flat_map(|it| &it.costs).filter(is_shown));
@@ -381,10 +391,16 @@ impl Cure {
             values: fixes.iter().flat_map(|it| it.values.clone()).collect(),
             releases: ReleaseValues::merge(fixes.iter().flat_map(|fix| fix.settings())),
             costs,
+            needs_commands: fixes.iter().any(|fix| fix.costs.contains(&Cost::PatchFirst)),
             label: fixes.first().map_or("", |fix| fix.kind.label()),
             shown: script_of(kubectl, shown),
             ..Self::in_words(describe_fixes(fixes))
         }
+    }
+
+    /// Returns whether it has commands or Helm values.
+    pub(crate) fn can_be_pasted(&self) -> bool {
+        !self.commands.is_empty() || !self.releases.is_empty()
     }
 
     /// Returns the text as a sentence to print above the commands.

@@ -2,28 +2,40 @@
 
 use serde_json::{Value, json};
 
+use super::next_apply::{self, Edit};
 use crate::catalog::operators;
-use crate::cluster::objects::{IntOrPercent, OwnedField, PodDisruptionBudget, StringMap};
+use crate::cluster::objects::{
+    IntOrPercent, OwnedField, PodDisruptionBudget, StringMap, WorkloadKind,
+};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction};
 use crate::document::finding::ObjectRef;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::values;
 use crate::kubernetes::selectors;
-use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, pod_template};
+use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
 
 use super::owner::{Owner, conflict};
-use super::{Blocker, Fix, FixContext, FixKind, patch};
+use super::{Blocker, Cost, Fix, FixContext, FixKind, patch};
 
 /// A label that no pod has. A PDB that requires it selects nothing.
 const UNMATCHED_LABEL: &str = "gpustack-ha/no-pod";
 
+const MIN_AVAILABLE: &str = "minAvailable";
+const MAX_UNAVAILABLE: &str = "maxUnavailable";
+
+/// The reason of the condition of a PDB whose status the controller cannot compute.
+const SYNC_FAILED: &str = "SyncFailed";
+
 /// A change of a PDB.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum BudgetEdit {
-    /// `maxUnavailable: 1`, which needs owners with a scale subresource.
-    AllowOne,
+    /// Allows one eviction of this many replicas, in the field that the PDB has.
+    AllowOneOf(i64),
+    /// Requires this many healthy pods. It keeps the PDB's field if the controller can compute it.
     MinAvailable(IntOrPercent),
+    /// An integer `minAvailable`, which is the only threshold that needs no scale subresource.
+    IntegerMinAvailable(i64),
     /// Pods that are not Ready may always be evicted.
     EvictUnready,
     /// The selector matches no pod.
@@ -31,13 +43,49 @@ pub(crate) enum BudgetEdit {
 }
 
 impl BudgetEdit {
+    /// Returns the field that gets the new threshold, and its value.
+    fn threshold(&self, old: &PodDisruptionBudget) -> (&'static str, Value) {
+        let status = &old.status;
+        let is_computed = status.expected_pods > 0
+            && status.conditions.iter().all(|condition| condition.reason != SYNC_FAILED);
+        match (self, &old.spec.min_available) {
+            (Self::AllowOneOf(replicas), Some(IntOrPercent::Int(_))) => {
+                (MIN_AVAILABLE, json!((replicas - 1).max(0)))
+            }
+            // The controller rounds a percentage up.
+            (Self::AllowOneOf(replicas), Some(_)) => (
+                MIN_AVAILABLE,
+                json!(format!("{}%", 100 - 100_u64.div_ceil(replicas.unsigned_abs().max(1)))),
+            ),
+            (Self::MinAvailable(IntOrPercent::Int(count)), None)
+                if is_computed && old.spec.max_unavailable.is_some() =>
+            {
+                (MAX_UNAVAILABLE, json!((status.expected_pods - count).max(0)))
+            }
+            (Self::MinAvailable(count), _) => (MIN_AVAILABLE, json!(count)),
+            (Self::IntegerMinAvailable(count), _) => (MIN_AVAILABLE, json!(count)),
+            _ => (MAX_UNAVAILABLE, json!(1)),
+        }
+    }
+
+    /// Returns whether it replaces `maxUnavailable`. The owner would then add that again, and the
+    /// API server rejects a PDB with both fields.
+    fn swaps_field(&self, old: &PodDisruptionBudget) -> bool {
+        old.spec.max_unavailable.is_some() && self.threshold(old).0 == MIN_AVAILABLE
+    }
+
     /// Returns the merge patch that makes the change, and the one that reverts it.
     pub(crate) fn patches(&self, old: &PodDisruptionBudget) -> [Value; 2] {
-        let thresholds = json!({"minAvailable": old.spec.min_available, "maxUnavailable": old.spec.max_unavailable});
         let specs = match self {
-            Self::AllowOne => [json!({"minAvailable": null, "maxUnavailable": 1}), thresholds],
-            Self::MinAvailable(count) => {
-                [json!({"minAvailable": count, "maxUnavailable": null}), thresholds]
+            Self::AllowOneOf(_) | Self::MinAvailable(_) | Self::IntegerMinAvailable(_) => {
+                let (field, value) = self.threshold(old);
+                let mut saved = json!({MIN_AVAILABLE: old.spec.min_available, MAX_UNAVAILABLE: old.spec.max_unavailable});
+                let mut changed = json!({MIN_AVAILABLE: null, MAX_UNAVAILABLE: null});
+                if !self.swaps_field(old) {
+                    (saved, changed) = (json!({field: saved[field]}), json!({}));
+                }
+                changed[field] = value;
+                [changed, saved]
             }
             Self::EvictUnready => [
                 json!({"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
@@ -74,7 +122,9 @@ pub(crate) fn edit(
     let [actions, undo] =
         edit.patches(budget).map(|it| vec![patch("pdb", &meta.namespace, &meta.name, it)]);
     let text = match edit {
-        BudgetEdit::AllowOne | BudgetEdit::MinAvailable(_) => "allow one eviction",
+        BudgetEdit::AllowOneOf(_)
+        | BudgetEdit::MinAvailable(_)
+        | BudgetEdit::IntegerMinAvailable(_) => "allow one eviction",
         BudgetEdit::EvictUnready => "release unready pods",
         BudgetEdit::Disable => "select no pod",
     };
@@ -88,6 +138,19 @@ pub(crate) fn edit(
         costs: Vec::from_iter(cost),
         ..Fix::default()
     })
+}
+
+/// Like [`edit`], for a new threshold that is to outlast the owner's next apply.
+///
+/// # Errors
+/// Fails as [`edit`] does.
+pub(crate) fn lasting_edit(
+    snapshot: &Snapshot,
+    budget: &PodDisruptionBudget,
+    change: &BudgetEdit,
+) -> Result<Fix, Blocker> {
+    let kind = if change.swaps_field(budget) { Edit::SwapField } else { Edit::SetField };
+    Ok(next_apply::account_for(edit(snapshot, budget, change)?, &budget.metadata, kind))
 }
 
 fn reference(budget: &PodDisruptionBudget) -> ObjectRef {
@@ -118,13 +181,17 @@ pub(crate) fn keep_only(
         args.push(budget.metadata.name.clone());
     }
     args.extend(["-n".to_owned(), kept.metadata.namespace.to_string()]);
-    Ok(Fix {
+    let fix = Fix {
         text: format!("narrow their selectors, or delete all but PDB {}", kept.metadata.name),
         kind: FixKind::SingleBudget,
         object: Some(reference(kept)),
         actions: vec![PlanAction::Kubectl(args)],
         costs,
         ..Fix::default()
+    };
+    Ok(match others {
+        [first, ..] => next_apply::account_for(fix, &first.metadata, Edit::Delete),
+        [] => fix,
     })
 }
 
@@ -137,11 +204,15 @@ pub(crate) fn allow_one_eviction(
     budget: &PodDisruptionBudget,
     key: &WorkloadKey,
 ) -> Result<Fix, Blocker> {
-    let mut fix = edit(context.snapshot, budget, &BudgetEdit::AllowOne)?;
-    if let Some(value) =
-        desired_replicas(context.snapshot, key).and_then(|it| helm_value(context, key, it))
-    {
-        fix.costs.retain(|it| !matches!(it, super::Cost::Helm(_)));
+    let snapshot = context.snapshot;
+    let replicas = desired_replicas(snapshot, key).unwrap_or(1);
+    // An autoscaler may lower the number, and the PDB has to allow an eviction then, too.
+    let spare = find_autoscaler(snapshot, key)
+        .map_or(0, |scaler| (replicas - scaler.spec.min_replicas.unwrap_or(1)).max(0));
+    let fewest = budget.status.expected_pods.max(replicas) - spare;
+    let mut fix = lasting_edit(snapshot, budget, &BudgetEdit::AllowOneOf(fewest))?;
+    if let Some(value) = helm_value(context, key, replicas) {
+        fix.costs.retain(|cost| !matches!(cost, Cost::Helm(..)));
         fix.values.push(value);
     }
     fix.costs.extend(conflict(&budget.metadata, OwnedField::BudgetThreshold));
@@ -168,23 +239,41 @@ pub(super) fn of_workload<'a>(
     budgets.find(|it| it.spec.selector.as_ref().is_some_and(|it| selectors::matches(it, labels)))
 }
 
-/// Returns a PDB for a Deployment that allows one eviction at a time.
+/// Returns a PDB for a Deployment or a StatefulSet that allows one eviction at a time.
 ///
 /// # Errors
 /// Fails if it has or may have a PDB, because two fail every eviction.
 pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
-    let (snapshot, spec) = (context.snapshot, context.deployment(key).map(|it| &it.spec));
-    let spec = spec.filter(|it| {
-        it.selector.match_expressions.is_empty()
-            && !it.selector.match_labels.is_empty()
+    let snapshot = context.snapshot;
+    let selector = match key.kind {
+        WorkloadKind::StatefulSet => {
+            snapshot.stateful_sets.find(&key.namespace, &key.name).map(|set| &set.spec.selector)
+        }
+        _ => context.deployment(key).map(|deployment| &deployment.spec.selector),
+    };
+    let selector = selector.filter(|selector| {
+        selector.match_expressions.is_empty()
+            && !selector.match_labels.is_empty()
             && snapshot.budgets.in_namespace(&key.namespace).is_ok()
             && of_workload(snapshot, key).is_none()
     });
-    let spec = spec.ok_or(Blocker::NotApplicable)?;
+    let selector = selector.ok_or(Blocker::NotApplicable)?;
+    let mut costs = Vec::new();
+    if let Owner::Helm(_) = Owner::of_workload(context, key) {
+        costs.push(Cost::Trade(
+            "if the chart can render a PDB, enable that instead. Two PDBs fail every eviction"
+                .to_owned(),
+        ));
+    }
     Ok(Fix {
+        costs,
         text: format!("add a PDB for {} that allows one eviction at a time", key.name),
-        values: Vec::from_iter(helm_value(context, key, spec.replicas.unwrap_or(1))),
-        ..create_named(key, "poddisruptionbudget", key.name.clone(), &spec.selector.match_labels)
+        values: Vec::from_iter(helm_value(
+            context,
+            key,
+            desired_replicas(snapshot, key).unwrap_or(1),
+        )),
+        ..create_named(key, "poddisruptionbudget", key.name.clone(), &selector.match_labels)
     })
 }
 
@@ -209,5 +298,39 @@ pub(crate) fn create_named(
         }],
         undo: vec![PlanAction::Delete(object)],
         ..Fix::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    use crate::kubernetes::testing::snapshot;
+
+    fn patch_of(spec: &str, edit: BudgetEdit) -> Value {
+        let cluster = snapshot(&format!(
+            "{{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {{name: web, namespace: app}}, \
+             spec: {{{spec}}}, status: {{expectedPods: 3}}}}"
+        ));
+        let [patch, _] = edit.patches(cluster.budgets.find("app", "web").unwrap());
+        patch["spec"].clone()
+    }
+
+    #[test]
+    fn a_looser_threshold_keeps_the_field_and_its_unit() {
+        let allow = |spec| patch_of(spec, BudgetEdit::AllowOneOf(3));
+        assert_eq!(allow("minAvailable: 3"), json!({"minAvailable": 2}));
+        assert_eq!(allow("minAvailable: 100%"), json!({"minAvailable": "66%"}));
+        assert_eq!(allow("maxUnavailable: 0"), json!({"maxUnavailable": 1}));
+        let one_healthy = BudgetEdit::MinAvailable(IntOrPercent::Int(1));
+        assert_eq!(patch_of("maxUnavailable: 0", one_healthy), json!({"maxUnavailable": 2}));
+    }
+
+    #[test]
+    fn an_integer_min_available_replaces_max_unavailable() {
+        assert_eq!(
+            patch_of("maxUnavailable: 1", BudgetEdit::IntegerMinAvailable(2)),
+            json!({"minAvailable": 2, "maxUnavailable": null})
+        );
     }
 }

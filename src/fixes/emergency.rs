@@ -4,6 +4,11 @@ use crate::cluster::objects::Pod;
 use crate::document::action::{ActionObject, PlanAction};
 use crate::document::phrasing::{describe_nodes, singular_or_plural};
 
+/// Returns the taint with which Kubernetes removes the pods of nodes that are off.
+pub(crate) fn release_pods(nodes: &[String]) -> PlanAction {
+    PlanAction::MarkOutOfService(nodes.to_vec())
+}
+
 /// Returns the steps that remove the pods of the nodes. `tolerating` are those that the taint
 /// leaves, and `warnings` name what is lost when the replacements start.
 pub(crate) fn remove_pods<'p>(
@@ -17,7 +22,7 @@ pub(crate) fn remove_pods<'p>(
         describe_nodes(nodes)
     ))];
     steps.extend(warnings.map(|warning| PlanAction::Manual(format!("note that {warning}"))));
-    steps.push(PlanAction::MarkOutOfService(nodes.to_vec()));
+    steps.push(release_pods(nodes));
     for (namespace, name) in tolerating.map(Pod::key) {
         let (namespace, name) = (namespace.to_owned(), name.to_owned());
         steps.push(PlanAction::StartDeletion(ActionObject { resource: "pod", namespace, name }));

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use super::next_apply::{self, Edit};
+use crate::catalog::operators;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
@@ -84,9 +86,14 @@ pub(crate) fn exempt(
         ],
         ..Fix::default()
     };
+    let (mut has_labels, mut has_expressions) = (false, false);
     for ((kind, name), (configuration, webhooks)) in gating {
         let owner = Owner::of_object(context.snapshot, &configuration.metadata);
         fix.costs.extend(owner.cost_of_editing("webhook configuration")?);
+        for selector in webhooks.values().copied().flatten() {
+            has_labels |= !selector.match_labels.is_empty();
+            has_expressions |= !selector.match_expressions.is_empty();
+        }
         let webhooks = webhooks.into_iter().map(|(name, selector)| {
             json!({"name": name, "namespaceSelector": excluding(json!(selector), &namespaces)})
         });
@@ -94,7 +101,15 @@ pub(crate) fn exempt(
         let args = ["patch", &kind.to_lowercase(), name, "--type=strategic", "-p", &patch];
         fix.actions.push(PlanAction::Kubectl(args.map(str::to_owned).to_vec()));
     }
-    if fix.actions.is_empty() { Err(Blocker::NotApplicable) } else { Ok(fix) }
+    // The same release has the server. The entries of a webhook configuration are not read.
+    let meta =
+        operators::workload_metadata(context.snapshot, server).filter(|_| !fix.actions.is_empty());
+    let edit = match (has_expressions, has_labels) {
+        (true, _) => Edit::SetField,
+        (_, true) => Edit::ExtendSelector,
+        _ => Edit::AddField,
+    };
+    Ok(next_apply::account_for(fix, meta.ok_or(Blocker::NotApplicable)?, edit))
 }
 
 /// Returns a namespace selector that also excludes some namespaces.

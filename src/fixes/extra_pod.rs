@@ -97,12 +97,11 @@ pub(super) fn check_may_overlap<'a>(
     }
     let deployment =
         snapshot.deployments.find(namespace, name).filter(|_| key.kind == WorkloadKind::Deployment);
-    // GPUStack's components keep their state in the API server. Their volumes are caches and
-    // sockets.
-    if deployment.and_then(ComponentId::from_deployment).is_none() {
-        check_local_data(snapshot, namespace, &template.spec)?;
-    }
-    if let Some(harm) = deployment.and_then(singletons::harm_of_second_pod) {
+    check_may_move(snapshot, key)?;
+    // An installation with several replicas was configured for them.
+    if desired_replicas(snapshot, key).unwrap_or(1) <= 1
+        && let Some(harm) = singletons::harm_of_second_pod(template)
+    {
         return Err(Blocker::Singleton(harm));
     }
     // Flink's job manager creates pods that name its Deployment as their owner.
@@ -112,6 +111,40 @@ pub(super) fn check_may_overlap<'a>(
         return Err(Blocker::OwnsPods);
     }
     Ok(deployment)
+}
+
+/// Checks that a new pod has the data of an old one if it runs on another node.
+///
+/// # Errors
+/// Fails if the pods keep data on their node, or share a volume that only one node can mount.
+pub(super) fn check_may_move(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), Blocker> {
+    match spec_with_local_data(snapshot, key) {
+        Some(spec) => check_local_data(snapshot, &key.namespace, spec),
+        None => Ok(()),
+    }
+}
+
+/// Checks that a rollout deletes no data.
+///
+/// # Errors
+/// Fails if the pods keep data in an emptyDir, or in a directory of a node that they may leave.
+pub(super) fn check_may_restart(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), Blocker> {
+    match check_may_move(snapshot, key) {
+        Err(Blocker::SharedClaim(_)) => Ok(()),
+        result => result,
+    }
+}
+
+/// Returns the pod spec of a workload, unless it is a component of GPUStack. Those keep their state
+/// in the API server, and their volumes are caches and sockets.
+fn spec_with_local_data<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodSpec> {
+    let deployment = snapshot.deployments.find(&key.namespace, &key.name);
+    if key.kind == WorkloadKind::Deployment
+        && deployment.and_then(ComponentId::from_deployment).is_some()
+    {
+        return None;
+    }
+    pod_template(snapshot, key).map(|template| &*template.spec)
 }
 
 /// Fails if a pod keeps data that a second pod on another node would not see.

@@ -3,18 +3,20 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalog::operators;
+use super::owner::Owner;
+use crate::catalog::{operators, scalable};
 use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::Remedy;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
-use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas};
+use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
 use crate::simulation::rollout::Workload;
 
 use super::strategy::{self, Patch};
-use super::{Blocker, Cost, Fix, FixContext, budget, exemption, scale, spread};
+use super::{Blocker, Cost, Fix, FixContext, budget, exemption, extra_pod, scale, spread};
 
 /// Another replica of a larger workload rarely prevents an outage, and is slow to simulate.
 const MAX_REPLICAS: i64 = 8;
@@ -55,8 +57,11 @@ pub(crate) fn with_replicas(
     if spread::binds_host_port(context, key) {
         return Ok(vec![on_separate_nodes(context, key, replicas, plain)?]);
     }
-    let spread = spread::over_nodes(context, key).map(|it| plain.clone().after(it));
-    Ok(std::iter::once(plain).chain(spread).collect())
+    let mut spreads = Vec::from_iter(spread::over_nodes(context, key));
+    spreads.extend(spread::preferably_over_nodes(context, key));
+    spreads.dedup();
+    let with_spread = spreads.into_iter().map(|spread| plain.clone().after(spread));
+    Ok(std::iter::once(plain.clone()).chain(with_spread).collect())
 }
 
 /// Adds what replicas that bind a host port need: a spread, and `Recreate` if no node is spare.
@@ -102,9 +107,14 @@ pub(crate) fn for_shared_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec
     let pod = movable.and_then(|pods| pods.into_iter().min_by_key(|it| it.is_ready()));
     let is_small = desired_replicas(context.snapshot, key).is_some_and(|it| it < MAX_REPLICAS);
     let mut fixes = Vec::from_iter(spread::over_nodes(context, key));
-    fixes.extend(pod.map(|pod| spread::reschedule(key, pod)));
+    fixes.extend(
+        spread::preferably_over_nodes(context, key).ok().filter(|fix| !fixes.contains(fix)),
+    );
+    fixes.extend(pod.and_then(|pod| spread::reschedule(context, key, pod).ok()));
     fixes.extend(more_replicas(context, key).into_iter().filter(|_| is_small).flatten().take(1));
     fixes.extend(budget::create(context, key));
+    // A fix that is an outage itself comes after the others.
+    fixes.sort_by_key(|fix| fix.costs.iter().any(|cost| matches!(cost, Cost::Outage(_))));
     fixes
 }
 
@@ -154,31 +164,47 @@ pub(crate) fn for_deadlock(context: FixContext<'_>, servers: &[WorkloadKey]) -> 
 }
 
 /// Says in words what to do about a workload that gets no other replica from a command.
-pub(crate) fn describe_replica_step(
-    snapshot: &Snapshot,
-    key: &WorkloadKey,
-    blocker: &Blocker,
-) -> String {
+pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blocker) -> Remedy {
     let name = &key.name;
     let info =
         pods_of(snapshot, key).next().and_then(|it| operators::identify_operator(snapshot, it));
     if let Some(step) = info.and_then(|it| it.add_replica_step()) {
-        return step.text;
+        return Remedy::new(step.text);
     }
     let is_server =
         matches!(serving::identify_component(snapshot, key), Some(ServingComponent::Server { .. }));
     let deployment = snapshot.deployments.find(&key.namespace, name);
-    match blocker {
-        Blocker::Operator { owner, .. } | Blocker::AutoscalerOwned(owner) => {
-            format!("raise the replicas of {name} in {owner}, if it supports that")
+    let chart_value = pod_template(snapshot, key).and_then(scalable::value_that_scales);
+    match (blocker, chart_value, Owner::of_workload(FixContext::new(snapshot, None), key)) {
+        (Blocker::Operator { owner, .. } | Blocker::AutoscalerOwned(owner), ..) => {
+            Remedy::new(format!("raise the replicas of {name} in {owner}, if it supports that"))
         }
-        Blocker::Proportional(config_map) => {
-            format!("set min to 2 in ConfigMap {config_map}, by which an autoscaler scales {name}")
+        // Its linear mode has `min`, and its ladder mode a number for each step.
+        (Blocker::Proportional(config_map), ..) => Remedy::new(format!(
+            "ask for 2 replicas at least in ConfigMap {config_map}, by which an autoscaler scales {name}"
+        )),
+        (_, Some((value, effect)), Owner::Helm(_) | Owner::GitOps { .. }) => {
+            Remedy::new(format!("set {value} to 2 in the chart of {name}, which also {effect}"))
         }
-        _ if is_server => format!("plan for the outages of {name}: GPUStack supports one replica"),
+        _ if is_server => {
+            Remedy::no_fix(format!("plan for the outages of {name}: GPUStack supports one replica"))
+        }
         _ if deployment.and_then(ComponentId::from_deployment) == Some(ComponentId::NfdGc) => {
-            format!("accept the outages of {name}, which elects no leader")
+            Remedy::no_fix(format!("accept the outages of {name}, which elects no leader"))
         }
-        _ => format!("plan for the outages of {name}. It gets no second pod, because {blocker}"),
+        _ => Remedy::no_fix(format!(
+            "plan for the outages of {name}. It gets no second pod, because {blocker}"
+        )),
     }
+}
+
+/// Returns the step in words for replicas that share a node, if no spread works.
+pub(crate) fn spread_step(snapshot: &Snapshot, key: &WorkloadKey) -> Remedy {
+    let name = &key.name;
+    Remedy::new(match extra_pod::check_may_move(snapshot, key) {
+        Ok(()) => format!("run the replicas of {name} on different nodes"),
+        Err(blocker) => format!(
+            "give {name} storage that several nodes can use, and then spread its replicas. Today {blocker}"
+        ),
+    })
 }

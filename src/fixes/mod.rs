@@ -4,8 +4,9 @@
 //! out. It simulates nothing. The checks and the searches take all of their changes from here, so a
 //! safety rule holds in every command.
 //!
-//! - `owner` says who sets a field, and `extra_pod` whether a workload tolerates another pod.
-//! - `scale`, `restart`, `budget`, `spread`, `strategy` and `exemption` are the kinds of change.
+//! - `owner` says who sets a field, `next_apply` what that owner does after a change, and
+//!   `extra_pod` whether a workload tolerates another pod.
+//! - `scale`, `restart`, `budget`, `spread`, `strategy`, `node_label` and `exemption` are the kinds of change.
 //! - `repair` has the one-time commands, such as an uncordon, and `emergency` those for a dead node.
 //! - `one_by_one` drains several nodes in turn.
 //! - `admission` checks that the API server admits the pods that a change adds.
@@ -17,6 +18,8 @@ pub(crate) mod emergency;
 pub(crate) mod exemption;
 pub(crate) mod extra_pod;
 pub(crate) mod lasting;
+mod next_apply;
+pub(crate) mod node_label;
 pub(crate) mod one_by_one;
 pub(crate) mod owner;
 pub(crate) mod repair;

@@ -3,6 +3,7 @@
 use crate::catalog::operators;
 use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION, OwnedField};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::fix::NextApply;
 use crate::gpustack::serving;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -71,7 +72,7 @@ impl Owner {
     pub(crate) fn cost_of_editing(self, field: &'static str) -> Result<Option<Cost>, Blocker> {
         match self {
             Self::Nobody | Self::GpuStack => Ok(None),
-            Self::Helm(release) => Ok(Some(Cost::Helm(release))),
+            Self::Helm(release) => Ok(Some(Cost::Helm(release, NextApply::Undoes))),
             Self::GitOps { program, application } => Ok(Some(Cost::Git { program, application })),
             Self::Operator(owner) => Err(Blocker::Operator { owner, field }),
             Self::Platform(owner) => Err(Blocker::Platform { owner, field }),

@@ -2,7 +2,8 @@
 
 use serde_json::json;
 
-use crate::catalog::scalable;
+use super::next_apply::{self, Edit};
+use crate::catalog::{operators, scalable};
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnedField, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
@@ -104,7 +105,7 @@ fn through_owner(
         },
     };
     let (value, other_value) = helm_values(context, key, replicas);
-    Ok(Fix {
+    let fix = Fix {
         other_values: Vec::from_iter(other_value),
         plural: "run another replica of",
         kind: FixKind::Replicas,
@@ -112,6 +113,12 @@ fn through_owner(
         values: Vec::from_iter(value),
         costs: cost.into_iter().chain(change.costs).collect(),
         ..change
+    };
+    Ok(match (find_autoscaler(snapshot, key), operators::workload_metadata(snapshot, key)) {
+        (None, Some(meta)) => next_apply::account_for(fix, meta, Edit::Replicas),
+        // The same release has the autoscaler, whose own entries are not read.
+        (Some(_), Some(meta)) => next_apply::account_for(fix, meta, Edit::SetField),
+        _ => fix,
     })
 }
 

@@ -2,29 +2,74 @@
 
 use serde_json::json;
 
+use super::next_apply::{self, Edit};
 use crate::cluster::objects::{OwnedField, Pod, TopologySpreadConstraint, from_json};
 use crate::document::action::PlanAction;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::{self, HOSTNAME_LABEL};
+use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
+use crate::kubernetes::surge;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{TEMPLATE_HASH, Workload};
 
 use super::owner::{Owner, conflict_of_workload};
-use super::{Blocker, Cost, Fix, FixContext, FixKind, patch};
+use super::{Blocker, Cost, Fix, FixContext, FixKind, extra_pod, patch};
 
 const REQUIRED: &str = "DoNotSchedule";
+const PREFERRED: &str = "ScheduleAnyway";
 
-/// Returns a constraint that keeps the replicas of a Deployment on different nodes.
+/// Returns a constraint that keeps the replicas of a Deployment on different nodes. It is only a
+/// preference if a requirement would limit the number of replicas.
 ///
 /// # Errors
-/// Fails if it has one, or if its owner reverts the change.
+/// Fails if it has one, if its pods would lose data, or if its owner reverts the change.
 pub(crate) fn over_nodes(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
+    if !binds_host_port(context, key) && has_node_without_room(context, key) {
+        return preferably_over_nodes(context, key);
+    }
+    extra_pod::check_may_move(context.snapshot, key)?;
     let fix = set(context, key, &constraints_over_nodes(context, key)?)?;
     Ok(Fix {
         text: format!("spread {} over nodes", key.name),
         plural: "add a spread over nodes to",
         ..fix
     })
+}
+
+/// Like [`over_nodes`], but always as a preference.
+///
+/// # Errors
+/// Fails as [`over_nodes`] does.
+pub(crate) fn preferably_over_nodes(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+) -> Result<Fix, Blocker> {
+    extra_pod::check_may_move(context.snapshot, key)?;
+    let mut constraints = constraints_over_nodes(context, key)?;
+    let Some((added, old)) = constraints.split_last_mut() else {
+        return Err(Blocker::NotApplicable);
+    };
+    if old.iter().any(|constraint| constraint.topology_key == HOSTNAME_LABEL) {
+        return Err(Blocker::NotApplicable);
+    }
+    added.when_unsatisfiable = PREFERRED.into();
+    let text = format!("let {} prefer different nodes", key.name);
+    Ok(Fix {
+        text,
+        plural: "add a preference for different nodes to",
+        ..set(context, key, &constraints)?
+    })
+}
+
+/// Returns whether a workload accepts a node that is too small for its pod. Such a node stays a
+/// domain with 0 pods, so `maxSkew: 1` allows only one pod on each other node
+/// (`podtopologyspread/filtering.go`, minMatchNum).
+fn has_node_without_room(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+    let Some(deployment) = context.deployment(key) else { return false };
+    let (snapshot, spec) = (context.snapshot, &deployment.spec.template.spec);
+    let constraints = NodeConstraints::from_spec(spec);
+    let mut small = scheduling::nodes_too_small(snapshot.nodes.loaded().iter(), spec);
+    small.any(|node| scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits)
 }
 
 pub(super) fn constraints_over_nodes(
@@ -119,13 +164,20 @@ fn set(
     key: &WorkloadKey,
     constraints: &[TopologySpreadConstraint],
 ) -> Result<Fix, Blocker> {
+    let deployment = context.deployment(key).ok_or(Blocker::NotApplicable)?;
+    extra_pod::check_may_restart(context.snapshot, key)?;
     let cost = Owner::of_workload(context, key).cost_of_editing("topologySpreadConstraints")?;
     let conflict = conflict_of_workload(context.snapshot, key, OwnedField::Spread);
     let values = context.required_setting(key, |location, id| {
         values::spread_constraints(location, id, constraints)
     })?;
     let template = json!({"spec": {"topologySpreadConstraints": constraints}});
-    Ok(Fix {
+    let replicas = deployment.spec.replicas.unwrap_or(1);
+    let rollout = match surge::fenceposts(deployment) {
+        Some((_, unavailable)) if unavailable < replicas => Cost::Restarts(key.name.clone()),
+        _ => Cost::Outage(key.name.clone()),
+    };
+    let fix = Fix {
         kind: FixKind::Spread,
         workload: Some(key.clone()),
         actions: vec![patch(
@@ -135,15 +187,24 @@ fn set(
             json!({"spec": {"template": template}}),
         )],
         values,
-        costs: [Cost::Restarts(key.name.clone())].into_iter().chain(cost).chain(conflict).collect(),
+        costs: [rollout].into_iter().chain(cost).chain(conflict).collect(),
         ..Fix::default()
-    })
+    };
+    Ok(next_apply::account_for(fix, &deployment.metadata, Edit::AddField))
 }
 
 /// Returns the deletion of a pod that shares its node, so that it is scheduled again.
-pub(crate) fn reschedule(key: &WorkloadKey, pod: &Pod) -> Fix {
+///
+/// # Errors
+/// Fails if its replacement would not have its data.
+pub(crate) fn reschedule(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    pod: &Pod,
+) -> Result<Fix, Blocker> {
+    extra_pod::check_may_move(context.snapshot, key)?;
     let args = ["delete", "pod", &pod.metadata.name, "-n", &key.namespace];
-    Fix {
+    Ok(Fix {
         text: format!(
             "delete one pod of {}, so that its replacement is scheduled on another node",
             key.name
@@ -153,5 +214,5 @@ pub(crate) fn reschedule(key: &WorkloadKey, pod: &Pod) -> Fix {
         workload: Some(key.clone()),
         actions: vec![PlanAction::Kubectl(args.map(str::to_owned).to_vec())],
         ..Fix::default()
-    }
+    })
 }

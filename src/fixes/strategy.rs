@@ -5,9 +5,11 @@
 
 use serde_json::{Value, json};
 
+use super::next_apply::{self, Edit};
 use crate::cluster::objects::OwnedField;
 use crate::document::action::PlanAction;
 use crate::gpustack::values;
+use crate::kubernetes::surge;
 use crate::simulation::apply::edit::merge_patched;
 use crate::simulation::rollout::{Rollout, Workload};
 
@@ -120,7 +122,7 @@ pub(crate) fn change(
         context.setting(&key, |location, id| values::strategy_advice(location, id, chart_type?));
     let conflict = conflict_of_workload(context.snapshot, &key, OwnedField::Strategy);
     let (text, plural) = patch.describe(&key.name);
-    Ok(Fix {
+    let fix = Fix {
         text,
         plural,
         kind: FixKind::Strategy,
@@ -130,5 +132,13 @@ pub(crate) fn change(
         costs: cost.into_iter().chain(conflict).collect(),
         workload: Some(key),
         ..Fix::default()
-    })
+    };
+    let recreates = matches!(workload, Workload::Deployment(deployment) if surge::fenceposts(deployment).is_none());
+    let edit = match patch {
+        Patch::Resume | Patch::SpreadByRevision => return Ok(fix),
+        Patch::Recreate => Edit::UseRecreate,
+        Patch::SurgeFirst if recreates => Edit::LeaveRecreate,
+        Patch::SurgeFirst | Patch::StopFirst(_) => Edit::RollingParameters,
+    };
+    Ok(next_apply::account_for(fix, workload.metadata(), edit))
 }

@@ -47,7 +47,7 @@ fn replica_settings(
     }
 
     let in_release = fix.costs.iter().filter_map(|cost| match cost {
-        Cost::Helm(release) => {
+        Cost::Helm(release, _) => {
             Some(format!("{replicas} replicas of {} (release {release})", workload.name))
         }
         _ => None,

@@ -39,7 +39,7 @@ pub(super) fn from_fix(fix: &Fix, kubectl: &CommandBuilder) -> Remedy {
     sentences.extend(Cost::describe_all(&fix.costs));
     let mut settings = fix.settings().cloned();
     let values_key = settings.next();
-    if !fix.costs.iter().any(|cost| matches!(cost, Cost::TakenFromHelm(_)))
+    if !fix.names_conflict()
         && let Some(warning) = kubectl.helm_conflict_warning(fix.shown_actions())
     {
         let prefer = if values_key.is_some() { ", so prefer the Helm value" } else { "" };

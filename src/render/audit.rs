@@ -2,18 +2,21 @@
 
 use super::cures;
 use super::risks::{self, effect};
-use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
+use crate::document::accepted::BY_DESIGN;
+use crate::document::audit::{Audit, AuditCell, EventKind, Problem, WorkloadAudit};
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::phrasing::{
     abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural,
 };
-use crate::document::risk::{CureKind, Risk};
+use crate::document::risk::{Cause, CureKind, Risk};
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::terminal::severity_tint;
+use crate::text::shell::shell_quote;
+use std::collections::BTreeSet;
 
 /// The headings of the sections that the picture of an HTML page replaces.
 pub(super) const PICTURED_SECTIONS: [&str; 3] = ["Risks", "Cures", "Workloads"];
@@ -36,12 +39,26 @@ impl Audit {
             Some(risk) if risk.cure.kind == CureKind::ByDesign => {
                 format!("nothing is left to fix. By design, {}", risk.text)
             }
+            Some(risk) if self.first_curable().is_none() => {
+                format!("no change removes the remaining risks. {}", capitalize_clause(&risk.text))
+            }
             Some(risk) => risk.text.clone(),
             None => self.describe_safe(),
         };
-        let to_do =
-            first.map(|it| it.cure.sentence()).or_else(|| accepted_reminder(&self.findings));
-        let counts = self.describe_counts().map(Prose::text);
+        let to_do = match (first, self.first_curable()) {
+            (_, Some((0, risk))) => Some(risk.cure.sentence()),
+            (_, Some((index, risk))) => {
+                Some(format!("for risk {}, {}", index + 1, risk.cure.sentence()))
+            }
+            (Some(risk), None) if risk.cure.kind == CureKind::ByDesign => {
+                Some(risk.cure.sentence())
+            }
+            (Some(risk), None) => {
+                Some(format!("{} Then use the --accept below.", risk.cure.sentence()))
+            }
+            (None, None) => accepted_reminder(&self.findings),
+        };
+        let counts = self.describe_counts().filter(|_| wide).map(Prose::text);
         let rollouts = self.describe_operator_rollouts();
         let notes =
             counts.into_iter().chain(rollouts.map(|it| Prose::labelled("Not simulated", it)));
@@ -51,6 +68,33 @@ impl Audit {
         Headline { is_skipped: self.workloads.is_empty(), notes: notes.collect(), ..headline }
             .with_to_do(to_do)
             .with_source(&self.header, wide)
+    }
+
+    fn counted_risks(&self) -> impl Iterator<Item = &Risk> {
+        self.risks.iter().take_while(|risk| risk.severity > Severity::Info)
+    }
+
+    /// Returns the worst risk that a change removes, with its position.
+    fn first_curable(&self) -> Option<(usize, &Risk)> {
+        self.counted_risks().enumerate().find(|(_, risk)| !risk.cure.is_inevitable)
+    }
+
+    /// Returns the flags that accept exactly the risks that no change removes.
+    fn accept_flags(&self) -> Option<Block> {
+        let mut rules = BTreeSet::new();
+        for risk in self.counted_risks().filter(|risk| risk.cure.is_inevitable) {
+            for Problem { code, object, finding, .. } in &risk.problems {
+                rules.insert(match &object.namespace {
+                    _ if finding.cause == Some(Cause::WorkerRollout) => BY_DESIGN.to_owned(),
+                    Some(namespace) => format!("{}={namespace}/{}", code.as_str(), object.name),
+                    None => format!("{}={}", code.as_str(), object.name),
+                });
+            }
+        }
+        let flags: Vec<String> =
+            rules.iter().map(|rule| shell_quote(&format!("--accept={rule}"))).collect();
+        let label = "To accept what no change removes, add".to_owned();
+        (!flags.is_empty()).then(|| Block::Command { label, command: flags.join(" ") })
     }
 
     /// Says what was checked, if nothing was found.
@@ -125,18 +169,20 @@ impl Audit {
             table.grade_last(risk.severity.verdict(), false);
         }
         let has_condition = self.risks.iter().any(|it| it.cure.kind == CureKind::IfSupported);
-        let is_by_design = |it: &Risk| it.cure.kind == CureKind::ByDesign;
-        let by_design = self.risks.iter().skip(1).any(is_by_design);
-        let by_design =
-            by_design.then(|| Prose::text("--accept by-design accepts what is by design.").into());
         let legend =
             has_condition.then(|| Prose::text("? means: if the application supports it.").into());
-        std::iter::once(table.into()).chain(legend).chain(by_design).collect()
+        let counts = self.describe_counts().filter(|_| !wide).map(|text| Prose::text(text).into());
+        std::iter::once(table.into()).chain(counts).chain(legend).collect()
     }
 
     /// Returns the commands of the first cure, or with `wide` every cure.
     fn cure_blocks(&self, wide: bool) -> Vec<Block> {
-        let shown = self.risks.iter().enumerate().take(if wide { usize::MAX } else { 1 });
+        let curable = self.first_curable().map(|(index, _)| index);
+        let shown = self
+            .risks
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| wide || *index == 0 || Some(*index) == curable);
         let blocks = shown.flat_map(|(index, risk)| {
             // The headline has the text of the first cure, unless its risk is only an info.
             let title = format!("Cure {}: {}", index + 1, risk.cure.sentence());
@@ -144,7 +190,8 @@ impl Audit {
                 (wide || risk.severity == Severity::Info).then(|| Prose::text(title).into());
             title.into_iter().chain(cures::blocks(&risk.cure, wide))
         });
-        blocks.collect()
+        let accept = if wide || curable.is_none() { self.accept_flags() } else { None };
+        blocks.chain(accept).collect()
     }
 
     fn workload_table(&self) -> Table {

@@ -16,6 +16,8 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     let mut blocks: Vec<Block> = cure.releases.iter().cloned().map(Block::Values).collect();
     if blocks.is_empty() {
         blocks = command_blocks(cure, wide);
+    } else if cure.needs_commands {
+        blocks.extend(command_blocks(cure, true));
     } else if wide && cure.shown.is_some() {
         // The next upgrade undoes a command, or fails on it, so people are shown the values first.
         blocks.push(Prose::text(format!("{STOPGAP_LABEL}:")).into());
@@ -27,6 +29,7 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
         steps if wide => {
             blocks.extend(steps.iter().map(|it| Prose::text(with_period(&capitalize(it))).into()))
         }
+        _ if cure.is_inevitable => {}
         steps => {
             let text =
                 format!("-o wide has {} for the other workloads.", pluralize(steps.len(), "step"));
@@ -55,6 +58,7 @@ fn command_blocks(cure: &Cure, wide: bool) -> Vec<Block> {
 pub(super) fn label(cure: &Cure, condition: &str) -> String {
     match (cure.kind, cure.label) {
         (CureKind::ByDesign, _) => "none: by design".to_owned(),
+        (_, "") if cure.is_inevitable => "none".to_owned(),
         (_, "") => "by hand".to_owned(),
         (CureKind::IfSupported, label) => format!("{label}{condition}"),
         (_, label) => label.to_owned(),

@@ -133,7 +133,13 @@ impl RolloutPreflight {
             .filter(|it| it.code == Code::ReplicasLowered && it.severity == Severity::Info);
         notes
             .extend(lowered.take(MAX_LISTED_NAMES).map(|it| Prose::text(with_period(&it.message))));
-        notes.extend(self.change.iter().flat_map(|it| describe_change(it, wide)).map(Prose::text));
+        let is_rejected = self.findings.iter().any(|finding| finding.code == Code::RolloutRejected);
+        notes.extend(
+            self.change
+                .iter()
+                .flat_map(|change| describe_change(change, is_rejected, wide))
+                .map(Prose::text),
+        );
         let to_do = self.risks.first().map(|it| it.cure.sentence());
         let stated = Vec::from_iter(worst.into_iter().chain(known));
         let result = (self.verdict, &self.findings[..], &self.risks[..]);
@@ -200,7 +206,7 @@ impl RolloutPreflight {
 }
 
 /// Counts the objects of a change, and says whether the API server validated them.
-fn describe_change(change: &ChangeSummary, wide: bool) -> [String; 2] {
+fn describe_change(change: &ChangeSummary, is_rejected: bool, wide: bool) -> [String; 2] {
     let releases =
         change.releases.iter().map(|it| format!("{} in namespace {}", it.name, it.namespace));
     let subject =
@@ -241,6 +247,7 @@ fn describe_change(change: &ChangeSummary, wide: bool) -> [String; 2] {
     }
     let mut validation = match change.validated {
         0 => "No API server validated the change".to_owned(),
+        _ if is_rejected => "The API server was asked with a dry run".to_owned(),
         all if all == change.objects => "The API server validated the change".to_owned(),
         some => format!("The API server validated {}", pluralize(some, "object")),
     };

@@ -24,6 +24,7 @@ mod live;
 mod load;
 mod maintenance;
 mod network;
+mod next_apply;
 mod node_failure;
 mod observed;
 mod outcome;
@@ -90,6 +91,7 @@ fn main() {
         (what_if::CHANGES_ENV_VAR, what_if::run_trial),
         (rollouts::ROLLOUTS_ENV_VAR, rollouts::run_trial),
         (upgrades::HELM_ENV_VAR, upgrades::run_trial),
+        (next_apply::APPLIER_ENV_VAR, next_apply::run_trial),
         (real_chart::HELM_ENV_VAR, real_chart::run_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
@@ -130,6 +132,7 @@ fn main() {
         .into_iter()
         .chain([random::selftest(), outcome::selftest()])
         .chain(real_chart::trials())
+        .chain(next_apply::trials())
         .chain(node_failure::trials())
         .chain([durations::trial()])
         .chain(rbac::trials())

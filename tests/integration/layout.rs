@@ -77,3 +77,18 @@ fn a_misspelled_annotation_gets_a_warning() {
     let [_, errors] = run("drain-preflight n1", &crowded_cluster("single-replicas"));
     assert_eq!(errors.matches("did you mean single-replica?").count(), 1, "{errors}");
 }
+
+#[test]
+fn the_printed_accept_flags_let_an_audit_pass() {
+    let cluster = crowded_cluster("");
+    let [page, _] = run("audit statefulset/application-0 -n app -o wide", &cluster);
+    let flags =
+        Vec::from_iter(page.split_whitespace().filter(|word| word.starts_with("--accept=")));
+    assert_eq!(flags, ["--accept=failure-stays-down=app/application-0"], "{page}");
+
+    // The single replica has a cure, so the answer does not offer to accept it.
+    let arguments = "audit statefulset/application-0 -n app --accept=single-replica";
+    assert!(run(arguments, &cluster)[0].starts_with("UNSAFE"));
+    let [page, _] = run(&format!("{arguments} {}", flags.join(" ")), &cluster);
+    assert!(page.starts_with("ACCEPTED"), "{page}");
+}

@@ -144,8 +144,13 @@ fn apply_pdb_patch(objects: &[Value], command: &str) -> Option<(Vec<Value>, Stri
     for (field, value) in patch["spec"].as_object().unwrap() {
         budget["spec"][field] = value.clone();
     }
-    let (healthy, wanted) = (&budget["status"]["currentHealthy"], &budget["spec"]["minAvailable"]);
-    let allowed = healthy.as_i64().unwrap_or(0) - wanted.as_i64().unwrap();
+    let (spec, status) = (&budget["spec"], &budget["status"]);
+    let count = |field: &str| status[field].as_i64().unwrap_or(0);
+    let wanted = match spec["maxUnavailable"].as_i64() {
+        Some(unavailable) => count("expectedPods") - unavailable,
+        None => spec["minAvailable"].as_i64().unwrap(),
+    };
+    let allowed = count("currentHealthy") - wanted;
     budget["status"]["disruptionsAllowed"] = allowed.max(0).into();
     Some((objects, name.to_owned()))
 }

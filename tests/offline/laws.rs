@@ -346,6 +346,10 @@ pub fn check_risks(document: &Value) -> Vec<String> {
         violations.push(format!("{} has no cure", risk["text"]));
     }
     let (todo, first) = (text(&document["headline"]["todo"]), risks.iter().find(counts));
+    // The to-do of an audit skips the risks that no change removes.
+    let is_curable =
+        |risk: &&Value| document["kind"] == "Audit" && risk["cure"]["isInevitable"] != true;
+    let first = risks.iter().filter(counts).find(is_curable).or(first);
     if let Some(cure) = first.map(|it| text(&it["cure"]["text"])).filter(|it| !todo.contains(it)) {
         violations.push(format!("the to-do `{todo}` is not the first cure, `{cure}`"));
     }

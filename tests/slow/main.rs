@@ -11,6 +11,7 @@ mod support {
 #[path = "../../benches/busy/cluster.rs"]
 mod cluster;
 
+#[allow(dead_code, reason = "the offline tests use the rest")]
 #[path = "../offline/laws.rs"]
 mod laws;
 #[allow(dead_code, reason = "the offline tests use the rest")]

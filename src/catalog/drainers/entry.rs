@@ -24,6 +24,8 @@ pub struct Drainer {
     pub on_timeout: TimeoutAction,
     /// Whether a node that it skips stays cordoned.
     pub keeps_cordon: bool,
+    /// How to keep it away from work in progress, if it drains by itself at any time.
+    pub protection: Option<&'static str>,
     /// The pods that the drainer evicts.
     pub pod_selection: PodSelection,
     /// Whether the drainer evicts pods without a controller. Otherwise one such pod stops the
@@ -191,6 +193,9 @@ pub struct DrainerSetting {
     /// Command template, or empty if there is none. `{node}`, `{pool}`, `{machine}` and
     /// `{namespace}` are substituted. Values that the user must supply are in capitals.
     pub command: &'static str,
+    /// Whether it only gives the drainer more time, which helps only against slow pods. Its command
+    /// has `{minutes}`.
+    pub only_waits: bool,
 }
 
 impl Drainer {
@@ -206,6 +211,7 @@ impl Drainer {
         force: true,
         deletes_empty_dirs: true,
         refusal_remedy: None,
+        protection: None,
         pod_selector: "",
         grace_seconds: None,
         exclusion: None,
@@ -284,6 +290,7 @@ impl Drainer {
             title: self.title,
             node_fate,
             skips_blocked_nodes: self.on_timeout == TimeoutAction::Skips && !self.keeps_cordon,
+            can_wait_longer: self.settings.iter().any(|setting| setting.only_waits),
         }
     }
 }

@@ -27,6 +27,7 @@ const EKS: Drainer = Drainer {
     cordons_all: true,
     timeout_message: "PodEvictionFailure, which names the node and no pod",
     settings: &[DrainerSetting {
+        only_waits: false,
         text: "have it delete pods past their PDBs after 15 min",
         command: "aws eks update-nodegroup-version --cluster-name CLUSTER --nodegroup-name \
             {pool} --force",
@@ -55,6 +56,7 @@ const GKE: Drainer = Drainer {
     old_node: OldNodeFate::Gone,
     timeout_message: "a DisruptionEvent POD_PDB_VIOLATION in Cloud Logging",
     settings: &[DrainerSetting {
+        only_waits: false,
         text: "set how long it waits for PDBs: nodeDrainConfig.pdbTimeoutDuration of the node pool",
         command: "",
     }],
@@ -78,11 +80,19 @@ const AKS: Drainer = Drainer {
     old_node: OldNodeFate::Wiped,
     pdb_precondition: PdbPrecondition::CanEverAllow,
     timeout_message: "UpgradeFailed, which names the node and the pod",
-    settings: &[DrainerSetting {
-        text: "have it leave out nodes that do not drain, instead of failing",
-        command: "az aks nodepool update --resource-group GROUP --cluster-name CLUSTER --name \
+    settings: &[
+        DrainerSetting {
+            only_waits: true,
+            text: "give it more time",
+            command: "az aks nodepool update --resource-group GROUP --cluster-name CLUSTER --name {pool} --drain-timeout {minutes}",
+        },
+        DrainerSetting {
+            only_waits: false,
+            text: "have it leave out nodes that do not drain, instead of failing",
+            command: "az aks nodepool update --resource-group GROUP --cluster-name CLUSTER --name \
             {pool} --undrainable-node-behavior Cordon",
-    }],
+        },
+    ],
     fixed_assumptions: &[POD_SELECTION_ASSUMPTION, NODE_POOL_ASSUMPTION],
     pool_label: Some("kubernetes.azure.com/agentpool"),
     ownership_marks: &[NodeMark::Label("kubernetes.azure.com/agentpool")],
@@ -106,6 +116,7 @@ const CLUSTER_API: Drainer = Drainer {
     old_node: OldNodeFate::Gone,
     timeout_message: "the Machine's condition Deleting with the reason DrainingNode",
     settings: &[DrainerSetting {
+        only_waits: false,
         text: "let it go on after 10 min, in the management cluster",
         command: r#"kubectl --context MANAGEMENT patch machine {machine} -n {namespace} --type=merge -p {"spec":{"deletion":{"nodeDrainTimeoutSeconds":600}}}"#,
     }],
@@ -127,9 +138,13 @@ const CLUSTER_API: Drainer = Drainer {
     ..Drainer::FORCED_KUBECTL
 };
 
+const KARPENTER_PROTECTION: &str =
+    "give such pods the annotation karpenter.sh/do-not-disrupt=true where they are created";
+
 const KARPENTER: Drainer = Drainer {
     name: "karpenter",
     title: "Karpenter (expired or interrupted node)",
+    protection: Some(KARPENTER_PROTECTION),
     timeout_source: TimeoutSource::NodeClaim,
     pod_selection: PodSelection::Karpenter,
     order: EvictionOrder::Groups("normal, DaemonSet, critical, critical DaemonSet pods"),
@@ -137,6 +152,7 @@ const KARPENTER: Drainer = Drainer {
     old_node: OldNodeFate::Gone,
     timeout_message: "the node's event FailedDraining",
     settings: &[DrainerSetting {
+        only_waits: false,
         text: "end the waiting after an hour, for nodes that are made from now on",
         command: r#"kubectl patch nodepool {pool} --type=merge -p {"spec":{"template":{"spec":{"terminationGracePeriod":"1h"}}}}"#,
     }],
@@ -164,6 +180,7 @@ const KOPS: Drainer = Drainer {
     old_node: OldNodeFate::Gone,
     timeout_message: "failed to drain node",
     settings: &[DrainerSetting {
+        only_waits: false,
         text: "let it go on after 15 min",
         command: "kops rolling-update cluster --fail-on-drain-error=false --yes",
     }],
@@ -189,8 +206,9 @@ const TALOS: Drainer = Drainer {
     on_timeout: TimeoutAction::Fails,
     timeout_message: "an error of talosctl; the node stays cordoned, installed and not rebooted",
     settings: &[DrainerSetting {
+        only_waits: true,
         text: "give it more time",
-        command: "talosctl upgrade --nodes {node} --drain-timeout 30m",
+        command: "talosctl upgrade --nodes {node} --drain-timeout {minutes}m",
     }],
     ownership_marks: &[NodeMark::OsImage("Talos (v", 13, u32::MAX)],
     field_managers: &["talosctl"],
@@ -208,6 +226,7 @@ const HYPERPOD: Drainer = Drainer {
     old_node: OldNodeFate::Wiped,
     timeout_message: "the node uncordoned, with its old image",
     settings: &[DrainerSetting {
+        only_waits: false,
         text: "have it go on past PDBs: OnDrainTimeout=Force",
         command: "",
     }],
@@ -247,6 +266,7 @@ const GPU_OPERATOR: Drainer = Drainer {
     timeout_message: "the node's label nvidia.com/gpu-driver-upgrade-state=upgrade-failed; it stays \
         cordoned",
     settings: &[DrainerSetting {
+        only_waits: false,
         text: "have it retry a failed node, after you have removed the cause",
         command: "kubectl label node {node} \
             nvidia.com/gpu-driver-upgrade-state=upgrade-required --overwrite",
@@ -349,6 +369,7 @@ pub static DRAINERS: &[Drainer] = &[
     Drainer {
         name: "karpenter-drift",
         title: "Karpenter (drift or consolidation)",
+        protection: Some(KARPENTER_PROTECTION),
         timeout_minutes: Some(0),
         on_timeout: TimeoutAction::Skips,
         new_node: NewNodeTiming::First,
@@ -401,6 +422,7 @@ pub static DRAINERS: &[Drainer] = &[
         old_node: OldNodeFate::Gone,
         timeout_message: "Drain failed, in the Machine's lastOperation",
         settings: &[DrainerSetting {
+            only_waits: false,
             text: "set how long it waits: machineControllerManager.machineDrainTimeout of the \
                 Shoot's worker",
             command: "",
@@ -420,6 +442,7 @@ pub static DRAINERS: &[Drainer] = &[
         old_node: OldNodeFate::Gone,
         timeout_message: "a work request that does not succeed",
         settings: &[DrainerSetting {
+            only_waits: false,
             text: "have it go on past PDBs: isForceDeleteAfterGraceDuration of the node pool",
             command: "",
         }],
@@ -531,6 +554,7 @@ pub static DRAINERS: &[Drainer] = &[
         ),
         timeout_message: "error draining machine",
         settings: &[DrainerSetting {
+            only_waits: false,
             text: "set rkeConfig.upgradeStrategy.workerDrainOptions, gracePeriod among them: \
                 without it pods are killed immediately",
             command: "",
@@ -556,6 +580,7 @@ pub static DRAINERS: &[Drainer] = &[
         fixed_assumptions: &["the Plan has `drain: {}` and concurrency 1"],
         timeout_message: "the Plan's event JobFailed every 15 min, and then a new Job for the same node",
         settings: &[DrainerSetting {
+            only_waits: false,
             text: "set spec.drain.timeout and .force of the Plan",
             command: "",
         }],
@@ -567,6 +592,7 @@ pub static DRAINERS: &[Drainer] = &[
     Drainer {
         name: "kured",
         title: "kured",
+        protection: Some("let kured wait for such pods, with --blocking-pod-selector"),
         timeout_source: TimeoutSource::DaemonSet {
             name: "kured",
             flag: "--drain-timeout",
@@ -574,6 +600,7 @@ pub static DRAINERS: &[Drainer] = &[
         },
         timeout_message: "\"Error draining\" in its log; no other node reboots until then",
         settings: &[DrainerSetting {
+            only_waits: false,
             text: "add --drain-timeout=15m to the arguments of its DaemonSet: it then leaves \
                 the node out",
             command: "",
@@ -591,12 +618,16 @@ pub static DRAINERS: &[Drainer] = &[
         name: "cluster-autoscaler",
         aliases: &["autoscaler"],
         title: "cluster-autoscaler",
+        protection: Some(
+            "give such pods the annotation cluster-autoscaler.kubernetes.io/safe-to-evict=false where they are created",
+        ),
         timeout_minutes: Some(2),
         on_timeout: TimeoutAction::Skips,
         pod_selection: PodSelection::Movable,
         old_node: OldNodeFate::Gone,
         timeout_message: "ScaleDownFailed, again and again",
         settings: &[DrainerSetting {
+            only_waits: false,
             text: "keep it away from the node",
             command: "kubectl annotate node {node} \
                 cluster-autoscaler.kubernetes.io/scale-down-disabled=true",
@@ -652,6 +683,7 @@ pub static DRAINERS: &[Drainer] = &[
         pod_selection: PodSelection::Awaited,
         timeout_message: "the node's event AwaitingPodCompletion",
         settings: &[DrainerSetting {
+            only_waits: false,
             text: "have it evict pods: node-drainer.userNamespaces[].mode=Immediate in its \
                 Helm values",
             command: "",

@@ -2,6 +2,7 @@
 
 use crate::cluster::objects::{OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::readiness;
 use crate::kubernetes::selectors;
 
 use super::entry::{BudgetEntry, CustomResource, DrainReaction, Operator, labels_match};
@@ -160,9 +161,49 @@ impl<'a> ManagedBudget<'a> {
             pods.iter().filter(|pod| pod.metadata.labels.get_str(role) == Some("true")).count() == 1
         };
         match roles {
-            [] => pods::identify_operator(self.snapshot, pods.first()?)?.has_no_peer(),
+            [] => Some(
+                self.unusable_peers(pods.first()?).is_some()
+                    || pods::identify_operator(self.snapshot, pods.first()?)?.has_no_peer()?,
+            ),
             roles => Some(roles.iter().any(single)),
         }
+    }
+
+    /// Returns the peers of a primary if it has some, and each crashes or is on another node that is
+    /// cordoned. CloudNativePG switches over to none of those (`internal/controller/replicas.go`).
+    fn unusable_peers(&self, primary: &'a Pod) -> Option<Vec<&'a Pod>> {
+        if !matches!(self.entry?.reaction, DrainReaction::UnblocksWithPeers([])) {
+            return None;
+        }
+        let peers = pods::identify_operator(self.snapshot, primary)?.peers().ok()?;
+        let is_unusable = |peer: &&Pod| {
+            let node = peer.node().and_then(|name| self.snapshot.nodes.find("", name));
+            let is_cordoned = node.is_some_and(|node| node.spec.unschedulable);
+            is_cordoned && peer.node() != primary.node()
+                || readiness::failing_template(&[peer]).is_some()
+        };
+        (!peers.is_empty() && peers.iter().all(is_unusable)).then_some(peers)
+    }
+
+    /// Returns the step that makes a peer usable for a switchover, if none is.
+    fn peer_step(&self, primary: &'a Pod) -> Option<RemedyStep> {
+        let peers = self.unusable_peers(primary)?;
+        let peer = peers.iter().max_by_key(|peer| peer.is_ready())?;
+        let ((namespace, name), node) = (peer.key(), peer.node()?);
+        let (text, words) = if peer.is_ready() {
+            (
+                format!(
+                    "uncordon {node} once its maintenance is over, so that {name} can take over"
+                ),
+                vec!["kubectl", "uncordon", node],
+            )
+        } else {
+            (
+                format!("repair {name}, so that it can take over"),
+                vec!["kubectl", "describe", "pod", name, "-n", namespace],
+            )
+        };
+        Some(RemedyStep { text, command: words.into_iter().map(str::to_owned).collect() })
     }
 
     /// Describes what the operator does about the PDB during a drain, without a final period.
@@ -205,8 +246,8 @@ impl<'a> ManagedBudget<'a> {
 
     /// Returns at least one remedy for a pod that the PDB blocks, best first. Remedies change the
     /// operator's custom resource, never the PDB itself.
-    pub(crate) fn remedy_steps(&self, blocked_pod: &Pod) -> Vec<RemedyStep> {
-        if let Some(step) = self.repair_step(blocked_pod) {
+    pub(crate) fn remedy_steps(&self, blocked_pod: &'a Pod) -> Vec<RemedyStep> {
+        if let Some(step) = self.repair_step(blocked_pod).or_else(|| self.peer_step(blocked_pod)) {
             return vec![step];
         }
         let info = pods::identify_operator(self.snapshot, blocked_pod);

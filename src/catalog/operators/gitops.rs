@@ -11,10 +11,11 @@ const FLUX: &str = "Flux";
 /// The annotation or label that each GitOps controller sets on its objects.
 ///
 /// Argo CD's older tracking label, `app.kubernetes.io/instance`, is omitted because Helm charts set
-/// it too. Sources: argoproj/argo-cd: `docs/user-guide/resource_tracking.md`; fluxcd/flux2: `docs/`
+/// it too. Argo CD's own chart uses `argocd.argoproj.io/instance` instead. Sources: argoproj/argo-cd: `docs/user-guide/resource_tracking.md`; fluxcd/flux2: `docs/`
 /// of its kustomize and helm controllers.
-const GITOPS_MARKERS: [(&str, &str); 3] = [
+const GITOPS_MARKERS: [(&str, &str); 4] = [
     ("argocd.argoproj.io/tracking-id", "Argo CD"),
+    ("argocd.argoproj.io/instance", "Argo CD"),
     ("kustomize.toolkit.fluxcd.io/name", FLUX),
     ("helm.toolkit.fluxcd.io/name", FLUX),
 ];

@@ -8,8 +8,14 @@ use crate::document::preflight::DrainPreflight;
 use crate::document::script::Script;
 use crate::simulation::eviction::successor;
 
-/// Replaces the advice that works only for kubectl: to uncordon the node, or to add a flag.
+/// Replaces the advice that works only for kubectl: to uncordon the node, to add a flag, or to
+/// wait for the work on the node.
 pub(crate) fn for_drainer(drainer: &Drainer, finding: Finding) -> Finding {
+    if let Some(text) = drainer.protection
+        && matches!(finding.code, Code::UnmanagedPod | Code::JobInterrupted)
+    {
+        return finding.with_remedy(Remedy::new(text));
+    }
     match drainer.refusal_remedy {
         Some(text) if finding.code == Code::DrainRefused => finding.with_remedy(Remedy::new(text)),
         _ if drainer.old_node == OldNodeFate::Gone

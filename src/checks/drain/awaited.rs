@@ -1,5 +1,6 @@
 //! Reports `pod-awaited` for pods that a drainer other than kubectl waits for.
 
+use crate::catalog::operators::{self, Recreation};
 use crate::checks::{grade_by_frequency, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, Severity};
@@ -41,6 +42,14 @@ fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         .on_node(trace.model.node_of(candidate))
         .with_evidence(vec![why.to_string()])
         .with_consequence(format!("the node is not free before the pod ends {consequence}"));
+        let operator = operators::identify_operator(context.snapshot, candidate.pod);
+        if let Some(operator) = operator
+            && matches!(operator.recreation(), Recreation::Never | Recreation::Conditional)
+        {
+            let text =
+                format!("let it end by itself. If it is evicted, {}", operator.describe_loss());
+            return Some(finding.with_remedy(Remedy::no_fix(text)));
+        }
         let overwrite = matches!(why, WaitReason::NotSafeToEvict | WaitReason::OnCompletion);
         let (text, action) = match trace.model.flags.drainer_rule {
             Some(DrainerRule::Movable) => (

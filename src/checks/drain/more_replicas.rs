@@ -3,7 +3,7 @@
 use super::{CheckContext, is_scalable, operators, replacements};
 use crate::document::finding::{Advice, Remedy};
 use crate::fixes::extra_pod::{ExtraPodMethod, can_add_pod};
-use crate::fixes::{Blocker, Fix, FixKind, budget, lasting, repair, restart, scale, spread};
+use crate::fixes::{Blocker, Fix, FixKind, budget, lasting, owner, repair, restart, scale, spread};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::workloads::find_autoscaler;
@@ -53,7 +53,9 @@ pub(super) fn add_budget_remedy(
     {
         return None;
     }
-    let spread = spread::over_nodes(context.fixes(), key).ok().filter(|_| model.nodes.len() == 1);
+    // Another drainer takes the next node at once, so only a PDB makes it wait for a replacement.
+    let is_one_drain = model.nodes.len() == 1 && context.drained_by.is_kubectl();
+    let spread = if is_one_drain { spread::over_nodes(context.fixes(), key).ok() } else { None };
     spread.or_else(|| budget::create(context.fixes(), key).ok()).map(Advice::from)
 }
 
@@ -114,10 +116,16 @@ pub(super) fn extra_pod_remedy(
         && context.drained_by.is_kubectl()
         && can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok();
     let fix = match scale::scale(context.fixes(), key, replicas) {
+        // A plan cannot rely on a scale-up that is reverted, so the change belongs in git.
+        Ok(fix)
+            if !can_restart && owner::check_not_reverted(snapshot, key, "replicas").is_err() =>
+        {
+            return fix.into();
+        }
         Ok(fix) => with_quota(context, key, fix, text),
         Err(_) if can_restart => restart_fix(context, key),
         Err(blocker @ (Blocker::AutoscalerOwned(_) | Blocker::Proportional(_))) => {
-            return Remedy::new(lasting::describe_replica_step(snapshot, key, &blocker)).into();
+            return lasting::replica_step(snapshot, key, &blocker).into();
         }
         Err(blocker) => {
             let why = format!("{} gets no second pod, because {blocker}", key.name);

@@ -279,6 +279,9 @@ fn check_slow_termination(context: &CheckContext<'_>) -> Vec<Finding> {
                 ),
             ),
             // This drainer's time limit is printed before the finding, and is not a user flag.
+            false if context.drained_by.can_wait_longer => {
+                (slow, format!("give it more time than that, or drain {node} with kubectl first"))
+            }
             false => {
                 (slow, format!("drain {node} with kubectl first, or shorten that grace period"))
             }

@@ -1,15 +1,17 @@
 //! Says in words what to change before a failure. The search for permanent fixes replaces that
 //! with a command where it finds one.
 
+use crate::catalog::providers::{DELETE_BOTH, POD_DELETION_SETTING};
+use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
 use crate::gpustack::models::MODEL_KIND;
 
 use super::FailureContext;
 
-pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> String {
+pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Remedy {
     let name = &row.name;
-    match row.cause {
+    Remedy::new(match row.cause {
         _ if row.kind.as_str() == MODEL_KIND => {
             format!("in GPUStack, run another replica of {name} on another worker")
         }
@@ -20,8 +22,13 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
             "to replace {name} sooner, lower its tolerationSeconds for node.kubernetes.io/unreachable"
         ),
         Cause::Preempted => format!("add capacity, or raise the priority of {name}"),
+        Cause::Terminating | Cause::VolumeAttached if row.uses_longhorn => format!(
+            "let Longhorn delete the pods of a dead node: set its {POD_DELETION_SETTING} to {DELETE_BOTH}"
+        ),
         Cause::Terminating | Cause::VolumeAttached => {
-            "keep the emergency steps ready, or automate them with a fencing controller".to_owned()
+            return Remedy::no_fix(format!(
+                "be ready to confirm that the node is off, which releases {name}"
+            ));
         }
         Cause::ToleratesFailure => {
             format!("limit the tolerations of {name} to the taints that it needs")
@@ -47,9 +54,11 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         Cause::JobFails => "raise its backoffLimit".to_owned(),
         Cause::NotRecreated => format!("run {name} under a controller, such as a Deployment"),
         Cause::Operator => format!("check how the operator of {name} handles a failed node"),
-        Cause::DaemonSet => format!("run {name} on more nodes"),
+        Cause::DaemonSet => {
+            return Remedy::no_fix(format!("accept that {name} runs on no other node"));
+        }
         Cause::ControlPlane => super::control_plane::redundancy_advice(context).to_owned(),
-    }
+    })
 }
 
 /// Returns the cause of a loss that does not end by itself, if risks distinguish it.

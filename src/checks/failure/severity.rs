@@ -283,5 +283,5 @@ fn to_finding(
     }
     let has_recovered = row.recovery.recovery == Recovery::Automatic;
     finding.cause = advice::cause_of_risk(row.recovery.cause).filter(|_| !has_recovered);
-    finding.with_remedy(Remedy::new(advice::describe_fix(context, &row.recovery)))
+    finding.with_remedy(advice::describe_fix(context, &row.recovery))
 }

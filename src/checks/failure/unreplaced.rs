@@ -108,6 +108,7 @@ fn row(
         importance: role.importance(None),
         is_covered: false,
         new_node: None,
+        uses_longhorn: false,
     };
     RecoveryRow {
         goes_down: if recovery.goes_down() { Frequency::Always } else { Frequency::Never },

@@ -1,12 +1,15 @@
 //! Counts each workload's Ready pods over the course of a failure, and classifies its recovery.
 
 use crate::catalog::operators;
+use crate::catalog::providers;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::data::{self, LostPod};
 use crate::checks::impact::workload::Role;
 use crate::checks::saturating_i64;
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::document::finding::{Certainty, Finding};
+use crate::document::node_failure::RecoveryCause;
 use crate::document::node_failure::{Recovery, WorkloadRecovery};
 use crate::document::preflight::CountRange;
 use crate::document::seconds::DurationRange;
@@ -159,7 +162,12 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let role = Role::in_model(model, context.install, workload);
     let backends = model.backends.ids().filter(|backend| serves_backend(model, *backend, id));
     let criticality = backends.filter_map(|it| Criticality::in_model(model, context.install, it));
-    let recovery = WorkloadRecovery {
+    let mut lost = workload.members.iter().map(|member| model.candidates[*member].pod);
+    let uses_longhorn =
+        matches!(workload.key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet)
+            && lost.all(|pod| providers::has_longhorn_volume(context.snapshot, pod));
+    let mut recovery = WorkloadRecovery {
+        uses_longhorn,
         kind: workload.key.kind.clone(),
         namespace: workload.key.namespace.clone(),
         name: workload.key.name.clone(),
@@ -181,6 +189,21 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         is_covered: false,
         new_node: None,
     };
+    let mut ends = ends;
+    if ready_once.is_none()
+        && let Some(seconds) = released_by_longhorn(context, id, &recovery)
+    {
+        ends = vec![before; runs.len()];
+        recovery = WorkloadRecovery {
+            after: CountRange::from_values([before].into_iter()),
+            recovery: Recovery::Automatic,
+            recovery_seconds: Some(seconds),
+            downtime_seconds: (lowest == 0).then_some(seconds),
+            cause: RecoveryCause::Toleration,
+            why: format!("Longhorn deletes its pod ({})", providers::POD_DELETION_SETTING),
+            ..recovery
+        };
+    }
     let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
     let goes_down =
         Frequency::of(runs, |end| before > 0 && count_survivors(model, end, workload) == stopped);
@@ -192,6 +215,36 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         final_ready_counts: ends,
         may_be_restored,
     })
+}
+
+/// Returns the time until a workload that waits for its old pod is back, if Longhorn deletes that
+/// pod. It does so when the pod's grace period is over, which has the effect of the emergency steps.
+fn released_by_longhorn(
+    context: &FailureContext<'_>,
+    id: WorkloadId,
+    row: &WorkloadRecovery,
+) -> Option<DurationRange> {
+    let is_released = row.uses_longhorn
+        && row.recovery == Recovery::Manual
+        && matches!(row.cause, RecoveryCause::Terminating | RecoveryCause::VolumeAttached)
+        && providers::longhorn_deletes_pods(context.snapshot, &row.kind);
+    if !is_released {
+        return None;
+    }
+
+    let (model, failure) = (context.model, context.failure);
+    let mut wait = 0;
+    for member in &model.workloads[id].members {
+        let grace = model.flags.effective_grace_period(model.candidates[*member].pod).as_secs();
+        wait = failure.tolerations[*member]?.saturating_add(u32::try_from(grace).ok()?).max(wait);
+    }
+    let startup = failure.startup[id].unwrap_or_default();
+    let total =
+        |detection: u32, startup: u32| detection.saturating_add(wait).saturating_add(startup);
+    Some(DurationRange::new(
+        total(failure.detection.least, startup.least),
+        total(failure.detection.most, startup.most),
+    ))
 }
 
 /// Reports the data that the replacements of the lost pods do not have.

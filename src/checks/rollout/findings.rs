@@ -3,6 +3,7 @@
 
 use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
 use crate::cluster::change_lookups::{Rejection, RejectionCause};
+use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::Advice;
@@ -86,6 +87,24 @@ pub(crate) fn describe_spread_violation(
     )
 }
 
+/// Returns a running pod that an earlier version of the workload left behind: it has the name of one
+/// of its pods, and no owner.
+fn orphan_of<'s>(snapshot: &'s Snapshot, workload: &Workload) -> Option<&'s str> {
+    let meta = workload.metadata();
+    let is_owned = |pod: &Pod| match pod.metadata.controller() {
+        Some(owner) if owner.kind == WorkloadKind::ReplicaSet => {
+            let set = snapshot.replica_sets.find(&meta.namespace, &owner.name);
+            set.is_none_or(|set| set.metadata.controller().is_some())
+        }
+        owner => owner.is_some(),
+    };
+    let prefix = format!("{}-", meta.name);
+    let mut pods = snapshot.pods.loaded_in_namespace(&meta.namespace).iter();
+    let orphan =
+        pods.find(|pod| pod.is_ready() && pod.metadata.name.starts_with(&prefix) && !is_owned(pod));
+    orphan.map(|pod| pod.metadata.name.as_str())
+}
+
 /// Returns the advice for a stall that no patch of the workload ends.
 pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &Stall) -> String {
     let mut claims = workload.template().spec.claim_names();
@@ -97,6 +116,9 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         Stall::NoNode { .. } if let Some(claim) = claims.find(is_deleted) => format!(
             "save the data of claim {claim} or retain its volume, because only its pod keeps it. Then create it again"
         ),
+        Stall::NoNode { obstacle: Obstacle::Room, .. } if let Some(pod) = orphan_of(snapshot, workload) => {
+            format!("delete the pods that no workload owns, such as {pod}, which hold the room that it needs")
+        }
         Stall::NoNode { obstacle: Obstacle::Room, .. } => {
             "add a node or free room on one, or let the new pods ask for less".to_owned()
         }
@@ -195,7 +217,13 @@ impl Assessment<'_> {
                     .and_then(|it| strategy::change(self.fixes(), &it, Patch::Recreate).ok());
                 let text = "remove rollingUpdate first, and keep Recreate in the manifest. This restarts no pod";
                 return match fix {
-                    Some(fix) => Fix { text: text.to_owned(), ..fix }.temporary().into(),
+                    // The manifest has `Recreate` already, so its apply follows the patch.
+                    Some(fix) => {
+                        let actions = fix.simulated_actions().to_vec();
+                        Fix { text: text.to_owned(), actions, stand_in: None, ..fix }
+                            .temporary()
+                            .into()
+                    }
                     None => Remedy::new("remove rollingUpdate from the strategy").into(),
                 };
             }
@@ -222,6 +250,10 @@ impl Assessment<'_> {
                 "PersistentVolumeClaim",
             ) => {
                 "keep the old value, or copy the data to a claim with a new name. Deleting the claim may delete its data"
+            }
+            (RejectionCause::Immutable, "StatefulSet") => {
+                "keep the old value. Otherwise delete the StatefulSet with --cascade=orphan before the upgrade, \
+                    which keeps its pods and claims"
             }
             (RejectionCause::Immutable, "Job") => {
                 "give the Job a new name, or delete it once it has finished"
@@ -312,9 +344,12 @@ impl Assessment<'_> {
         let (change, _) = patch.describe(&name);
         match strategy::change(self.fixes(), &rollout.workload, *patch) {
             Ok(mut fix) => {
-                let has_owner =
-                    fix.costs.iter().any(|it| matches!(it, Cost::Git { .. } | Cost::Helm(_)));
-                fix.costs.extend((!has_owner && fix.values.is_empty()).then_some(Cost::Manifest));
+                let has_owner = fix
+                    .costs
+                    .iter()
+                    .any(|it| matches!(it, Cost::Git { .. } | Cost::Helm(..) | Cost::Manifest(_)));
+                fix.costs
+                    .extend((!has_owner && fix.values.is_empty()).then_some(Cost::Manifest(None)));
                 fix.costs.push(cost);
                 fix.into()
             }

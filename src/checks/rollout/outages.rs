@@ -222,7 +222,7 @@ impl<'a> Assessment<'a> {
     }
 
     fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
-        Remedy::new(match self.fixes().component(key) {
+        Remedy::no_fix(match self.fixes().component(key) {
             Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable, and use --accept by-design. The chart uses Recreate because two versions of its API conflict".to_owned(),
             _ => format!("roll it out when an outage is acceptable, and use --accept {}", code.as_str()),
         })

@@ -190,6 +190,15 @@ impl Assessment<'_> {
                 "its new selector or target port matches no running pod",
                 "change the pods in one upgrade, and the Service in the next",
             ),
+            None if self.findings.iter().any(|other| {
+                other.code == Code::RolloutRejected && other.object == workload_ref(&key)
+            }) =>
+            {
+                (
+                    "the change of its workload is rejected, so the old pods stay",
+                    "first get the change of its workload accepted",
+                )
+            }
             None => (
                 "its selector or target port matches no new pod",
                 "let the Service's selector and target port match the pod template",

@@ -419,9 +419,9 @@ fn with_eviction_fixes(
     // A percentage or `maxUnavailable` needs an owner with a scale subresource.
     let edit = match scalable.is_empty() {
         true => BudgetEdit::MinAvailable(IntOrPercent::Int(largest_useful_min_available(analysis))),
-        false => BudgetEdit::AllowOne,
+        false => BudgetEdit::AllowOneOf(saturating_i64(analysis.pods().count())),
     };
-    let relaxed = match budget::edit(snapshot, analysis.budget, &edit) {
+    let relaxed = match budget::lasting_edit(snapshot, analysis.budget, &edit) {
         Ok(fix) => fix,
         Err(blocker) => {
             let remedy = budgets::managed_budget_remedy(

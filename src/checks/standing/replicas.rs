@@ -115,13 +115,13 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
         || Some(facts.kubectl.read_only_script(["describe", "pod", name, "-n", namespace]));
     let add_node = Remedy::new("add a node for it, or run fewer replicas");
     if state == ReplicaState::CrashLoops && facts.conflicting_host_port(pod).is_some() {
-        let fix = Fix {
+        let fix = spread::reschedule(facts.fixes(), &workload.key, pod).ok().map(|fix| Fix {
             text: "keep its replicas on different nodes, and delete the one that cannot start"
                 .to_owned(),
             values: workload.values_key(facts, values::spread_advice).into_iter().collect(),
-            ..spread::reschedule(&workload.key, pod)
-        };
-        return Advice::fix_or(Some(fix), add_node);
+            ..fix
+        });
+        return Advice::fix_or(fix, add_node);
     }
     let remedy = match (state, uncordon_fix(facts, workload)) {
         (ReplicaState::Pending, Some(uncordon)) if pod.node().is_none() => {
@@ -209,8 +209,7 @@ pub(super) fn with_standby_fixes(
             finding.with_remedy(Advice::fix_or(fixes.into_iter().next(), add_node))
         }
         Err(blocker) => {
-            let step = lasting::describe_replica_step(facts.snapshot, &workload.key, &blocker);
-            finding.with_remedy(Remedy::new(step))
+            finding.with_remedy(lasting::replica_step(facts.snapshot, &workload.key, &blocker))
         }
     }
 }

@@ -156,7 +156,7 @@ fn delete_one_pod(
     };
     Some(Fix {
         values: key.into_iter().collect(),
-        ..fixes::spread::reschedule(&workload.key, chosen?)
+        ..fixes::spread::reschedule(facts.fixes(), &workload.key, chosen?).ok()?
     })
 }
 
@@ -449,6 +449,9 @@ pub(crate) fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             })
             .collect();
         finding.fix = delete_one_pod(facts, workload, &in_domain).map(Box::new);
+        if finding.fix.is_none() {
+            finding.remedy = Remedy::new("save the data of one of those pods, and then move it");
+        }
         findings.push(finding);
     }
     findings

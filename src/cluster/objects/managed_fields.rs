@@ -44,6 +44,15 @@ pub struct CordonRecord {
     pub time: Time,
 }
 
+/// The side on which a manifest is merged into its object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Applier {
+    /// Helm 3 and `kubectl apply`. Their entry also has the fields that the server defaulted.
+    Client,
+    /// Helm 4, Flux and `kubectl apply --server-side`.
+    Server,
+}
+
 /// A field that a fix changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OwnedField {
@@ -101,6 +110,33 @@ impl ManagedFields {
         let (creator, editors) = self.workload().filter(|(it, _)| !it.manager.is_empty())?;
         let owns = |entry: &Entry| entry.fields.spec.replicas.is_some();
         Some(owns(creator) && !editors.iter().any(owns))
+    }
+
+    /// Returns whether the creator's manifest is known to have no `spec.replicas`.
+    pub(crate) fn omits_replicas(&self) -> bool {
+        // An edit takes the field from the creator, which hides whether the manifest has it.
+        self.workload().is_some_and(|(creator, editors)| {
+            std::iter::once(creator)
+                .chain(editors)
+                .all(|entry| entry.fields.spec.replicas.is_none())
+        })
+    }
+
+    /// Returns how the creator applies the object, if that is known.
+    pub(crate) fn applier(&self) -> Option<Applier> {
+        let (creator, _) = self.workload()?;
+        if creator.is_apply() {
+            return Some(Applier::Server);
+        }
+        [HELM, CLIENT_SIDE_APPLY].contains(&creator.manager.as_str()).then_some(Applier::Client)
+    }
+
+    /// Returns whether the creator owns a field below the strategy, given by its path.
+    pub(crate) fn creator_owns_in_strategy(&self, path: &[&str]) -> bool {
+        let spec = self.workload().map(|(creator, _)| &creator.fields.spec);
+        let strategy =
+            spec.and_then(|spec| spec.strategy.as_ref().or(spec.update_strategy.as_ref()));
+        path.iter().fold(strategy, |fields, name| fields?.field(name)).is_some()
     }
 
     /// Returns whether the creator set the parameters of a Deployment's rolling update.

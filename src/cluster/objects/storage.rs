@@ -112,6 +112,12 @@ slim! {
         failed_at: String,
     }
 
+    /// A Longhorn Setting (`k8s/pkg/apis/longhorn/v1beta2/setting.go`).
+    struct LonghornSetting {
+        metadata: Meta,
+        value: PodDeletionPolicy,
+    }
+
     /// An NFS export.
     struct NfsVolume {
         server: String,
@@ -221,5 +227,17 @@ slim! {
     struct VolumeNodeAffinity {
         /// Required terms.
         required: Option<NodeSelector>,
+    }
+}
+
+/// The value of a Longhorn Setting if it is a policy that deletes pods. Any other is dropped, because
+/// it may hold an address that does not belong in a snapshot.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, serde::Deserialize, serde::Serialize)]
+#[serde(from = "String")]
+pub struct PodDeletionPolicy(pub String);
+
+impl From<String> for PodDeletionPolicy {
+    fn from(value: String) -> Self {
+        Self(if value.starts_with("delete-") { value } else { String::new() })
     }
 }

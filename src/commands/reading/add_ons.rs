@@ -7,7 +7,7 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::kubernetes::{autoscaling, routes};
 
-/// Reads routes, NodePools, Longhorn's replicas and the Cluster Autoscaler's status. Expects that
+/// Reads routes, NodePools, Longhorn's replicas and settings, and the Cluster Autoscaler's status. Expects that
 /// nodes, Deployments, Services, CRDs and volumes have been read.
 ///
 /// # Errors
@@ -16,6 +16,7 @@ pub(crate) async fn read(reader: &ApiReader, snapshot: &mut Snapshot) -> Result<
     let lists = [
         autoscaling::detect_karpenter(snapshot).map(|_| (Kind::NodePool, Scope::Cluster)),
         providers::uses_longhorn(snapshot).then_some((Kind::LonghornReplica, Scope::Cluster)),
+        providers::uses_longhorn(snapshot).then_some((Kind::LonghornSetting, Scope::Cluster)),
     ];
     let mut lists = Vec::from_iter(lists.into_iter().flatten());
     if !snapshot.services.loaded().is_empty() {

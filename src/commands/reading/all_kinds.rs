@@ -57,7 +57,13 @@ pub(crate) async fn read_and_keep_reader(
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
     reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
     super::add_ons::read(&reader, &mut snapshot).await?;
-    let add_ons = [Kind::NodeClaim, Kind::Machine, Kind::NodePool, Kind::LonghornReplica];
+    let add_ons = [
+        Kind::NodeClaim,
+        Kind::Machine,
+        Kind::NodePool,
+        Kind::LonghornReplica,
+        Kind::LonghornSetting,
+    ];
     for kind in add_ons.into_iter().chain(Kind::ALL.iter().copied().filter(|it| it.is_route())) {
         if snapshot.objects.covered(Kind::Node, &Scope::Cluster)
             && !snapshot.objects.was_attempted(kind)

@@ -67,6 +67,7 @@ pub(crate) fn permissions() -> Permissions {
         Kind::Machine,
         Kind::NodePool,
         Kind::LonghornReplica,
+        Kind::LonghornSetting,
         Kind::Ingress,
         Kind::HttpRoute,
         Kind::GrpcRoute,

@@ -137,6 +137,8 @@ impl Rejection {
 pub(crate) enum Obstacle {
     /// The nodes that it accepts are full.
     Room,
+    /// It requests more than any node that it accepts has.
+    Size,
     /// Some nodes are full, and the others cannot use its volume.
     RoomAtVolume,
     Volume,
@@ -156,6 +158,7 @@ impl Obstacle {
             true => Self::Volume,
             false if any(Rejection::is_spread_skew) => Self::Spread,
             false if lacks_room || rejections.is_empty() => Self::Room,
+            false if any(|it| !it.insufficient.is_empty()) => Self::Size,
             false => Self::Rules,
         }
     }
@@ -164,6 +167,9 @@ impl Obstacle {
     pub(crate) fn describe_step(self, name: &str) -> String {
         match self {
             Self::Room => format!("add or free a node that can run {name}"),
+            Self::Size => {
+                format!("lower the requests of {name}, or add a node that is large enough")
+            }
             Self::RoomAtVolume => {
                 format!(
                     "add or free a node that can use the volume of {name}, such as one in its zone"

@@ -10,6 +10,7 @@ use litemap::LiteMap;
 
 use super::dynamic_resources::is_device_class_resource;
 use super::{Decision, FilterPlugin, NodeState, Rejection, Requests, Undecided};
+use crate::cluster::objects::Node;
 use crate::cluster::objects::{
     Container, ContainerStatus, DeviceClass, PodSpec, PodStatus, QuantityText, ResourceList,
 };
@@ -300,6 +301,22 @@ pub(super) fn filter(
 fn is_provided_by_class(classes: &[DeviceClass], resource: &str) -> bool {
     let mut names = classes.iter().filter_map(|class| class.spec.extended_resource_name.as_deref());
     names.any(|name| name == resource)
+}
+
+/// Returns the nodes that have less of a resource than a pod requests.
+pub(crate) fn nodes_too_small<'n>(
+    nodes: impl Iterator<Item = &'n Node>,
+    spec: &PodSpec,
+) -> impl Iterator<Item = &'n Node> {
+    let wanted = requests(spec);
+    nodes.filter(move |node| {
+        let allocatable = parse_allocatable(&node.status.allocatable);
+        let lacks = |(name, amount): &(String, i64)| {
+            let has = allocatable.get(name.as_str()).copied().unwrap_or(Some(0));
+            is_checked_resource(name) && has.is_some_and(|has| has < i128::from(*amount))
+        };
+        !allocatable.is_empty() && wanted.iter().any(lacks)
+    })
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 //! by workload.
 
 mod cells;
+mod missing_budgets;
 mod self_admission;
 
 use std::cmp::Reverse;
@@ -22,6 +23,7 @@ use crate::document::risk::{Cause, Risk, Risks};
 use crate::fixes::FixContext;
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::notes;
+use crate::remediation::risks::postpone_inevitable;
 use crate::remediation::risks::text::MANY_EVENTS;
 
 use crate::document::finding::Certainty;
@@ -113,12 +115,20 @@ pub(crate) fn assess(
             scope.contains(&problem.subject)
         });
         findings.extend(revealed.into_iter().map(|problem| *problem.finding));
+        postpone_inevitable(&mut risks);
         fixes = fix_list::build(&simulation, &risks);
 
         let in_scope = keys.iter().filter(|key| scope.contains(&workload_ref(key)));
         let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
         let mut notes = self_admission::risks(context, in_scope.clone(), &risks, &options.kubectl);
         findings.extend(notes.iter().filter_map(Risk::lead).cloned());
+        let unprotected = missing_budgets::risk(context, in_scope.clone(), options);
+        findings.extend(
+            unprotected
+                .iter()
+                .flat_map(|risk| &risk.problems)
+                .map(|problem| (*problem.finding).clone()),
+        );
         // The events have reported the findings above `info`.
         let check = RequestCheck::new(snapshot);
         let minor = in_scope.flat_map(|key| check.of_restart(key));
@@ -126,6 +136,7 @@ pub(crate) fn assess(
         keep_worst_per_object(&mut minor, &options.accept);
         notes.extend(notes::risks(snapshot, EventInfo::new(EventKind::Rollout, &[]), &minor));
         findings.extend(minor);
+        notes.extend(unprotected);
         risks = Risks { counted: risks, notes }.into_merged();
     }
     findings.extend(unchecked.into_iter().flat_map(|(_, it)| it.findings));

@@ -35,6 +35,9 @@ use crate::text::shell::shell_quote;
 /// Maximum number of extra nodes to try when pods stay Pending.
 const MAX_EXTRA_NODES: usize = 5;
 
+/// The time that a longer timeout leaves for replacements, beyond the longest grace period.
+const SPARE_MINUTES: u64 = 30;
+
 /// The cluster before and after the run.
 pub(super) struct RunEndState<'a> {
     pub snapshot: &'a Snapshot,
@@ -100,7 +103,7 @@ pub(super) fn build_run_document(
                 .findings
                 .iter()
                 .filter(is_reported)
-                .map(|finding| adapted_remedies::for_drainer(&options.drainer, finding.clone())),
+                .map(|finding| adapted_remedies::for_drainer(options.drainer, finding.clone())),
         );
         collector.add_unknowns(&batch.document);
     }
@@ -174,6 +177,7 @@ pub(super) fn build_run_document(
             Some(_) => drainer
                 .settings
                 .iter()
+                .filter(|setting| !setting.only_waits || may_finish_later(&stopped))
                 .map(|setting| describe_setting(options, setting, &stopped, end))
                 .collect(),
             None => Vec::new(),
@@ -184,6 +188,11 @@ pub(super) fn build_run_document(
         findings,
         not_assessed: collector.not_assessed(),
     }
+}
+
+/// Returns whether more time may help. A drain that certainly stops is blocked for good.
+fn may_finish_later(stopped: &[&BatchDrain]) -> bool {
+    stopped.iter().all(|batch| batch.blocked == Some(Certainty::Possible))
 }
 
 /// Describes what the run costs apart from downtime, one clause each.
@@ -293,6 +302,17 @@ fn overall_drain_result(
             let outcome = first.map_or(DrainOutcome::Finishes, |node| node.result().outcome);
             let why = first.map(ExcludedNode::reason).unwrap_or_default();
             (outcome, Certainty::Certain, why, first.map(ExcludedNode::finding_key))
+        }
+        // Nothing shows that the operator of a PDB ever moves its pod.
+        (None, None)
+            if let Some(batch) = batches.iter().find(|batch| {
+                batch.document.drain.certainty == Certainty::Possible
+                    && batch.forced.is_empty()
+                    && batch.document.drain.cause.is_some()
+            }) =>
+        {
+            let drain = &batch.document.drain;
+            (DrainOutcome::Finishes, Certainty::Possible, drain.why.clone(), drain.cause.clone())
         }
         (None, None) => {
             let worst = Finding::most_severe(findings);
@@ -490,8 +510,12 @@ fn describe_setting(
     let stop = stopped.first().and_then(|batch| batch.nodes.first());
     let name = stop.or(options.request.nodes.first()).map_or("", String::as_str);
     let node = end.snapshot.nodes.find("", name);
+    let pods = end.snapshot.pods.loaded_on_node(name);
+    let grace = pods.map(|pod| options.request.flags.effective_grace_period(pod).as_secs()).max();
+    let minutes = grace.unwrap_or_default().div_ceil(60).saturating_add(SPARE_MINUTES);
     let mut words = Vec::new();
     for word in setting.command.split_whitespace() {
+        let word = &word.replace("{minutes}", &minutes.to_string());
         words.push(fill_command_placeholders(word, options.drainer, name, node));
         // kubectl accepts several nodes in one command.
         if word == "{node}" && words[0] == "kubectl" {

@@ -1,6 +1,6 @@
 //! Gives each group of hazards its cures: proven ones first, then conditional ones, then words.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::{object_ref, workload_ref};
 use crate::document::audit::Problem;
@@ -72,9 +72,14 @@ impl Prover for LastingFixes<'_, '_> {
             parts.push(part);
         }
 
-        let cure = steps::lasting(context, &open, &evaluator.options.kubectl);
+        let kubectl = &evaluator.options.kubectl;
         let is_refuted = group.len() <= sample_size(self.simulation);
-        parts.push(Part { is_refuted, ..Part::new(open, cure) });
+        let by_step =
+            risks::split_by(open, |hazard| steps::is_inevitable(context, hazard, kubectl));
+        for hazards in by_step.into_values() {
+            let cure = steps::lasting(context, &hazards, kubectl);
+            parts.push(Part { is_refuted, ..Part::new(hazards, cure) });
+        }
         parts
     }
 }
@@ -126,9 +131,16 @@ fn cure_part<'h>(
     }));
     let (hazards, fixes): (Vec<&Hazard>, Vec<&Fix>) =
         simulated.iter().chain(&inherited).map(|(hazard, fix)| (*hazard, fix)).unzip();
-    let mut seen = BTreeSet::new();
-    let distinct =
-        Vec::from_iter(fixes.into_iter().filter(|it| seen.insert((it.id(), &it.workload))));
+    // Two fixes may give one node different labels, so the commands are part of the key.
+    let mut seen = BTreeMap::new();
+    let mut distinct: Vec<&Fix> = Vec::new();
+    for fix in fixes {
+        let known: &mut Vec<_> = seen.entry((fix.id(), &fix.workload)).or_default();
+        if !known.contains(&&fix.actions) {
+            known.push(&fix.actions);
+            distinct.push(fix);
+        }
+    }
     let mut cure = Cure::from_fixes(&distinct, &simulation.evaluator.options.kubectl);
     if stage == Stage::NewNode {
         cure.kind = CureKind::Manual;

@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::PlanCommand;
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{ObjectRef, Severity};
 use crate::fixes::{Cost, Fix, lasting};
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::remediation::risks::Hazard;
 use crate::remediation::risks::text::{MANY_EVENTS, describe_occasion};
 use crate::simulation::apply::node_pool;
@@ -29,6 +29,9 @@ const SEEDS: usize = 3;
 const MAX_REPLACEMENTS: usize = 4;
 
 const MAX_ROUNDS: usize = 8;
+
+/// The number of replicas up to which the growth of a workload is simulated.
+const MAX_SIMULATED_REPLICAS: i64 = 100;
 
 /// A change to simulate.
 #[derive(Clone, Debug)]
@@ -183,13 +186,13 @@ impl<'a> Simulation<'a> {
         let mut applied = Vec::new();
         for (index, Attempt { current, .. }) in attempts.iter().enumerate() {
             // Hazards may share a fix, such as a new node or the change of a PDB.
-            if applied.contains(&current.fix.id()) {
+            if applied.contains(&(current.fix.id(), current.fix.simulated_actions())) {
                 continue;
             }
             match self.apply_one(&cluster, current, seed) {
                 Some(changed) => {
                     cluster = changed;
-                    applied.push(current.fix.id());
+                    applied.push((current.fix.id(), current.fix.simulated_actions()));
                 }
                 None => failed.extend([index]),
             }
@@ -214,7 +217,28 @@ impl<'a> Simulation<'a> {
             lasting::pods_of(cluster, key).filter(|it| !it.is_ready()).count()
         };
         let mut workloads = candidate.fix.workload.iter();
-        workloads.all(|key| unready(&changed, key) <= unready(cluster, key)).then_some(changed)
+        let changes_template = candidate
+            .fix
+            .costs
+            .iter()
+            .any(|cost| matches!(cost, Cost::Restarts(_) | Cost::Outage(_)));
+        let holds = workloads.all(|key| {
+            unready(&changed, key) <= unready(cluster, key)
+                && (!changes_template
+                    || self.ready_at_maximum(&changed, key) >= self.ready_at_maximum(cluster, key))
+        });
+        holds.then_some(changed)
+    }
+
+    /// Counts the Ready pods of a workload once its autoscaler asks for its maximum.
+    fn ready_at_maximum(&self, cluster: &Snapshot, key: &WorkloadKey) -> Option<usize> {
+        let replicas = find_autoscaler(cluster, key)?.spec.max_replicas.min(MAX_SIMULATED_REPLICAS);
+        let scale = PlanCommand::new(
+            &self.evaluator.options.kubectl,
+            PlanAction::Scale { targets: key.into(), replicas },
+        );
+        let grown = what_if::apply_actions(cluster.clone(), [&scale], 0).ok()?;
+        Some(lasting::pods_of(&grown, key).filter(|pod| pod.is_ready()).count())
     }
 
     /// Returns the events of the hazards, and those that stop a pod of a changed workload.

@@ -207,6 +207,23 @@ fn sort(risks: &mut Vec<Risk>) {
     merge_lesser_outages(risks);
 }
 
+/// Moves each risk that no change removes behind those of its severity that have commands or
+/// values, so that a list starts with what can be done.
+pub(crate) fn postpone_inevitable(risks: &mut [Risk]) {
+    for index in (0..risks.len()).rev() {
+        let severity = risks[index].severity;
+        let last = risks
+            .iter()
+            .rposition(|other| other.severity == severity && other.cure.can_be_pasted());
+        if let Some(last) = last
+            && last > index
+            && risks[index].cure.is_inevitable
+        {
+            risks[index..=last].rotate_left(1);
+        }
+    }
+}
+
 /// Moves the outages of a single replica that nothing cures into a worse risk of only that workload.
 fn merge_lesser_outages(risks: &mut Vec<Risk>) {
     let mut merged: Vec<Risk> = Vec::new();
@@ -220,6 +237,7 @@ fn merge_lesser_outages(risks: &mut Vec<Risk>) {
             is_lesser
                 && is_depended_on
                 && it.cure.kind == CureKind::Manual
+                && it.cure.is_inevitable == risk.cure.is_inevitable
                 && it.workloads == risk.workloads
         });
         match worse {

@@ -2,14 +2,25 @@
 
 use std::collections::BTreeSet;
 
+use crate::catalog::operators;
 use crate::document::audit::EventKind;
-use crate::document::finding::Finding;
+use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, CureKind};
-use crate::fixes::{Fix, FixContext, lasting};
+use crate::document::script::Script;
+use crate::fixes::{Fix, FixContext, emergency, lasting, node_label, repair};
 use crate::remediation::remedies;
 
 use super::Hazard;
+
+/// Returns whether the step in words for a hazard only accepts it.
+pub(crate) fn is_inevitable(
+    context: FixContext<'_>,
+    hazard: &Hazard,
+    kubectl: &CommandBuilder,
+) -> bool {
+    lasting_step(context, hazard, kubectl).is_inevitable
+}
 
 /// Returns the lasting fixes for a hazard, mildest first.
 pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
@@ -19,6 +30,7 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         Cause::OneReplica => lasting::more_replicas(context, &key).unwrap_or_default(),
         Cause::SharedNode => lasting::for_shared_node(context, &key),
         Cause::SpreadCountsFailedNode => lasting::for_spread_over_failed_node(context, &key),
+        Cause::NoRoom => node_label::candidates(context, &key),
         Cause::BlockingBudget => {
             let budget = context.snapshot.budgets.find(&key.namespace, &lead.object.name);
             budget.map(|it| lasting::for_blocking_budget(context, it, &key)).unwrap_or_default()
@@ -53,7 +65,7 @@ fn advised_step(hazard: &Hazard, kubectl: &CommandBuilder) -> Cure {
     };
     let kind =
         if hazard.cause == Cause::WorkerRollout { CureKind::ByDesign } else { CureKind::Manual };
-    Cure { kind, ..cure }
+    Cure { kind, is_inevitable: cure.is_inevitable || kind == CureKind::ByDesign, ..cure }
 }
 
 /// Returns a lasting step in words for hazards of one cause that no simulated fix cures.
@@ -70,24 +82,57 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
     let of_failure = first.problems.iter().find(|it| {
         it.event == EventKind::NodeFailure && (it.object == it.subject || it.object.kind == "Node")
     });
-    let text = match first.cause {
-        Cause::NeedsFencing => {
-            "keep the emergency steps ready, or automate them with a fencing controller".to_owned()
-        }
+    let remedy = match first.cause {
+        Cause::NeedsFencing => return fencing_step(context, first, kubectl),
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
-            Ok(_) => format!("find a node for a second replica of {name}, if it supports one"),
-            Err(blocker) => lasting::describe_replica_step(context.snapshot, &key, &blocker),
+            Ok(_) => Remedy::new(format!(
+                "find a node for a second replica of {name}, if it supports one"
+            )),
+            Err(blocker) => lasting::replica_step(context.snapshot, &key, &blocker),
         },
-        Cause::SharedNode => format!("run the replicas of {name} on different nodes"),
+        Cause::SharedNode => lasting::spread_step(context.snapshot, &key),
         Cause::SharedDomain => {
-            format!("run a replica of {name} on a node that does not stop with these")
+            Remedy::new(format!("run a replica of {name} on a node that does not stop with these"))
         }
-        _ if let Some(problem) = of_failure => problem.finding.remedy.text.clone(),
+        _ if let Some(problem) = of_failure => problem.finding.remedy.clone(),
         // The remedy of a drain lasts only for that drain.
-        _ if let Some(instead) = &first.lead().finding.remedy.alternative => instead.clone(),
+        _ if let Some(instead) = &first.lead().finding.remedy.alternative => Remedy::new(instead),
         _ => return advised_step(first, kubectl),
     };
-    Cure::in_words(text)
+    Cure { is_inevitable: remedy.timing == RemedyTiming::Never, ..Cure::in_words(remedy.text) }
+}
+
+/// Returns the step for a pod that waits for a dead node, with the command that releases it.
+fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuilder) -> Cure {
+    let (key, lead) = (hazard.key(), hazard.lead());
+    let pod = lasting::pods_of(context.snapshot, &key).next();
+    let operator = pod.and_then(|pod| operators::identify_operator(context.snapshot, pod));
+    if let Some(step) = operator
+        .filter(|info| info.has_no_peer() == Some(true))
+        .and_then(|info| info.add_replica_step())
+    {
+        return Cure {
+            shown: operators_script(kubectl, step.command),
+            ..Cure::in_words(step.text)
+        };
+    }
+
+    let own =
+        hazard.problems.iter().find(|problem| problem.finding.cause == Some(Cause::NeedsFencing));
+    let remedy = &own.unwrap_or(lead).finding.remedy;
+    let emergency = lead.node.iter().map(|node| {
+        let taint = kubectl.script(emergency::release_pods(std::slice::from_ref(node)));
+        format!("If {node} dies, make sure that it is off, and run `{taint}`. `node-failure {node}` has all steps")
+    });
+    Cure {
+        is_inevitable: remedy.timing == RemedyTiming::Never,
+        costs: emergency.collect(),
+        ..Cure::in_words(&remedy.text)
+    }
+}
+
+fn operators_script(kubectl: &CommandBuilder, words: Vec<String>) -> Option<Script> {
+    (!words.is_empty()).then(|| kubectl.script(repair::of_operator(words)))
 }
 
 /// Returns the first of the steps of several workloads, with the others beside it.

@@ -2,6 +2,7 @@
 
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::EventKind;
 use crate::document::finding::Certainty;
 use crate::document::kubectl::CommandBuilder;
@@ -74,4 +75,22 @@ fn missing_data_leads_only_if_it_decides_the_verdict() {
     };
     assert_eq!(with(Severity::AtRisk), ["open", "web"]);
     assert_eq!(with(Severity::Unsafe), ["web", "open"]);
+}
+
+#[test]
+fn an_inevitable_risk_follows_those_of_its_severity_that_have_commands() {
+    let mut all = risks(&[
+        problem("vault", Cause::NeedsFencing, Severity::Unsafe, HarmClass::NeedsAction),
+        problem("hook", Cause::OneReplica, Severity::Unsafe, HarmClass::Extension),
+        problem("web", Cause::SharedNode, Severity::AtRisk, HarmClass::Outage),
+    ]);
+    all[0].cure.is_inevitable = true;
+    for risk in &mut all[1..] {
+        risk.cure
+            .commands
+            .push(PlanCommand::new(&CommandBuilder::default(), PlanAction::Kubectl(Vec::new())));
+    }
+    postpone_inevitable(&mut all);
+    let order = Vec::from_iter(all.iter().map(|risk| risk.workloads[0].name.as_str()));
+    assert_eq!(order, ["hook", "vault", "web"]);
 }

@@ -8,10 +8,12 @@ use serde_json::Value;
 use crate::cluster::change_lookups::{
     NotValidated, ObjectId, Rejection, RejectionCause, ServerAnswer,
 };
+use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::what_if::definitions::{self, Fit};
 use crate::what_if::hooks::Phase;
 use crate::what_if::manifest::{Applier, Manifests};
+use crate::what_if::{manifest, validation};
 use crate::what_if::{other_kinds, references};
 
 use super::changes_object;
@@ -104,6 +106,14 @@ impl Context<'_> {
                 };
                 let why = "admission denies it, but the change also alters admission";
                 self.changed.iter().any(may_cure).then(|| no_verdict(why))
+            }
+            // The server lists the fields that may change, and not the one that did.
+            ServerAnswer::Rejected(rejection)
+                if rejection.cause == RejectionCause::Immutable && id.kind == "StatefulSet" =>
+            {
+                let edit =
+                    manifest::resolve_name_and_namespace(Kind::StatefulSet, object, "").ok()?;
+                validation::admit(self.snapshot, edit).err().map(ServerAnswer::Rejected)
             }
             _ if other_kinds::is_custom_resource(&id) => {
                 self.correct_resource(manifests, object, answer)

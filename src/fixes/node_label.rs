@@ -1,0 +1,72 @@
+//! Gives another node the labels that a workload selects.
+
+use crate::cluster::objects::Node;
+use crate::document::action::PlanAction;
+use crate::document::finding::ObjectRef;
+use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
+use crate::kubernetes::workloads::{WorkloadKey, pod_template};
+
+use super::{Applicability, Cost, Fix, FixContext, FixKind};
+
+/// Parts of the keys of labels that describe a machine, or that a controller sets.
+const MANAGED_LABELS: [&str; 9] = [
+    "kubernetes.io/",
+    "k8s.io/",
+    "feature.",
+    "nvidia.com/",
+    "gpu",
+    "karpenter.",
+    "amazonaws.com/",
+    "google.com/",
+    "azure.com/",
+];
+
+/// The number of nodes that are tried.
+const MAX_NODES: usize = 3;
+
+/// Returns a fix for each of a few nodes that only the workload's `nodeSelector` excludes.
+pub(crate) fn candidates(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix> {
+    let snapshot = context.snapshot;
+    let Some(spec) = pod_template(snapshot, key).map(|template| &template.spec) else {
+        return Vec::new();
+    };
+    let mut unselective = spec.clone();
+    unselective.node_selector = Default::default();
+    let constraints = NodeConstraints::from_spec(&unselective);
+
+    let missing_labels = |node: &Node| {
+        let mut missing = Vec::new();
+        for (label, value) in spec.node_selector.iter() {
+            match node.metadata.labels.get(label) {
+                Some(own) if own == value => {}
+                None if !MANAGED_LABELS.iter().any(|part| label.contains(part)) => {
+                    missing.push(format!("{label}={value}"))
+                }
+                // Another value may keep other workloads on the node.
+                _ => return None,
+            }
+        }
+        (!missing.is_empty()).then_some(missing)
+    };
+    let usable =
+        snapshot.nodes.loaded().iter().filter(|node| node.is_ready() && !node.spec.unschedulable);
+    let fixes = usable.filter_map(|node| {
+        let labels = missing_labels(node)?;
+        let fits = scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits;
+        fits.then(|| label(&node.metadata.name, labels))
+    });
+    fixes.take(MAX_NODES).collect()
+}
+
+fn label(node: &str, labels: Vec<String>) -> Fix {
+    let command = ["label", "node", node].map(str::to_owned);
+    Fix {
+        text: format!("label node {node} with {}", labels.join(" and ")),
+        kind: FixKind::NodeLabel,
+        object: Some(ObjectRef { kind: "Node".to_owned(), namespace: None, name: node.to_owned() }),
+        applicability: Applicability::IfSupported,
+        actions: vec![PlanAction::Kubectl(command.into_iter().chain(labels).collect())],
+        costs: vec![Cost::Trade("that also helps once the pod is Pending".to_owned())],
+        ..Fix::default()
+    }
+}
