@@ -1,12 +1,15 @@
 //! The `leases` command: reports leader election Leases, their holders and their standbys.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use super::impact::conclusion::keep_worst_per_object;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
+use crate::document::harm::HarmClass;
 use crate::document::leases::{
     IneligibleStandby, LeaseHolder, LeaseRow, LeaseRows, LeaseStatus, MissingLease,
 };
@@ -14,6 +17,7 @@ use crate::document::placement::ReplicaState;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::leases::{self, Holder};
+use crate::kubernetes::workloads;
 
 use super::results::{ViewOptions, build_header, build_view, install_lookup_gap};
 use super::standing::facts::{ClusterFacts, ResolvedElection, WorkloadFacts};
@@ -29,7 +33,7 @@ pub fn assess(
     install: Option<&Install<'_>>,
     request: &ViewOptions,
 ) -> LeaseStatus {
-    build_document(snapshot, install, request, request.whole_cluster)
+    build_document(snapshot, install, request, true)
 }
 
 /// Like `assess`, for commands that check more than Leases. If input files that are declared
@@ -42,12 +46,12 @@ pub(crate) fn assess_with_other_checks(
     build_document(snapshot, install, request, false)
 }
 
-/// Builds the document. `requires_all_leases` is whether the user asked for all Leases.
+/// Builds the document. `is_alone` is whether the user asked only about Leases.
 fn build_document(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     request: &ViewOptions,
-    requires_all_leases: bool,
+    is_alone: bool,
 ) -> LeaseStatus {
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, false)
         .within(request.only.as_deref());
@@ -58,10 +62,15 @@ fn build_document(
     }
     let mut rows = Vec::new();
     let mut missing = Vec::new();
+    let mut alone = Vec::new();
     for workload in &facts.workloads {
         for election in &workload.elections {
             match election.lease {
-                Ok(Some(lease)) => rows.push(lease_row(&facts, lease, Some((workload, election)))),
+                Ok(Some(lease)) => {
+                    let row = lease_row(&facts, lease, Some(workload), Some(election));
+                    alone.extend(standby_finding(&facts, workload, &row));
+                    rows.push(row);
+                }
                 Ok(None) if workload.desired != Some(0) => missing.push(MissingLease {
                     name: election.rule.lease.clone(),
                     namespace: election.rule.namespace.clone(),
@@ -78,20 +87,25 @@ fn build_document(
         request.whole_cluster && request.includes_namespace(namespace)
             || install.is_some_and(|install| install.uses_namespace(namespace))
     };
-    rows.extend(
-        snapshot
-            .leases
-            .loaded()
-            .iter()
-            .filter(|lease| {
-                let meta = &lease.metadata;
-                is_shown(&meta.namespace)
-                    && meta.name != INSTALL_LOCK_LEASE
-                    && !leases::is_heartbeat(lease)
-                    && !known.contains(&(meta.namespace.to_string(), meta.name.clone()))
-            })
-            .map(|lease| lease_row(&facts, lease, None)),
-    );
+    let others = snapshot.leases.loaded().iter().filter(|lease| {
+        let meta = &lease.metadata;
+        is_shown(&meta.namespace)
+            && meta.name != INSTALL_LOCK_LEASE
+            && !leases::is_heartbeat(lease)
+            && !known.contains(&(meta.namespace.to_string(), meta.name.clone()))
+    });
+    let cluster = LazyCell::new(|| ClusterFacts::new(snapshot, install, &request.kubectl, true));
+    for lease in others {
+        let workload = if is_alone { workload_of_holder(&cluster, lease) } else { None };
+        let row = lease_row(&facts, lease, workload, None);
+        alone.extend(workload.and_then(|workload| standby_finding(&facts, workload, &row)));
+        rows.push(row);
+    }
+    // `verify` has a check of its own for the replicas.
+    if is_alone {
+        keep_worst_per_object(&mut alone, &request.accept);
+        findings.append(&mut alone);
+    }
     let rows = LeaseRows {
         leases: rows,
         missing,
@@ -110,10 +124,53 @@ fn build_document(
         header,
         rows,
         findings,
-        &collect_gaps(&facts, install, request.whole_cluster, requires_all_leases),
+        &collect_gaps(&facts, install, request.whole_cluster, is_alone && request.whole_cluster),
         &about,
         request,
     )
+}
+
+/// Returns the workload whose pod holds a Lease. Its other pods are taken to be candidates.
+fn workload_of_holder<'f, 'a>(
+    facts: &'f ClusterFacts<'a>,
+    lease: &'a Lease,
+) -> Option<&'f WorkloadFacts<'a>> {
+    let pod = leases::holder_in_any_namespace(facts.snapshot, lease).pod()?;
+    let key = workloads::workload_key(facts.snapshot, pod)?;
+    facts.workloads.iter().find(|workload| workload.key == key && workload.unread.is_none())
+}
+
+/// Reports a leader from which no pod on another node can take over.
+fn standby_finding(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    row: &LeaseRow,
+) -> Option<Finding> {
+    let node = row.holder.as_ref()?.node.as_ref()?;
+    if !row.successors.is_empty() || row.stale == Some(true) || workload.unread.is_some() {
+        return None;
+    }
+
+    let name = &workload.key.name;
+    let (class, effect) = match workload.id {
+        Some(ComponentId::Kueue) => (HarmClass::Dependency, "admits no job"),
+        Some(ComponentId::Worker) => (HarmClass::Extension, "has no leader"),
+        _ => (HarmClass::Outage, "has no leader"),
+    };
+    let mut finding = standing::workload_finding(
+        workload,
+        Code::LeaderWithoutStandby,
+        standing::redundancy_severity(facts, workload),
+        format!("if {node} fails, {name} {effect} until it runs on another node"),
+    )
+    .with_fact(format!("no pod could take over lease {}", row.name))
+    .with_consequence("its controllers stop for minutes, where a standby would need seconds");
+    finding.harm.class = class;
+    finding.evidence.extend(row.others.iter().map(|other| format!("{}: {}", other.pod, other.why)));
+    if workload.desired == Some(1) {
+        return Some(standing::replicas::with_standby_fixes(facts, workload, finding));
+    }
+    Some(finding.with_remedy(Remedy::new(format!("run a replica of {name} on another node"))))
 }
 
 /// Reports Leases outside the install that are held by a former pod of a running workload.
@@ -161,10 +218,11 @@ fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 fn lease_row<'a>(
     facts: &ClusterFacts<'a>,
     lease: &'a Lease,
-    election: Option<(&WorkloadFacts<'a>, &ResolvedElection<'a>)>,
+    workload: Option<&WorkloadFacts<'a>>,
+    election: Option<&ResolvedElection<'a>>,
 ) -> LeaseRow {
     let snapshot = facts.snapshot;
-    let resolved = match election.and_then(|(_, election)| election.holder.clone()) {
+    let resolved = match election.and_then(|election| election.holder.clone()) {
         Some(holder) => holder,
         None => leases::holder_in_any_namespace(snapshot, lease),
     };
@@ -183,7 +241,7 @@ fn lease_row<'a>(
         Holder::Unmatched(why) => Some(why.clone()),
         Holder::Unknown(missing) => Some(missing.to_string()),
         Holder::Node(node, None) if election.is_some() => {
-            let pods = election.map(|(workload, _)| workload.pods.as_slice()).unwrap_or_default();
+            let pods = workload.map(|workload| workload.pods.as_slice()).unwrap_or_default();
             let here = pods.iter().filter(|pod| pod.node() == Some(node)).count();
             Some(match here {
                 0 => format!("no replica is on {node}"),
@@ -192,11 +250,11 @@ fn lease_row<'a>(
         }
         _ => None,
     };
-    let (successors, others) = match election {
-        Some((workload, _)) => partition_standbys(facts, workload, &resolved),
+    let (successors, others) = match workload {
+        Some(workload) => partition_standbys(facts, workload, &resolved),
         None => (Vec::new(), Vec::new()),
     };
-    let seconds = election.filter(|_| !successors.is_empty()).map(|(_, election)| {
+    let seconds = election.filter(|_| !successors.is_empty()).map(|election| {
         let after_expiry = failover_seconds(election, lease);
         let released = [0, election.rule.retry_seconds];
         (if election.rule.released_on_exit { released } else { after_expiry }, after_expiry)
@@ -204,8 +262,8 @@ fn lease_row<'a>(
     LeaseRow {
         name: lease.metadata.name.clone(),
         namespace: lease.metadata.namespace.to_string(),
-        component: election.map(|(workload, _)| workload.kubectl_ref()),
-        of: election.map(|(_, election)| election.rule.elector.to_owned()),
+        component: workload.map(WorkloadFacts::kubectl_ref),
+        of: election.map(|election| election.rule.elector.to_owned()),
         holder_identity: lease.spec.holder_identity.clone(),
         holder,
         holder_unknown,
@@ -213,7 +271,7 @@ fn lease_row<'a>(
         duration_seconds: lease.spec.lease_duration_seconds,
         stale: leases::is_expired(snapshot, lease),
         transitions: lease.spec.lease_transitions,
-        released_on_exit: election.map(|(_, election)| election.rule.released_on_exit),
+        released_on_exit: election.map(|election| election.rule.released_on_exit),
         successor_nodes: successors
             .iter()
             .map(|pod| pod.node().unwrap_or_default().to_owned())

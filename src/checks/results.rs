@@ -191,7 +191,7 @@ pub(crate) fn build_view<T>(
     let Conclusion { findings, not_assessed, provided } =
         finalize_findings(findings, gaps, about, request);
     let (header, verdict) = (Header { provided, ..header }, Verdict::from_findings(&findings));
-    View { header, verdict, findings, rows, not_assessed }
+    View { header, verdict, risks: Vec::new(), findings, rows, not_assessed }
 }
 
 /// Builds the header that every document starts with.

@@ -14,21 +14,16 @@ use super::Cli;
 const MAX_WIDTH: usize = 80;
 
 /// Command groups in the top-level help. Commands not listed here appear under "More".
-const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
+const COMMAND_GROUPS: [(&str, &[&str]); 3] = [
+    ("The current state", &["audit", "placement", "pdb", "leases", "verify"]),
     ("Before a change", &["drain-preflight", "rollout-preflight", "node-failure", "drain-plan"]),
-    ("During maintenance", &["drain", "stuck", "failover-drill"]),
-    (
-        "The current state",
-        &["audit", "verify", "placement", "pdb", "leases", "control-plane", "gpu"],
-    ),
-    ("GPUStack's values", &["values"]),
-    ("Integration", &["snapshot", "mcp", "completion"]),
+    ("During maintenance", &["drain", "stuck"]),
 ];
 
 const EXAMPLES: &str = "\
 Examples:
+  kubectl gpustack-ha audit
   kubectl gpustack-ha drain-preflight cp-1
-  kubectl gpustack-ha node-failure --each
 ";
 
 const FOOTER: &str = "\
@@ -64,7 +59,8 @@ const COMMAND_EXAMPLES: [(&str, [&str; 2]); 22] = [
 
 /// Shared flags that still appear in a command's short help. The other shared flags appear only in
 /// `help COMMAND`.
-const SHORT_HELP_FLAGS: [&str; 6] = ["filename", "complete", "with", "output", "fail_on", "accept"];
+const SHORT_HELP_FLAGS: [&str; 7] =
+    ["filename", "complete", "with", "output", "fail_on", "since", "accept"];
 
 /// The output formats that only some commands have.
 const SPECIAL_FORMATS: [(Format, &[&str]); 2] = [
@@ -150,7 +146,10 @@ pub fn build_command() -> Command {
     for group in COMMAND_GROUPS {
         push_group(&mut text, &command, group);
     }
-    push_group(&mut text, &command, ("More", &others));
+    text.push_str("\nMore:\n");
+    for line in wrap(&others.join(", "), MAX_WIDTH - 2) {
+        text.push_str(&format!("  {line}\n"));
+    }
     text.push_str(&format!("\n{FOOTER}"));
     let command = Cli::command().mut_args(|arg| arg.hide_short_help(true));
     command.mut_subcommands(|command| shorten_help(command, "")).override_help(text)
@@ -177,8 +176,11 @@ mod tests {
     fn every_command_is_in_one_group() {
         let text = build_command().render_help().to_string();
         for command in Cli::command().get_subcommands() {
-            let line = format!("\n  {} ", command.get_name());
-            assert_eq!(text.matches(&line).count(), 1, "{line:?} in {text}");
+            let name = command.get_name();
+            let has_line = text.contains(&format!("\n  {name} "));
+            let (_, more) = text.split_once("More:").unwrap();
+            let is_listed = more.split([' ', ',', '\n']).any(|word| word == name);
+            assert!(has_line != is_listed, "{name} in {text}");
         }
     }
 
@@ -209,9 +211,6 @@ mod tests {
     fn top_level_help_starts_with_examples() {
         let text = build_command().render_help().to_string();
         let first: Vec<&str> = text.lines().skip(4).take(4).collect();
-        assert!(
-            first[2] == "Before a change:" && first[3].starts_with("  drain-preflight "),
-            "{text}"
-        );
+        assert!(first[2] == "The current state:" && first[3].starts_with("  audit "), "{text}");
     }
 }

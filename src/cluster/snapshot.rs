@@ -58,7 +58,7 @@ impl Assumption {
     }
 
     pub(crate) fn is_about_unread_objects(&self) -> bool {
-        self.basis == AssumptionBasis::Unread
+        matches!(self.basis, AssumptionBasis::Unread | AssumptionBasis::Minor)
     }
 }
 
@@ -67,6 +67,8 @@ impl Assumption {
 pub enum AssumptionBasis {
     /// The objects that record the fact were not read.
     Unread,
+    /// The same, but the fact decides only findings of severity `info`.
+    Minor,
     /// No Kubernetes object records the fact, so reading more would not settle it.
     Unknowable,
     /// The user asked for it.

@@ -11,6 +11,7 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::control_plane::ControlPlaneStatus;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Installations;
+use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -76,8 +77,9 @@ impl ReadOnlyCommand for ControlPlaneArgs {
         if !self.nodes.is_empty() {
             nodes::resolve(&self.nodes, None, snapshot)?;
         }
-        let document =
+        let mut document =
             control_plane::assess(snapshot, &nodes::strip_kind_prefixes(&self.nodes), request);
+        lasting::advise_without_simulation(&mut document, (snapshot, None), request);
         let verdict = document.verdict;
         Ok((document, verdict))
     }

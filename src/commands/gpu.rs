@@ -9,6 +9,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::accelerators::AcceleratorStatus;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Installations;
+use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -62,8 +63,9 @@ impl ReadOnlyCommand for GpuArgs {
         if !self.nodes.is_empty() {
             nodes::resolve(&self.nodes, None, snapshot)?;
         }
-        let document =
+        let mut document =
             accelerators::assess(snapshot, &nodes::strip_kind_prefixes(&self.nodes), request);
+        lasting::advise_without_simulation(&mut document, (snapshot, None), request);
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -10,7 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
 use crate::document::leases::LeaseStatus;
 use crate::gpustack::install::Installations;
-use crate::remediation::write_remedies;
+use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -31,12 +31,20 @@ pub struct LeasesArgs {
 }
 
 impl LeasesArgs {
-    fn read_spec(&self) -> ReadSpec {
+    fn read_spec(&self) -> ReadSpec<'_> {
         ReadSpec {
             cluster: &[Kind::Node, Kind::Namespace],
-            namespaced: &[Kind::Pod, Kind::ReplicaSet, Kind::Lease],
+            // The cure for a leader without a standby needs the last three.
+            namespaced: &[
+                Kind::Pod,
+                Kind::ReplicaSet,
+                Kind::Lease,
+                Kind::StatefulSet,
+                Kind::HorizontalPodAutoscaler,
+                Kind::PodDisruptionBudget,
+            ],
             ports: false,
-            failures: false,
+            failures: None,
             all_namespaces: self.all,
             include_control_plane: false,
         }
@@ -77,7 +85,11 @@ impl ReadOnlyCommand for LeasesArgs {
         request: &ViewOptions,
     ) -> Result<(LeaseStatus, Verdict), Failure> {
         let mut document = leases::assess(snapshot, installations.single(), request);
-        write_remedies(&mut document.findings, &[], &request.kubectl);
+        lasting::advise_without_simulation(
+            &mut document,
+            (snapshot, installations.single()),
+            request,
+        );
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -10,7 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Installations;
-use crate::remediation::lasting;
+use crate::remediation::lasting::{self, SimulatedProblems};
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -35,7 +35,7 @@ pub struct PdbArgs {
 }
 
 impl PdbArgs {
-    fn read_spec(&self) -> ReadSpec {
+    fn read_spec(&self) -> ReadSpec<'_> {
         ReadSpec {
             // Nodes determine how many replicas fit.
             cluster: &[Kind::CustomResourceDefinition, Kind::Node, Kind::Namespace],
@@ -50,7 +50,7 @@ impl PdbArgs {
                 Kind::HorizontalPodAutoscaler,
             ],
             ports: false,
-            failures: false,
+            failures: None,
             all_namespaces: !self.needs_install(),
             include_control_plane: false,
         }
@@ -94,12 +94,6 @@ impl ReadOnlyCommand for PdbArgs {
         let request =
             &ViewOptions { only: only.or_else(|| request.only.clone()), ..request.clone() };
         let mut document = pdb::assess(snapshot, installations.single(), request);
-        lasting::advise_on_view(
-            &mut document.findings,
-            (snapshot, installations.single()),
-            request,
-            &|changed, install| pdb::assess(changed, install, request).findings,
-        );
         if let Some(name) = &self.name {
             let others = Vec::from_iter(document.budgets.iter().map(|it| it.name.clone()));
             pdb::retain_budgets_named(&mut document, name);
@@ -107,6 +101,13 @@ impl ReadOnlyCommand for PdbArgs {
                 return Err(not_found(name, request.only.as_deref(), &others));
             }
         }
+        document.risks = lasting::advise_on_view(
+            &mut document.findings,
+            SimulatedProblems::default(),
+            (snapshot, installations.single()),
+            request,
+            Some(&|changed, install| pdb::assess(changed, install, request).findings),
+        );
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -2,15 +2,16 @@
 
 use clap::Args;
 
-use crate::checks::failure::outlook;
 use crate::checks::placement;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::view_failures::FailureCache;
 use crate::document::finding::Verdict;
 use crate::document::placement::PlacementStatus;
-use crate::gpustack::install::Installations;
+use crate::gpustack::install::{Install, Installations};
+use crate::maintenance::view_failures::{ControlPlaneScope, Failures};
 use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
@@ -29,10 +30,13 @@ pub struct PlacementArgs {
     /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
+
+    #[arg(skip)]
+    failures: FailureCache,
 }
 
 impl PlacementArgs {
-    fn read_spec(&self) -> ReadSpec {
+    fn read_spec(&self) -> ReadSpec<'_> {
         ReadSpec {
             cluster: &[
                 Kind::Node,
@@ -54,7 +58,7 @@ impl PlacementArgs {
                 Kind::Service,
             ],
             ports: true,
-            failures: self.view.simulates_failures(),
+            failures: Some(&self.failures),
             all_namespaces: self.all,
             include_control_plane: false,
         }
@@ -67,6 +71,8 @@ impl ReadOnlyCommand for PlacementArgs {
     const NAME: &'static str = "placement";
 
     const FALLS_BACK: bool = true;
+
+    const SIMULATES_FAILURES: bool = true;
 
     fn common_flags(&self) -> CommonFlags<'_> {
         self.view.common_flags()
@@ -94,21 +100,24 @@ impl ReadOnlyCommand for PlacementArgs {
         installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(PlacementStatus, Verdict), Failure> {
-        let mut document = placement::assess(snapshot, installations.single(), request);
-        lasting::advise_on_view(
+        let install = installations.single();
+        let mut document = placement::assess(snapshot, install, request);
+        let failures = self.failures.get_or_simulate(snapshot, || {
+            let scope = ControlPlaneScope::NodesOfWorkloads;
+            Failures::simulate(snapshot, install, request, &document.components, scope)
+        });
+        let simulated = failures.add_to(&mut document);
+        let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {
+            placement::assess(changed, install, request).findings
+        };
+        document.risks = lasting::advise_on_view(
             &mut document.findings,
-            (snapshot, installations.single()),
+            simulated,
+            (snapshot, install),
             request,
-            &|changed, install| placement::assess(changed, install, request).findings,
+            // A watch has not read all that the simulation of a cure needs.
+            if self.view.watch { None } else { Some(&checks) },
         );
-        if self.view.simulates_failures() {
-            outlook::add_outlooks(
-                &mut document.rows.components,
-                snapshot,
-                installations.single(),
-                request,
-            );
-        }
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -3,13 +3,15 @@
 use clap::Args;
 
 use crate::checks::results::ViewOptions;
-use crate::checks::verify;
+use crate::checks::{placement, verify};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::view_failures::FailureCache;
 use crate::document::finding::Verdict;
 use crate::document::verify::Verification;
-use crate::gpustack::install::{self, Installations};
+use crate::gpustack::install::{self, Install, Installations};
+use crate::maintenance::view_failures::{ControlPlaneScope, Failures};
 use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
@@ -35,10 +37,13 @@ pub struct VerifyArgs {
     /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
+
+    #[arg(skip)]
+    failures: FailureCache,
 }
 
 impl VerifyArgs {
-    fn read_spec(&self) -> ReadSpec {
+    fn read_spec(&self) -> ReadSpec<'_> {
         ReadSpec {
             cluster: &[
                 Kind::Node,
@@ -61,7 +66,7 @@ impl VerifyArgs {
                 Kind::Service,
             ],
             ports: true,
-            failures: self.view.simulates_failures(),
+            failures: Some(&self.failures),
             all_namespaces: false,
             include_control_plane: true,
         }
@@ -72,6 +77,8 @@ impl ReadOnlyCommand for VerifyArgs {
     type Document = Verification;
 
     const NAME: &'static str = "verify";
+
+    const SIMULATES_FAILURES: bool = true;
 
     fn common_flags(&self) -> CommonFlags<'_> {
         CommonFlags {
@@ -114,17 +121,31 @@ impl ReadOnlyCommand for VerifyArgs {
         {
             return Err(no_install_error::<Self>(None, namespace));
         }
-        let mut document = verify::assess(
-            snapshot,
-            installations.single(),
-            request,
-            self.view.simulates_failures(),
-        );
-        lasting::advise_on_view(
+
+        let install = installations.single();
+        let scoped = verify::scoped_request(install, request);
+        let mut placement = placement::assess(snapshot, install, &scoped);
+        let failures = self.failures.get_or_simulate(snapshot, || {
+            Failures::simulate(
+                snapshot,
+                install,
+                request,
+                &placement.components,
+                ControlPlaneScope::All,
+            )
+        });
+        let simulated = failures.add_to(&mut placement);
+        let mut document = verify::assess(snapshot, install, request, placement);
+        let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {
+            verify::findings(changed, install, request)
+        };
+        document.risks = lasting::advise_on_view(
             &mut document.findings,
-            (snapshot, installations.single()),
+            simulated,
+            (snapshot, install),
             request,
-            &|changed, install| verify::findings(changed, install, request),
+            // A watch has not read all that the simulation of a cure needs.
+            if self.view.watch { None } else { Some(&checks) },
         );
         let verdict = document.verdict;
         Ok((document, verdict))

@@ -42,7 +42,7 @@ pub struct Audit {
     pub is_blocked: bool,
 }
 
-/// The three things that can happen to a workload.
+/// What happens to a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -53,6 +53,8 @@ pub enum EventKind {
     Rollout,
     /// A node fails.
     NodeFailure,
+    /// No event: a view has found it in the cluster as it is.
+    CurrentState,
 }
 
 /// A finding of one event.
@@ -119,6 +121,9 @@ pub struct WorkloadAudit {
     pub namespace: String,
     /// Name of the workload.
     pub name: String,
+    /// Its Helm release; absent if it has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub release: Option<String>,
     /// When any one node is drained.
     pub drain: Verdict,
     /// When it is restarted. `unknown` if an operator runs the rollout, which is not simulated.

@@ -443,3 +443,12 @@ pub struct NotAssessed {
     /// The permission that the check needs; `null` if no permission is missing.
     pub missing_right: Option<MissingPermission>,
 }
+
+impl ObjectRef {
+    /// Returns whether it is a workload, and not a node or another object that a view checks.
+    pub(crate) fn is_workload(&self) -> bool {
+        const OTHER_KINDS: [&str; 4] =
+            ["HorizontalPodAutoscaler", "Lease", "PodDisruptionBudget", "Service"];
+        self.namespace.is_some() && !OTHER_KINDS.contains(&self.kind.as_str())
+    }
+}

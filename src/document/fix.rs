@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::document::phrasing::singular_or_plural;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::action::{PlanAction, PlanCommand};
@@ -72,6 +73,14 @@ pub enum Cost {
 impl Cost {
     /// Describes costs in sentences without their periods. Those of one kind share a sentence.
     pub(crate) fn describe_all<'a>(costs: impl IntoIterator<Item = &'a Self>) -> Vec<String> {
+        Self::describe(costs, true)
+    }
+
+    /// Like [`Self::describe_all`]. Without a command, the owner is the only place for the change.
+    pub(crate) fn describe<'a>(
+        costs: impl IntoIterator<Item = &'a Self>,
+        has_command: bool,
+    ) -> Vec<String> {
         let mut kinds: BTreeMap<Self, Vec<String>> = BTreeMap::new();
         for cost in costs {
             let (kind, name) = match cost {
@@ -95,10 +104,28 @@ impl Cost {
             let names = abbreviated_sentence_list(&all, MAX_LISTED_NAMES);
             match kind {
                 Self::Trade(text) | Self::Result(text) => capitalize_clause(&text),
+                Self::Manifest(next) if !has_command && next != Some(NextApply::IsRejected) => {
+                    "Make the change in its manifest".to_owned()
+                }
+                Self::Helm(_, next) if !has_command && next != NextApply::IsRejected => {
+                    format!(
+                        "Make the change in Helm {} {names}",
+                        singular_or_plural(all.len(), "release", "releases")
+                    )
+                }
+                Self::Git { program, .. } if !has_command => {
+                    format!("Make the change in git, from where {program} applies it")
+                }
                 Self::Manifest(None) => "Put that in its manifest, too".to_owned(),
-Self::Manifest(Some(next)) => format!("Put that in its manifest{}", next.describe("its next apply")),
-Self::PatchFirst => "Run the command before that upgrade, which is rejected otherwise".to_owned(),
-Self::Outage(_) => format!("That is an outage of {names}, whose rollout stops all pods first"),
+                Self::Manifest(Some(next)) => {
+                    format!("Put that in its manifest{}", next.describe("its next apply"))
+                }
+                Self::PatchFirst => {
+                    "Run the command before that upgrade, which is rejected otherwise".to_owned()
+                }
+                Self::Outage(_) => {
+                    format!("That is an outage of {names}, whose rollout stops all pods first")
+                }
                 Self::Restarts(_) => format!("That restarts {names}"),
                 Self::Git { program, .. } if all.is_empty() => {
                     format!("Set that in git, too, or {program} undoes it")
@@ -107,11 +134,17 @@ Self::Outage(_) => format!("That is an outage of {names}, whose rollout stops al
                     format!("Set that in git, too, or {program} undoes it ({names})")
                 }
                 Self::TakenFromHelm(_) => format!(
-                    "This upgrade needs --force-conflicts, because an edit took that field of {names} from Helm"
+                    "This upgrade needs --force-conflicts, because an edit took that field of \
+                        {names} from Helm"
                 ),
-                Self::Helm(_, next) if all.len() == 1 => format!("Set that in Helm release {names}{}", next.describe("its next upgrade")),
-Self::Helm(_, next) => format!("Set that in Helm releases {names}{}", next.describe("the next upgrade of each")),
-}
+                Self::Helm(_, next) if all.len() == 1 => {
+                    format!("Set that in Helm release {names}{}", next.describe("its next upgrade"))
+                }
+                Self::Helm(_, next) => {
+                    let outcome = next.describe("the next upgrade of each");
+                    format!("Set that in Helm releases {names}{outcome}")
+                }
+            }
         });
         sentences.collect()
     }
@@ -126,6 +159,8 @@ pub enum FixKind {
     Replicas,
     Restart,
     Spread,
+    /// A spread that the scheduler may ignore, so that no simulation proves it.
+    PreferredSpread,
     MovePod,
     Strategy,
     NewBudget,
@@ -143,7 +178,7 @@ impl FixKind {
             Self::Repair => "a repair",
             Self::Replicas => "another replica",
             Self::Restart => "a restart",
-            Self::Spread => "a better spread",
+            Self::Spread | Self::PreferredSpread => "a better spread",
             Self::MovePod => "move a pod",
             Self::Strategy => "another strategy",
             Self::NewBudget => "a PDB",

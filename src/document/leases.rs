@@ -30,10 +30,9 @@ pub struct LeaseRow {
     pub name: String,
     /// Namespace of the Lease.
     pub namespace: String,
-    /// The workload whose replicas compete for it, as `kind/name`; `null` if no known component
-    /// uses it.
+    /// The workload whose replicas compete for it, as `kind/name`; `null` if it is not known.
     pub component: Option<String>,
-    /// The part of the component that is led, such as `csi-provisioner`; `null` if `component` is.
+    /// The part of the component that is led, such as `csi-provisioner`; `null` outside GPUStack.
     pub of: Option<String>,
     /// `spec.holderIdentity`, which is untrusted text; empty if the Lease was released.
     pub holder_identity: String,

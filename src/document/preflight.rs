@@ -14,7 +14,8 @@ use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::FindingKey;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
-use crate::document::harm::{Harm, HarmClass, Importance};
+use crate::document::harm::HarmClass;
+use crate::document::harm::{Harm, Importance};
 use crate::document::header::Header;
 use crate::document::models::{MigrationStep, ServedModel};
 use crate::document::no_fix_reason::NoFixReason;
@@ -529,6 +530,12 @@ pub(crate) fn name_with_role(name: &str, role: Option<&str>) -> String {
 }
 
 impl WorkloadLoss {
+    /// Returns whether GPUStack serves again only minutes after the pod is Ready, so that the pod's
+    /// outage would mislead.
+    pub(crate) fn serves_much_later(&self) -> bool {
+        self.stops.is_some() && self.outage_harm().class == HarmClass::Platform
+    }
+
     /// Returns the name for use in a sentence, with the role if there is one.
     pub fn title(&self) -> String {
         name_with_role(&self.name, self.role.as_deref())

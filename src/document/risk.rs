@@ -134,6 +134,7 @@ impl Problem {
         let finding = &self.finding;
         let (class, certainty) = match (self.cause, self.code) {
             (Cause::ControlPlaneLost, _) => (HarmClass::Cascade, finding.certainty),
+            _ if self.is_standing() => (class_of_standing(finding), finding.certainty),
             // Most programs lock their files, so the data is rarely lost.
             (_, Code::RolloutSharesVolume) => (HarmClass::NeedsAction, Certainty::Possible),
             (_, code)
@@ -157,6 +158,22 @@ impl Problem {
         )
     }
 
+    /// Returns whether a view has found it in the cluster as it is.
+    pub(crate) fn is_standing(&self) -> bool {
+        self.event == EventKind::CurrentState
+    }
+
+    /// Names its event, such as `if n1 fails`.
+    pub(crate) fn describe_event(&self) -> Option<String> {
+        let node = self.node.as_deref().unwrap_or("a node");
+        match self.event {
+            EventKind::Drain => Some(format!("if {node} is drained")),
+            EventKind::NodeFailure => Some(format!("if {node} fails")),
+            EventKind::Rollout => Some("in a rollout".to_owned()),
+            EventKind::CurrentState => None,
+        }
+    }
+
     /// Returns whether the problem is at least as harmful, severe and certain as another.
     pub(crate) fn is_as_bad_as(&self, other: &Self) -> bool {
         let grade = |finding: &Finding| (finding.harm.class, finding.severity, finding.certainty);
@@ -174,6 +191,7 @@ impl Problem {
         let it = if self.object == self.subject { "it" } else { &self.subject.name };
         let is_certain = self.finding.certainty == Certainty::Certain;
         Some(match self.cause {
+            _ if self.is_standing() => return None,
             Cause::OneReplica => format!("{it} has one replica"),
             Cause::SharedNode => format!("{it} runs all its replicas there"),
             Cause::NeedsFencing => "nothing confirms that the old pod has stopped".to_owned(),
@@ -189,6 +207,24 @@ impl Problem {
             Cause::SpreadCountsFailedNode => "its spread still counts the failed node".to_owned(),
             _ => return None,
         })
+    }
+}
+
+/// Rates a finding of a view's own checks, which simulate no outage.
+fn class_of_standing(finding: &Finding) -> HarmClass {
+    match finding.code {
+        _ if finding.severity == Severity::Unsafe => HarmClass::NeedsAction,
+        // These are broken now.
+        Code::PdbNeverAllows
+        | Code::ReplicasNotReady
+        | Code::LeaseMissing
+        | Code::LeaseStale
+        | Code::LeaseHolderGone => HarmClass::NeedsAction,
+        Code::WebhookSingleEndpoint => HarmClass::Extension,
+        Code::BelowHaReplicas | Code::LeaderWithoutStandby | Code::ReplicasShareNode => {
+            finding.harm.class
+        }
+        _ => HarmClass::Degraded,
     }
 }
 
@@ -360,19 +396,6 @@ impl Cure {
         }
     }
 
-    /// Returns the cure for the lasting fix of a finding, with its costs apart.
-    pub(crate) fn from_lasting_fix(finding: &Finding) -> Option<Self> {
-        let (fix, remedy) = (finding.lasting_fix()?, &finding.remedy);
-
-        Some(Self {
-            releases: remedy.releases(),
-            costs: Cost::describe_all(&fix.costs),
-            needs_commands: fix.costs.contains(&Cost::PatchFirst),
-            shown: remedy.command.clone(),
-            ..Self::in_words(fix.describe())
-        })
-    }
-
     /// Returns the cure for simulated fixes of one applicability.
     pub(crate) fn from_fixes(fixes: &[&Fix], kubectl: &CommandBuilder) -> Self {
         let is_conditional = fixes.iter().any(|it| it.applicability == Applicability::IfSupported);
@@ -383,7 +406,10 @@ impl Cure {
             fixes.iter().filter(|fix| fix.settings().next().is_none() && !fix.names_conflict());
         // A harmless result for each of many workloads would bury the costs.
         let is_shown = |cost: &&Cost| fixes.len() == 1 || !matches!(cost, Cost::Result(_));
-        let mut costs = Cost::describe_all(fixes.iter().flat_map(|it| &it.costs).filter(is_shown));
+        let mut costs = Cost::describe(
+            fixes.iter().flat_map(|it| &it.costs).filter(is_shown),
+            !shown.is_empty(),
+        );
         costs.extend(kubectl.helm_conflict_warning(without_values.flat_map(|it| &it.actions)));
         Self {
             kind: if is_conditional { CureKind::IfSupported } else { CureKind::Proven },
@@ -438,7 +464,7 @@ pub(crate) fn describe_fixes(fixes: &[&Fix]) -> String {
             format!("{} {names}{condition}", several[0].plural)
         }
     });
-    Vec::from_iter(clauses).join("; ")
+    Vec::from_iter(clauses).join(". Also ")
 }
 
 #[cfg(test)]

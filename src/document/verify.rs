@@ -6,6 +6,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 use crate::document::placement::ComponentPlacement;
+use crate::document::risk::Risk;
 
 /// The high-availability checks of an installation.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -25,6 +26,11 @@ pub struct Verification {
     /// Where the replicas run.
     #[serde(skip)]
     pub components: Vec<ComponentPlacement>,
+    /// Whether the cluster is known to have exactly one node.
+    #[serde(skip)]
+    pub single_node: bool,
+    /// The findings that count against the verdict, grouped by cause, worst first.
+    pub risks: Vec<Risk>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
+use crate::document::risk::Risk;
 
 /// The result of a command that shows the current state of a cluster.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -16,6 +17,8 @@ pub struct View<T> {
     pub header: Header,
     /// The overall result.
     pub verdict: Verdict,
+    /// The findings that count against the verdict, grouped by cause, worst first.
+    pub risks: Vec<Risk>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     #[serde(flatten)]

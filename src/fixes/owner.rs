@@ -109,3 +109,8 @@ pub(crate) fn check_not_reverted(
         _ => Ok(()),
     }
 }
+
+/// Returns the name of the Helm release that a workload belongs to.
+pub(crate) fn helm_release<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a str> {
+    operators::workload_metadata(snapshot, key)?.annotations.get_str(RELEASE_NAME_ANNOTATION)
+}

@@ -53,11 +53,15 @@ pub(crate) fn preferably_over_nodes(
         return Err(Blocker::NotApplicable);
     }
     added.when_unsatisfiable = PREFERRED.into();
-    let text = format!("let {} prefer different nodes", key.name);
+    let mut fix = set(context, key, &constraints)?;
+    fix.costs.push(Cost::Trade(
+        "the scheduler usually follows that preference, but need not".to_owned(),
+    ));
     Ok(Fix {
-        text,
+        text: format!("let {} prefer different nodes", key.name),
         plural: "add a preference for different nodes to",
-        ..set(context, key, &constraints)?
+        kind: FixKind::PreferredSpread,
+        ..fix
     })
 }
 

@@ -109,8 +109,14 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
         && autoscaling::may_hide_autoscaler(snapshot)
         && autoscaling::detect_cluster_autoscaler(snapshot).is_none();
     let routes = unread_routes(snapshot);
+    if !routes.is_empty() {
+        snapshot.assumptions.push(Assumption {
+            what: "no Service is behind an Ingress or a gateway".to_owned(),
+            why: format!("not read: {}", routes.join(", ")),
+            basis: AssumptionBasis::Minor,
+        });
+    }
     let assumptions = [
-        (!routes.is_empty(), "no Service is behind an Ingress or a gateway", routes.join(", ")),
         (
             snapshot.node_pools.all().is_err() && autoscaling::detect_karpenter(snapshot).is_some(),
             "Karpenter may add any node",

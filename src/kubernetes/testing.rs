@@ -33,3 +33,9 @@ pub(crate) fn snapshot_without(kinds: &[Kind], yaml: &str) -> Snapshot {
     snapshot.objects.sort_and_dedup();
     snapshot
 }
+
+/// Returns the number of cases of a seeded sweep. Plain `cargo test` takes a fifth of them.
+pub(crate) fn sweep_size(whole: u64) -> u64 {
+    let is_whole = ["SWEEPS", "ALL"].into_iter().any(|name| std::env::var_os(name).is_some());
+    if is_whole { whole } else { whole / 5 }
+}

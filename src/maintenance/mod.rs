@@ -13,4 +13,5 @@ pub(crate) mod drainer_run;
 pub mod each;
 pub(crate) mod each_failure;
 pub(crate) mod stuck;
+pub(crate) mod view_failures;
 mod window;

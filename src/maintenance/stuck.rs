@@ -9,7 +9,9 @@ use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
 use crate::checks::drain::adapted_remedies;
 use crate::checks::failure::current;
 use crate::checks::results::{ViewOptions, build_header, sort_findings};
+use crate::checks::workload_ref;
 use crate::checks::{new_finding, object_ref};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{self, PlanCommand};
@@ -22,6 +24,7 @@ use crate::document::finding::{
 };
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::describe_nodes;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction, WorkloadLoss};
 use crate::document::script::Script;
@@ -112,6 +115,7 @@ pub(crate) fn assess(
     findings.extend(
         failed_nodes.iter().filter_map(|it| current::blocked_pods_finding(&it.node, &it.waiting)),
     );
+    findings.extend(workloads_waiting_for_nodes(snapshot));
     for finding in &mut findings {
         finding.accepted = options.accept.iter().any(|accepted| accepted.matches(finding));
     }
@@ -133,6 +137,66 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
+}
+
+/// Reports the workloads that have no Ready pod now, and have a pod that is Pending or is on a node
+/// that is out of service.
+fn workloads_waiting_for_nodes(snapshot: &Snapshot) -> Vec<Finding> {
+    let closed = closed_or_unreachable_nodes(snapshot);
+    if closed.is_empty() {
+        return Vec::new();
+    }
+    let is_waiting = |pod: &&Pod| {
+        let is_out_of_service =
+            pod.node().is_none_or(|node| closed.iter().any(|name| name == node));
+        is_out_of_service && !pod.is_finished() && !is_serving(snapshot, pod)
+    };
+    let waiting = snapshot.pods.loaded().iter().filter(is_waiting);
+    let keys: BTreeSet<_> =
+        waiting.filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
+
+    let mut findings = Vec::new();
+    for key in keys {
+        let pods = workloads::pods_of(snapshot, &key);
+        let is_down = matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet)
+            && workloads::desired_replicas(snapshot, &key) != Some(0)
+            && snapshot.pods.in_namespace(&key.namespace).is_ok()
+            && !pods.iter().any(|pod| is_serving(snapshot, pod));
+        if !is_down {
+            continue;
+        }
+        let nodes = describe_nodes(&closed);
+        let (fact, step) = if pods.iter().any(|pod| pod.node().is_none()) {
+            (
+                "its pod is Pending",
+                format!("return {nodes} to service, or add a node that can run {}", key.name),
+            )
+        } else {
+            (
+                "its pod is on a node that is out of service",
+                format!("wait until {} is replaced", key.name),
+            )
+        };
+        let message = format!("{} has no Ready pod now: {fact}", key.name);
+        findings.push(
+            new_finding(
+                Code::ReplicasNotReady,
+                Severity::AtRisk,
+                Certainty::Certain,
+                workload_ref(&key),
+                message,
+            )
+            .with_fact(format!("out of service: {nodes}"))
+            .with_consequence("it serves nothing")
+            .with_remedy(Remedy::new(step)),
+        );
+    }
+    findings
+}
+
+fn is_serving(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let node = pod.node().and_then(|name| snapshot.nodes.find("", name));
+    pod.is_ready() && !node.is_some_and(current::has_failed)
 }
 
 /// Returns the unreachable nodes that still have pods to replace. For a node that is being drained,

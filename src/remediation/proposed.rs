@@ -53,6 +53,18 @@ struct FirstCandidates<'a>(FixContext<'a>, &'a CommandBuilder);
 impl Prover for FirstCandidates<'_> {
     fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
         let Self(context, kubectl) = *self;
+        // The checks of a view have chosen a fix already.
+        let has_advice = |hazard: &Hazard| {
+            let mut standing = hazard.problems.iter().filter(|problem| problem.is_standing());
+            hazard.lead().is_standing() || standing.any(|problem| problem.finding.fix.is_some())
+        };
+        let (advised, group): (Vec<&Hazard>, Vec<&Hazard>) =
+            group.iter().partition(|hazard| has_advice(hazard));
+        let advised = (!advised.is_empty()).then(|| {
+            let cure = steps::advised(&advised, kubectl);
+            Part::new(advised, cure)
+        });
+
         let first_fix = |hazard: &Hazard| steps::candidates(context, hazard).into_iter().next();
         let parts = split_by(group, |hazard| first_fix(hazard).map(|fix| fix.applicability));
         let parts = parts.into_values().map(|hazards| {
@@ -67,7 +79,7 @@ impl Prover for FirstCandidates<'_> {
             };
             Part::new(hazards, cure)
         });
-        parts.collect()
+        advised.into_iter().chain(parts).collect()
     }
 }
 

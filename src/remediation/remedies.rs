@@ -36,7 +36,7 @@ pub fn write_remedies(findings: &mut [Finding], risks: &[Risk], kubectl: &Comman
 
 pub(super) fn from_fix(fix: &Fix, kubectl: &CommandBuilder) -> Remedy {
     let mut sentences = vec![fix.describe()];
-    sentences.extend(Cost::describe_all(&fix.costs));
+    sentences.extend(Cost::describe(&fix.costs, fix.shown_actions().next().is_some()));
     let mut settings = fix.settings().cloned();
     let values_key = settings.next();
     if !fix.names_conflict()

@@ -34,6 +34,10 @@ pub(super) fn describe_steps(
     match restarted.as_slice() {
         [] => {}
         [one] => steps.push(format!("restart {} on another node", one.name)),
+        [_, _] => {
+            let names = phrasing::distinct_names(restarted.iter().copied());
+            steps.push(format!("restart {} on other nodes", names.join(" and ")));
+        }
         several => steps.push(format!("restart {} workloads on other nodes", several.len())),
     }
     steps.extend(describe_scale_ups(changes, snapshot));

@@ -2,21 +2,21 @@
 
 use super::cures;
 use super::risks::{self, effect};
-use crate::document::accepted::BY_DESIGN;
-use crate::document::audit::{Audit, AuditCell, EventKind, Problem, WorkloadAudit};
+use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
+use crate::document::finding::ObjectRef;
 use crate::document::finding::{Finding, Severity, Verdict};
+use crate::document::phrasing::with_period;
 use crate::document::phrasing::{
     abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural,
 };
 use crate::document::risk::{Cause, CureKind, Risk};
-use crate::render::accepted::accepted_reminder;
+use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
+use crate::render::pictures::risk_list::RiskList;
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::terminal::severity_tint;
-use crate::text::shell::shell_quote;
-use std::collections::BTreeSet;
 
 /// The headings of the sections that the picture of an HTML page replaces.
 pub(super) const PICTURED_SECTIONS: [&str; 3] = ["Risks", "Cures", "Workloads"];
@@ -33,68 +33,47 @@ pub(super) fn cell(cell: &AuditCell) -> Cell {
 }
 
 impl Audit {
+    fn answer(&self) -> Answer<'_> {
+        Answer {
+            header: &self.header,
+            verdict: self.verdict,
+            findings: &self.findings,
+            risks: &self.risks,
+        }
+    }
+
     fn headline(&self, wide: bool) -> Headline {
-        let first = self.risks.first().filter(|it| it.severity > Severity::Info);
-        let text = match first {
+        let answer = self.answer();
+        let (first, curable) = (answer.first_risk(), answer.first_curable());
+        let lead = match first {
+            None => Lead::plain(self.describe_safe()),
             Some(risk) if risk.cure.kind == CureKind::ByDesign => {
-                format!("nothing is left to fix. By design, {}", risk.text)
+                let done = curable.is_none().then(|| "nothing is left to fix".to_owned());
+                Lead::of_risk(risk).starting_with("by design, ").after(done)
             }
-            Some(risk) if self.first_curable().is_none() => {
-                format!("no change removes the remaining risks. {}", capitalize_clause(&risk.text))
+            Some(risk) if curable.is_none() => {
+                Lead::of_risk(risk).after(["no change removes the remaining risks".to_owned()])
             }
-            Some(risk) => risk.text.clone(),
-            None => self.describe_safe(),
+            Some(risk) => Lead::of_risk(risk),
         };
-        let to_do = match (first, self.first_curable()) {
-            (_, Some((0, risk))) => Some(risk.cure.sentence()),
-            (_, Some((index, risk))) => {
-                Some(format!("for risk {}, {}", index + 1, risk.cure.sentence()))
-            }
-            (Some(risk), None) if risk.cure.kind == CureKind::ByDesign => {
-                Some(risk.cure.sentence())
-            }
-            (Some(risk), None) => {
-                Some(format!("{} Then use the --accept below.", risk.cure.sentence()))
-            }
-            (None, None) => accepted_reminder(&self.findings),
-        };
-        let counts = self.describe_counts().filter(|_| wide).map(Prose::text);
-        let rollouts = self.describe_operator_rollouts();
-        let notes =
-            counts.into_iter().chain(rollouts.map(|it| Prose::labelled("Not simulated", it)));
-        let stated = Vec::from_iter(first.and_then(Risk::lead));
-        let result = (self.verdict, &self.findings[..], &self.risks[..]);
-        let headline = risks::headline(result, vec![capitalize_clause(&text)], &stated);
-        Headline { is_skipped: self.workloads.is_empty(), notes: notes.collect(), ..headline }
-            .with_to_do(to_do)
-            .with_source(&self.header, wide)
-    }
-
-    fn counted_risks(&self) -> impl Iterator<Item = &Risk> {
-        self.risks.iter().take_while(|risk| risk.severity > Severity::Info)
-    }
-
-    /// Returns the worst risk that a change removes, with its position.
-    fn first_curable(&self) -> Option<(usize, &Risk)> {
-        self.counted_risks().enumerate().find(|(_, risk)| !risk.cure.is_inevitable)
-    }
-
-    /// Returns the flags that accept exactly the risks that no change removes.
-    fn accept_flags(&self) -> Option<Block> {
-        let mut rules = BTreeSet::new();
-        for risk in self.counted_risks().filter(|risk| risk.cure.is_inevitable) {
-            for Problem { code, object, finding, .. } in &risk.problems {
-                rules.insert(match &object.namespace {
-                    _ if finding.cause == Some(Cause::WorkerRollout) => BY_DESIGN.to_owned(),
-                    Some(namespace) => format!("{}={namespace}/{}", code.as_str(), object.name),
-                    None => format!("{}={}", code.as_str(), object.name),
-                });
+        let mut headline = answer.opening(lead, wide);
+        if let Some(to_do) = &mut headline.to_do {
+            match (first, curable) {
+                (_, Some((index @ 1.., risk))) => {
+                    to_do.text = format!("for risk {}, {}", index + 1, risk.cure.sentence());
+                }
+                (Some(risk), None) if risk.cure.kind != CureKind::ByDesign => {
+                    to_do.text.push_str(" Then use the --accept below.");
+                }
+                _ => {}
             }
         }
-        let flags: Vec<String> =
-            rules.iter().map(|rule| shell_quote(&format!("--accept={rule}"))).collect();
-        let label = "To accept what no change removes, add".to_owned();
-        (!flags.is_empty()).then(|| Block::Command { label, command: flags.join(" ") })
+
+        let counts = self.describe_counts().filter(|_| wide).map(Prose::text);
+        let rollouts =
+            self.describe_operator_rollouts().map(|text| Prose::labelled("Not simulated", text));
+        Headline { is_skipped: self.workloads.is_empty(), ..headline }
+            .with_notes(counts.into_iter().chain(rollouts))
     }
 
     /// Says what was checked, if nothing was found.
@@ -151,33 +130,46 @@ impl Audit {
     }
 
     fn risk_blocks(&self, wide: bool) -> Vec<Block> {
-        let mut table = Table::new(&["RISK", "CURE", "WORKLOADS"], 2).limited("risk", wide);
-        for (index, risk) in self.risks.iter().enumerate() {
-            let grade = if risk.severity == Severity::Info { " (info)" } else { "" };
-            let name = Cell::new(format!("{}. {}{grade}", index + 1, risk.cause.title()));
-            let first = risk.workloads.first().map(|it| it.name.as_str());
-            let workloads = match (first, risk.workloads.len()) {
-                (Some(first), count @ 2..) => format!("{first} +{}", count - 1),
-                (first, _) => first.unwrap_or("-").to_owned(),
-            };
+        let mut table = Table::new(&["#", "SEVERITY", "RISK"], 2).wrapping().limited("risk", wide);
+        // The opening says all about a single risk.
+        let has_table = wide || self.risks.len() > 1 || self.answer().first_risk().is_none();
+        let has_namespaces =
+            self.workloads.windows(2).any(|rows| rows[0].namespace != rows[1].namespace);
+        for (index, risk) in self.risks.iter().enumerate().filter(|_| has_table) {
+            let mut text = with_period(&capitalize_clause(&risk.text));
+            let mut notes = vec![describe_cure(risk)];
+            if wide {
+                notes
+                    .extend(risk.workloads.iter().map(|workload| self.describe_workload(workload)));
+            } else if has_namespaces && let Some(namespaces) = risks::describe_namespaces(risk) {
+                text.push_str(&format!(" In {namespaces}."));
+            }
             let cells = vec![
-                name.tinted(Some(severity_tint(risk.severity))),
-                Cell::new(cures::label(&risk.cure, "?")),
-                Cell::new(workloads),
+                Cell::new((index + 1).to_string()),
+                Cell::new(risk.severity.as_str()).tinted(Some(severity_tint(risk.severity))),
+                Cell::new(text),
             ];
-            table.push(cells, Vec::from_iter(wide.then(|| risk.text.clone())));
+            table.push(cells, notes);
             table.grade_last(risk.severity.verdict(), false);
         }
-        let has_condition = self.risks.iter().any(|it| it.cure.kind == CureKind::IfSupported);
-        let legend =
-            has_condition.then(|| Prose::text("? means: if the application supports it.").into());
         let counts = self.describe_counts().filter(|_| !wide).map(|text| Prose::text(text).into());
-        std::iter::once(table.into()).chain(counts).chain(legend).collect()
+        std::iter::once(table.into()).chain(counts).collect()
+    }
+
+    /// Names a workload with its namespace and its Helm release.
+    fn describe_workload(&self, workload: &ObjectRef) -> String {
+        let namespace = workload.namespace.as_deref().unwrap_or_default();
+        let row = self.workloads.iter().find(|row| {
+            row.name == workload.name && row.namespace == namespace && row.kind == workload.kind
+        });
+        let release = row.and_then(|row| row.release.as_ref());
+        let release = release.map(|release| format!(", release {release}")).unwrap_or_default();
+        format!("- {}/{} in {namespace}{release}", workload.kind.to_lowercase(), workload.name)
     }
 
     /// Returns the commands of the first cure, or with `wide` every cure.
     fn cure_blocks(&self, wide: bool) -> Vec<Block> {
-        let curable = self.first_curable().map(|(index, _)| index);
+        let curable = self.answer().first_curable().map(|(index, _)| index);
         let shown = self
             .risks
             .iter()
@@ -190,7 +182,7 @@ impl Audit {
                 (wide || risk.severity == Severity::Info).then(|| Prose::text(title).into());
             title.into_iter().chain(cures::blocks(&risk.cure, wide))
         });
-        let accept = if wide || curable.is_none() { self.accept_flags() } else { None };
+        let accept = if wide || curable.is_none() { self.answer().accept_flags() } else { None };
         blocks.chain(accept).collect()
     }
 
@@ -209,6 +201,19 @@ impl Audit {
     }
 }
 
+/// Returns the line below a risk. Without a cure, it names the command that has the emergency steps.
+fn describe_cure(risk: &Risk) -> String {
+    let cure = with_period(&risk.cure.text);
+    let node = risk.problems.first().and_then(|problem| problem.node.as_ref());
+    match node {
+        _ if !risk.cure.is_inevitable => format!("Cure: {cure}"),
+        Some(node) if risk.cause == Cause::NeedsFencing => {
+            format!("No cure. `node-failure {node}` has the emergency steps.")
+        }
+        _ => format!("No cure: {cure}"),
+    }
+}
+
 impl Report for Audit {
     fn page(&self, wide: bool) -> Page {
         let cluster = self.header.cluster.context.as_ref();
@@ -217,6 +222,7 @@ impl Report for Audit {
             |it| format!("Audit of {it}"),
         );
         let mut page = Page::new(title);
+        page.risks = RiskList::new(&self.risks, wide);
         page.picture = wide.then(|| super::pictures::audit::picture(self)).flatten();
         page.add_section("", [self.headline(wide).into()]);
         let [risks, cures, workloads] = PICTURED_SECTIONS;
@@ -226,9 +232,8 @@ impl Report for Audit {
         page.add_findings(self.findings.iter().filter(|_| wide), wide);
         let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);
         page.add_not_assessed(&Vec::from_iter(decisive.cloned()), wide);
-        let assumed = self.header.assumed.iter().filter(|it| wide || !it.is_about_unread_objects());
-        page.add_assumptions(&Vec::from_iter(assumed.cloned()));
-        page.add_wide_hint(!wide && !self.findings.is_empty(), &self.findings);
+        page.add_assumptions(&self.header.assumed, wide);
+        page.add_wide_hint();
         page
     }
 

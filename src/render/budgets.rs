@@ -4,7 +4,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView};
+use crate::document::codes::Code;
+use crate::document::finding::Finding;
 use crate::document::finding::Verdict;
+use crate::document::phrasing::abbreviated_sentence_list;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
 use crate::render::page::Block;
 use crate::render::page::{Page, Prose};
@@ -20,14 +23,14 @@ impl view::ViewContent for BudgetRows {
         let guarding: Vec<&BudgetRow> =
             doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
-        match (doc.budgets.len(), guarding.len()) {
+        let state = match (doc.budgets.len(), guarding.len()) {
             _ if doc.unevaluated > 0 => {
                 format!("{} cannot be checked without the pods", pluralize(doc.unevaluated, "PDB"))
             }
             (0, _) if doc.header.provided.is_some() => {
                 "No PDB is among the objects that were read".to_owned()
             }
-            (0, _) => "No PDB found: none blocks a drain, and none protects a workload".to_owned(),
+            (0, _) => "No PDB blocks a drain".to_owned(),
             (_, 0) => "No PDB selects a pod".to_owned(),
             (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),
             (_, all) => format!(
@@ -35,7 +38,24 @@ impl view::ViewContent for BudgetRows {
                 all - open,
                 pluralize(all, "PDB")
             ),
+        };
+        let names: Vec<String> =
+            unprotected(doc).map(|finding| finding.object.name.clone()).collect();
+        if names.is_empty() {
+            return state;
         }
+        format!(
+            "{state}, but none protects the replicas of {}",
+            abbreviated_sentence_list(&names, 2)
+        )
+    }
+
+    fn note_to_fix(doc: &BudgetView) -> Option<&Finding> {
+        unprotected(doc).next()
+    }
+
+    fn has_row(finding: &Finding) -> bool {
+        finding.code == Code::PdbMissing && !finding.affects_verdict()
     }
 
     fn why_nothing_was_checked(doc: &BudgetView) -> Option<String> {
@@ -45,7 +65,7 @@ impl view::ViewContent for BudgetRows {
                 format!("no PDB was found here. Other namespaces have {count}, which -A shows")
             }
         };
-        (doc.budgets.is_empty() && doc.unevaluated == 0).then_some(why)
+        (doc.budgets.is_empty() && doc.components.is_empty() && doc.unevaluated == 0).then_some(why)
     }
 
     fn add_tables(doc: &BudgetView, page: &mut Page, wide: bool) {
@@ -66,6 +86,10 @@ impl view::ViewContent for BudgetRows {
     }
 }
 
+fn unprotected(doc: &BudgetView) -> impl Iterator<Item = &Finding> {
+    doc.findings.iter().filter(|finding| finding.code == Code::PdbMissing && !finding.accepted)
+}
+
 fn budget_table(doc: &BudgetView, wide: bool) -> Table {
     let namespaces = wide
         || doc.budgets.iter().any(|budget| {
@@ -78,7 +102,7 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
     }
     let mut table = Table::new(&headers, if namespaces { 2 } else { 1 }).limited("PDB", wide);
     if !wide {
-        table = table.optional(&["GUARDS", "REQUIRED", "HEALTHY", "SPEC"]);
+        table = table.optional(&["GUARDS", "REQUIRED", "HEALTHY", "SPEC", "NAMESPACE"]);
     }
     let verdicts = doc.findings.iter().filter(|it| it.object.kind == "PodDisruptionBudget");
     let mut verdicts = Vec::from_iter(verdicts.filter(|it| it.affects_verdict()));

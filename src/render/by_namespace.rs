@@ -53,7 +53,7 @@ pub(crate) fn page(doc: &DrainPreflight) -> Page {
     }
     page.add_section("Namespaces", paragraphs.into_iter().map(Block::from));
     page.add_not_assessed(&doc.not_assessed, true);
-    page.add_assumptions(&doc.header.assumed);
+    page.add_assumptions(&doc.header.assumed, false);
     page
 }
 
@@ -124,7 +124,10 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
     for finding in doc.findings.iter().filter(in_namespace) {
         let blocks =
             finding.object.kind == "PodDisruptionBudget" && finding.severity > Severity::Info;
-        if LOST_WORK_CODES.contains(&finding.code) {
+        let needs_owner = finding.severity > Severity::Info
+            && (finding.code == Code::LocalData
+                || finding.code == Code::ReplicaNeverReady && finding.object.kind == "Pod");
+        if needs_owner || LOST_WORK_CODES.contains(&finding.code) {
             text.push(with_period(&finding.message));
         } else if blocks {
             let command = finding.remedy.command.iter().map(|command| format!(": {command}"));

@@ -61,7 +61,12 @@ impl Report for DrainPlan {
             };
             Block::from(Prose::labelled("Not together", format!("{nodes}: {}", group.why)))
         });
-        page.add_section("Not together", conflicts);
+        let count = format!(
+            "{} groups of nodes must not drain together: -o wide lists them.",
+            self.never_together.len()
+        );
+        let count = (!shows_conflicts).then(|| Prose::text(count).into());
+        page.add_section("Not together", conflicts.chain(count));
         let listed = |finding: &&Finding| wide || !concerns_blocked_node(self, finding);
         let mut findings = Vec::from_iter(self.findings.iter().filter(listed).cloned());
         // Each step already ends with an uncordon, so show the alternative remedy instead.
@@ -73,15 +78,15 @@ impl Report for DrainPlan {
                 *remedy = Remedy::new(instead);
             }
         }
-        let omits_findings = page.add_findings_or_table(&findings, wide);
+        page.add_findings_or_table(&findings, wide);
         let unread =
             Finding::most_severe(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
         if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
             page.add_fix(&unread.remedy);
         }
         page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed);
-        page.add_wide_hint(omits_findings || !shows_conflicts, &[]);
+        page.add_assumptions(&self.header.assumed, wide);
+        page.add_wide_hint();
         page
     }
 
@@ -232,10 +237,15 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
     let totals =
         join_counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
-    let worst = Finding::most_severe(&doc.findings).filter(|_| blocked.is_empty());
+    let worst = worst_finding(doc).filter(|_| blocked.is_empty());
     sentences.extend(match &doc.header.provided {
-        Some(provided) => Some(format!("This holds {}", provided.describe())),
-        None => worst.map(|worst| format!("But {}", worst.message)),
+        Some(provided) => vec![format!("This holds {}", provided.describe())],
+        None => worst.map_or_else(Vec::new, |worst| {
+            [format!("But {}", worst.message)]
+                .into_iter()
+                .chain(describe_step_of(doc, worst))
+                .collect()
+        }),
     });
     let result = doc.blocked.first().and_then(|node| node.ways.first()).map(plans::describe_result);
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
@@ -274,6 +284,23 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
     }
     .with_to_do(with_period(&todo))
     .with_source(&doc.header, wide)
+}
+
+/// Returns the most harmful of the findings that decide the verdict.
+fn worst_finding(doc: &DrainPlan) -> Option<&Finding> {
+    let severity = Finding::most_severe(&doc.findings)?.severity;
+    let deciding = doc
+        .findings
+        .iter()
+        .filter(|finding| finding.affects_verdict() && finding.severity == severity);
+    deciding.rev().max_by_key(|finding| finding.harm.class)
+}
+
+/// Returns the sentence that names the step of a finding, if the plan has several.
+fn describe_step_of(doc: &DrainPlan, finding: &Finding) -> Option<String> {
+    let node = finding.node.as_ref().filter(|_| doc.steps.len() > 1)?;
+    let step = doc.steps.iter().find(|step| step.nodes.contains(node))?;
+    Some(format!("That is in step {} ({node})", step.number))
 }
 
 /// Returns the note with the plan's estimated duration.

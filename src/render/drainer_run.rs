@@ -10,7 +10,7 @@ use crate::document::phrasing::{
 };
 use crate::document::preflight::CountRange;
 use crate::render::accepted::accepted_reminder;
-use crate::render::page::{Block, Headline, Page, Prose, RESULT_LABEL, Report};
+use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, RESULT_LABEL, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::style::Tint;
 use crate::render::table::MIN_ROWS;
@@ -33,21 +33,23 @@ impl Report for DrainerRun {
             let others = findings.iter_mut().filter(|it| it.code != Code::LocalData);
             others.for_each(|it| it.remedy = Remedy::default());
         }
-        let omits_findings = !wide && page.add_findings_or_table(&findings, wide);
+        if !wide {
+            page.add_findings_or_table(&findings, wide);
+        }
         if let Some(finding) = finding_to_fix(self).filter(|_| self.ways.is_empty() && !wide) {
             page.add_fix(&finding.remedy);
         }
         let result = self.ways.first().map(plans::describe_result);
         let result = result.map(|it| Prose::labelled(plans::WITH_PLAN_LABEL, it).into());
-        page.add_section("What to do", result);
-        page.add_section("What to do", plan_blocks(self, wide));
+        page.add_section(CURE_HEADING, result);
+        page.add_section(CURE_HEADING, plan_blocks(self, wide));
         page.add_section("Settings", setting_blocks(self));
         page.add_section("Afterwards", note_blocks(self));
         page.add_findings(findings.iter().filter(|_| wide), wide);
         page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed);
+        page.add_assumptions(&self.header.assumed, wide);
         page.add_section("", [Prose::text(describe_drainer(self)).into()]);
-        page.add_wide_hint(omits_findings, &[]);
+        page.add_wide_hint();
         page
     }
 

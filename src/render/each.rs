@@ -11,11 +11,12 @@ use crate::document::finding::{Certainty, Finding, Verdict};
 use crate::document::harm::HarmClass;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_sentences, pluralize,
-    singular_or_plural, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, pluralize, singular_or_plural,
+    with_period,
 };
 use crate::document::seconds::DurationRange;
 use crate::render::accepted::{accepted_reminder, verdict_label};
+use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, Headline, Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::risks;
@@ -38,8 +39,8 @@ impl Report for PerNodePreflights {
         }
         page.add_findings(self.findings.iter().filter(|_| wide), wide);
         page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed);
-        page.add_wide_hint(!wide && !self.findings.is_empty(), &self.findings);
+        page.add_assumptions(&self.header.assumed, wide);
+        page.add_wide_hint();
         page
     }
 
@@ -70,21 +71,25 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
         notes.push(Prose::text(format!("Each node as if {} drained it alone.", by.title)));
     }
     notes.extend(OtherDrainer::notes(&doc.other_drainers));
-    let mut clauses = count_outcomes(doc);
     let worst = worst_node(doc).filter(|_| doc.nodes.len() > 1 || doc.verdict != Verdict::Unknown);
-    let risk = risks::predicted(&doc.risks).next();
-    match (worst, risk) {
-        (Some(row), _) if row.verdict == Verdict::Unknown => {}
+    let lead = match (worst, risks::predicted(&doc.risks).next()) {
+        (Some(row), _) if row.verdict == Verdict::Unknown => Lead::default(),
         (Some(row), _) if is_not_certain_to_finish(row) => {
-            clauses.push(format!("On {}, {}", row.node, row.why));
+            Lead::plain(format!("On {}, {}", row.node, row.why))
         }
-        (Some(_), Some(risk)) => clauses.push(risk.text.clone()),
-        _ => {}
-    }
+        (Some(_), Some(risk)) => Lead::of_risk(risk),
+        _ => Lead::default(),
+    };
+    let answer = Answer {
+        header: &doc.header,
+        verdict: doc.verdict,
+        findings: &doc.findings,
+        risks: &doc.risks,
+    };
     let accepted = doc.nodes.iter().any(|row| row.accepted);
-    Headline { accepted, notes, ..Headline::new(doc.verdict, &[], join_sentences(&clauses)) }
+    Headline { accepted, ..answer.opening(lead.after(count_outcomes(doc)), wide) }
+        .with_notes(notes)
         .with_to_do(accepted_reminder(&doc.findings).or_else(|| to_do_text(doc)))
-        .with_source(&doc.header, wide)
 }
 
 /// Returns the node to fix first: one whose drain does not finish, or else that of the worst risk.
@@ -205,7 +210,9 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
     let all_finish = !doc.nodes.iter().any(is_not_certain_to_finish);
     let (problems, worst) = (risks::by_node(&doc.risks), worst_node(doc).map(|it| &it.node));
     let mut causes: Vec<&String> = Vec::new();
-    for row in &doc.nodes {
+    let mut rows = Vec::from_iter(&doc.nodes);
+    rows.sort_by_key(|row| worst != Some(&row.node));
+    for row in rows {
         let verdict = match &row.provided {
             Some(provided) => format!("{}?", provided.verdict.as_str()),
             None => verdict_label(row.verdict, row.accepted).to_owned(),

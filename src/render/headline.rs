@@ -12,14 +12,17 @@ use crate::document::plan;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome, WorkloadLoss};
 use crate::document::risk::{Cause, Risk};
 use crate::render::accepted::accepted_reminder;
+use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Headline, Prose};
-use crate::render::{evictions, next_node, plans, risks};
+use crate::render::{evictions, next_node, plans};
 
 pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let (clauses, stated) = opening(doc);
     // A conditional result has its own reason.
     let risks = if doc.header.provided.is_some() { &[] } else { &doc.risks[..] };
-    let headline = risks::headline((doc.verdict, &doc.findings, risks), clauses, &stated);
+    let answer =
+        Answer { header: &doc.header, verdict: doc.verdict, findings: &doc.findings, risks };
+    let headline = answer.opening(Lead { clauses, stated: stated.clone() }, wide);
     let plan = doc.ways.first();
     let changed = plan.filter(|plan| !plan.is_unchanged_drain);
     let mut notes = Vec::new();
@@ -38,9 +41,9 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     );
     notes.extend(already_cordoned_note(doc));
     notes.extend(OtherDrainer::notes(&doc.other_drainers));
-    Headline { notes, plan: changed.map(|it| plans::summarize(doc, it)), ..headline }
+    Headline { plan: changed.map(|it| plans::summarize(doc, it)), ..headline }
+        .with_notes(notes)
         .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc)))
-        .with_source(&doc.header, wide)
 }
 
 /// Returns the finding that stops the drain, or else the one that decides the verdict.

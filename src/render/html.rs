@@ -44,23 +44,34 @@ pub(crate) fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Resu
             'unsafe-inline'\">\n<meta name=\"viewport\" content=\"width=device-width, \
             initial-scale=1\">\n<title>{title}</title>\n<style>\n{CSS}</style>\n</head>\n<body>\n<h1>{title}</h1>\n"
     )?;
-    let mut picture = page.picture.as_ref();
-    // The audit's picture has its risks, cures and workloads, and its findings only add evidence.
-    let is_audit = matches!(picture, Some(Picture::Audit(_)));
-    let mut sections = findings_first(&page.sections);
-    sections.retain(|it| !is_audit || !audit::PICTURED_SECTIONS.contains(&it.heading));
-    let page = Page { sections, ..Page::default() };
-    for (section, heading) in page.sections_with_headings() {
+    let has_risks = !page.risks.is_empty();
+    let mut sections =
+        if has_risks { commands_first(&page.sections) } else { findings_first(&page.sections) };
+    // The list of risks and the audit's picture replace these.
+    if matches!(page.picture, Some(Picture::Audit(_))) {
+        sections.retain(|section| !audit::PICTURED_SECTIONS.contains(&section.heading));
+    }
+    let before_picture = if has_risks {
+        sections.iter().skip(1).take_while(|section| has_commands(section)).count()
+    } else {
+        0
+    };
+
+    let ordered = Page { sections, ..Page::default() };
+    for (index, (section, heading)) in ordered.sections_with_headings().enumerate() {
         writeln!(html.out, "<section>")?;
         if let Some(heading) = heading {
             writeln!(html.out, "<h2>{heading}</h2>")?;
         }
         match section.blocks.as_slice() {
-            [Block::Findings(items)] if is_audit => html.write_folded_findings(items)?,
+            [Block::Findings(items)] if has_risks => html.write_folded_findings(items)?,
             blocks => html.write_blocks(blocks)?,
         }
         writeln!(html.out, "</section>")?;
-        if let Some(picture) = picture.take() {
+        if index == 0 && has_risks {
+            writeln!(html.out, "<section class=\"risks\">\n{}</section>", page.risks.html(markup))?;
+        }
+        if let Some(picture) = page.picture.as_ref().filter(|_| index == before_picture) {
             writeln!(html.out, "<section class=\"picture\">\n{}</section>", picture.html(markup))?;
         }
     }
@@ -73,6 +84,19 @@ pub(super) fn blocks_to_html(markup: Markup, blocks: &[Block]) -> String {
     // Writing to a vector cannot fail.
     let _ = HtmlWriter { markup, headers: true, out: &mut bytes }.write_blocks(blocks);
     String::from_utf8_lossy(&bytes).into_owned()
+}
+
+fn has_commands(section: &Section) -> bool {
+    [page::CURE_HEADING, page::EMERGENCY_HEADING].contains(&section.heading)
+}
+
+/// Orders a page that lists its risks: the headline, the commands, and then the rest.
+fn commands_first(sections: &[Section]) -> Vec<Section> {
+    let mut sections = sections.to_vec();
+    if let Some(rest) = sections.get_mut(1..) {
+        rest.sort_by_key(|section| !has_commands(section));
+    }
+    sections
 }
 
 /// Puts problems first: findings move above the tables, and checklists to the end.

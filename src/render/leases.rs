@@ -2,8 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use crate::document::codes::Code;
+use crate::document::finding::Finding;
 use crate::document::leases::{LeaseRow, LeaseRows, LeaseStatus};
+use crate::document::phrasing::singular_or_plural;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, format_duration};
+use crate::document::risk::Risk;
 use crate::render::page::{Block, Page, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
@@ -13,24 +17,42 @@ impl view::ViewContent for LeaseRows {
     const TITLE: &str = "Leases";
 
     fn healthy_headline(doc: &LeaseStatus) -> String {
-        let good = if doc.leases.is_empty() && doc.missing.is_empty() {
-            "No leader election found"
-        } else if doc.header.observed_at.is_some() {
-            "Every leader-election lease is held and renewed by a running pod"
-        } else {
-            "Every leader-election lease is held by a running pod. The file does not say how \
-                old the leases are"
-        };
-        good.to_owned()
+        let (alone, leaders) = count_leaders(doc);
+        let gap = doc.leases.iter().filter_map(|lease| Some(lease.gap_after_loss?[1])).max();
+        let is_known = leaders == doc.leases.len();
+        match gap {
+            _ if doc.leases.is_empty() && doc.missing.is_empty() => {
+                "No leader election found".to_owned()
+            }
+            _ if alone > 0 => {
+                format!("{}, and no other node could run one", describe_standbys(alone, leaders))
+            }
+            _ if leaders == 0 => "No lease is held by a pod of a known workload".to_owned(),
+            Some(seconds)
+                if is_known && doc.leases.iter().all(|lease| lease.gap_after_loss.is_some()) =>
+            {
+                format!(
+                    "Every leader has a standby, which takes over within {seconds} s if its node fails"
+                )
+            }
+            _ if is_known => "Every leader has a standby on another node".to_owned(),
+            _ => "Every leader of a known workload has a standby on another node".to_owned(),
+        }
+    }
+
+    fn summary(doc: &LeaseStatus) -> Option<String> {
+        let (alone, leaders) = count_leaders(doc);
+        let leads = doc.risks.first().and_then(Risk::lead).is_some_and(Self::has_row);
+        leads.then(|| describe_standbys(alone, leaders))
+    }
+
+    fn has_row(finding: &Finding) -> bool {
+        finding.code == Code::LeaderWithoutStandby
     }
 
     fn why_nothing_was_checked(doc: &LeaseStatus) -> Option<String> {
-        let has_failover = doc.leases.iter().any(|lease| !lease.successors.is_empty());
-        let why = match doc.leases.is_empty() {
-            true => "no leader election was found",
-            false => "no lease has a candidate that could take over from its holder",
-        };
-        (!has_failover && doc.missing.is_empty()).then(|| why.to_owned())
+        (doc.leases.is_empty() && doc.missing.is_empty())
+            .then(|| "no leader election was found".to_owned())
     }
 
     fn add_tables(doc: &LeaseStatus, page: &mut Page, wide: bool) {
@@ -40,6 +62,24 @@ impl view::ViewContent for LeaseRows {
 
     fn names(&self) -> Vec<String> {
         self.leases.iter().map(|lease| format!("lease/{}", lease.name)).collect()
+    }
+}
+
+/// Counts the leaders without a standby, and all whose candidates are known.
+fn count_leaders(doc: &LeaseStatus) -> (usize, usize) {
+    let leaders =
+        doc.leases.iter().filter(|lease| lease.component.is_some() && lease.holder.is_some());
+    (leaders.clone().filter(|lease| lease.successors.is_empty()).count(), leaders.count())
+}
+
+fn describe_standbys(alone: usize, leaders: usize) -> String {
+    match (alone, leaders) {
+        (_, 1) => "the only leader has no standby".to_owned(),
+        _ if alone == leaders => format!("none of the {leaders} leaders has a standby"),
+        _ => format!(
+            "{alone} of the {leaders} leaders {} no standby",
+            singular_or_plural(alone, "has", "have")
+        ),
     }
 }
 
@@ -68,7 +108,13 @@ fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
     if !wide {
         // If a lease has no holder, only the HOLDER column says why, so it must stay.
         let held = doc.leases.iter().all(|lease| lease.holder.is_some());
-        table = table.optional(if held { &["HOLDER", "TRANSITIONS"] } else { &["TRANSITIONS"] });
+        let is_fresh =
+            doc.missing.is_empty() && doc.leases.iter().all(|lease| lease.stale != Some(true));
+        table = table.optional(match (held, is_fresh) {
+            (true, true) => &["HOLDER", "TRANSITIONS", "AGE", "GAP IF EVICTED", "GAP IF LOST"],
+            (true, false) => &["HOLDER", "TRANSITIONS", "GAP IF EVICTED", "GAP IF LOST"],
+            (false, _) => &["TRANSITIONS", "GAP IF EVICTED", "GAP IF LOST"],
+        });
     }
     for lease in &doc.leases {
         let (holder, node, tint) = holder_cells(lease);

@@ -40,6 +40,7 @@ pub(crate) mod models;
 pub(crate) mod names;
 mod next_node;
 pub(crate) mod node_failure;
+mod opening;
 mod outages;
 pub mod page;
 pub(crate) mod pictures;

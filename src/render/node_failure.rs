@@ -5,17 +5,16 @@ use super::risks::{self, Affected};
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
-use crate::document::header::Header;
 use crate::document::node_failure::{
     FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause, WorkloadRecovery,
 };
 use crate::document::phrasing::{
-    self, MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
-    with_period,
+    self, MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
 };
 use crate::document::seconds::DurationRange;
-use crate::render::accepted::accepted_reminder;
-use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::opening::{Answer, Lead};
+use crate::render::page::{Block, EMERGENCY_HEADING, Headline, Page, Prose, Report};
+use crate::render::pictures::risk_list::RiskList;
 use crate::render::plans;
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
@@ -34,6 +33,7 @@ impl Report for NodeFailure {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)));
         page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
+        page.risks = RiskList::new(&self.risks, wide);
         page.add_section("", [headline(self, wide).into()]);
         page.add_section("Workloads", [workload_table(self, wide).into()]);
         let has_row = |object: &ObjectRef| {
@@ -44,7 +44,9 @@ impl Report for NodeFailure {
             |it: &&Finding| it.code == Code::FailureCallsTimeOut && it.object.kind == "Node";
         let notes = self.findings.iter().filter(|it| !is_about_requests(it));
         let notes = notes.filter(|it| it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code));
-        let omits_findings = !wide && risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        if !wide {
+            risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        }
         let requests = self.findings.iter().find(is_about_requests).filter(|_| !wide);
         let requests =
             requests.map(|it| Prose::labelled("Requests", with_period(&it.message)).into());
@@ -55,7 +57,7 @@ impl Report for NodeFailure {
             first.into_iter().flat_map(|it| cures::blocks(&it.cure, wide)),
         );
         page.add_section(
-            "If it happens",
+            EMERGENCY_HEADING,
             emergency_blocks("If it happens", &self.emergency_steps, &self.after_repair),
         );
         page.add_findings(self.findings.iter().filter(|_| wide), wide);
@@ -64,8 +66,8 @@ impl Report for NodeFailure {
             "Assumed",
             [Prose::labelled("Assumed", describe_assumptions(self)).into()],
         );
-        page.add_assumptions(&self.header.assumed);
-        page.add_wide_hint(omits_findings, &self.findings);
+        page.add_assumptions(&self.header.assumed, wide);
+        page.add_wide_hint();
         page
     }
 
@@ -82,25 +84,28 @@ impl Report for NodeFailure {
 
 fn headline(doc: &NodeFailure, wide: bool) -> Headline {
     let fails = singular_or_plural(doc.nodes.len(), "fails", "fail");
-    let start = format!("If {} {fails}", phrasing::describe_nodes(&doc.nodes));
+    let start = format!("If {} {fails}, ", phrasing::describe_nodes(&doc.nodes));
     let already = doc.findings.iter().find(|finding| finding.code == Code::NodeNotResponding);
     let worst = risks::predicted(&doc.risks).find(|it| it.severity != Severity::Unknown);
-    let (text, stated) = match (already, &doc.header.provided, worst) {
-        (Some(finding), ..) => (finding.message.clone(), Some(finding)),
+    let answer = Answer {
+        header: &doc.header,
+        verdict: doc.verdict,
+        findings: &doc.findings,
+        risks: &doc.risks,
+    };
+    let lead = match (already, &doc.header.provided, worst) {
+        (Some(finding), ..) => Lead { stated: vec![finding], ..Lead::plain(&finding.message) },
         (_, Some(provided), _) => {
             let best = provided.why.as_deref().unwrap_or("no workload goes down");
-            (format!("{start}, {best}, provided that {}", provided.describe_conditions()), None)
+            Lead::plain(format!("{start}{best}, provided that {}", provided.describe_conditions()))
         }
-        (.., Some(risk)) => (format!("{start}, {}", risk.text), risk.lead()),
-        _ => (format!("{start}, {}", phrasing::join_sentences(&describe_effects(doc))), None),
+        (.., Some(risk)) => Lead::of_risk(risk).starting_with(&start),
+        _ => Lead::plain(phrasing::join_sentences(&describe_effects(doc))).starting_with(&start),
     };
-    let risks = if already.is_some() || stated.is_none() { &[] } else { &doc.risks[..] };
-    let result = (doc.verdict, &doc.findings[..], risks);
-    let mut headline = risks::headline(result, vec![text], stated.as_slice());
-    headline.to_do = match doc.risks.first() {
-        Some(risk) => Some(Prose::labelled("To do now", risk.cure.sentence())),
-        None => accepted_reminder(&doc.findings).map(|text| Prose::labelled(TO_DO_LABEL, text)),
-    };
+    let mut headline = answer.opening(lead, wide);
+    if let Some(risk) = doc.risks.first() {
+        headline.to_do = Some(Prose::labelled("To do now", risk.cure.sentence()));
+    }
     if !doc.emergency_steps.is_empty() {
         let (is, them) = (
             singular_or_plural(doc.nodes.len(), "is", "are"),
@@ -109,15 +114,9 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
         let nodes = phrasing::describe_nodes(&doc.nodes);
         let text =
             format!("make sure that {nodes} {is} off, then taint {them} out-of-service (below).");
-        headline.notes.push(Prose::labelled("If it happens", text));
+        headline.notes.insert(0, Prose::labelled("If it happens", text));
     }
-    headline.with_source(&doc.header, wide)
-}
-
-/// Returns the sentence that says what an `unknown` verdict depends on.
-fn describe_conditions(header: &Header) -> String {
-    let conditions = header.provided.as_ref().map(|provided| provided.describe_conditions());
-    conditions.map(|it| format!(" It depends on whether {it}.")).unwrap_or_default()
+    headline
 }
 
 /// Summarizes a failure that has no risk, in clauses.
@@ -288,7 +287,9 @@ impl Report for NodeFailures {
         let optional: &[&str] = if wide { &[] } else { &["RECOVER"] };
         let mut table = Table::new(&headers, 3).optional(optional).limited(noun, wide);
         let (problems, worst) = (risks::by_node(&self.risks), worst_failure(self));
-        for row in &self.failures {
+        let mut rows = Vec::from_iter(&self.failures);
+        rows.sort_by_key(|row| worst.is_none_or(|worst| worst.nodes != row.nodes));
+        for row in rows {
             let own = row.nodes.first().and_then(|it| problems.get(it.as_str())).filter(|_| !wide);
             let harm = own.and_then(|it| risks::describe_worst(it)).or_else(|| row.worst.clone());
             table.push(summary_cells(row, harm), Vec::new());
@@ -312,8 +313,8 @@ impl Report for NodeFailures {
         }
         page.add_findings(self.findings.iter().filter(|_| wide), wide);
         page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed);
-        page.add_wide_hint(!wide && !self.findings.is_empty(), &self.findings);
+        page.add_assumptions(&self.header.assumed, wide);
+        page.add_wide_hint();
         page
     }
 
@@ -351,29 +352,33 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
     let which = format!("{} of {all}", names.len());
     let risk = risks::predicted(&doc.risks).next().filter(|_| doc.verdict != Verdict::Unknown);
     let mut notes = Vec::new();
-    let text = match risk {
+    let mut lead = match risk {
         Some(risk) => {
             let grade = if doc.verdict == Verdict::Unsafe { "unsafe" } else { "a risk" };
             notes.push(Prose::text(format!("A failure is {grade} for {which}.")));
-            risk.text.clone()
+            Lead::of_risk(risk)
         }
         None if doc.verdict == Verdict::Safe => {
-            format!("the cluster survives the failure of any one of {all}")
+            Lead::plain(format!("the cluster survives the failure of any one of {all}"))
         }
         None => {
             let names = abbreviated_list(&names, MAX_LISTED_NAMES);
-            format!("the effect of a failure is unknown for {which}: {names}")
+            Lead::plain(format!("the effect of a failure is unknown for {which}: {names}"))
         }
     };
-    let text =
-        format!("{}{}", with_period(&capitalize_clause(&text)), describe_conditions(&doc.header));
+    let conditions = doc.header.provided.as_ref().map(|provided| provided.describe_conditions());
+    lead.clauses.extend(conditions.map(|conditions| format!("it depends on whether {conditions}")));
     let to_do = worst_failure(doc).map(|worst| match risk {
         Some(risk) => with_period(&risk.cure.text),
         None => format!("see the details for {} (command below).", worst.name()),
     });
-    Headline { notes, ..Headline::new(doc.verdict, &doc.findings, text) }
-        .with_to_do(to_do)
-        .with_source(&doc.header, wide)
+    let answer = Answer {
+        header: &doc.header,
+        verdict: doc.verdict,
+        findings: &doc.findings,
+        risks: &doc.risks,
+    };
+    answer.opening(lead, wide).with_notes(notes).with_to_do(to_do)
 }
 
 fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {

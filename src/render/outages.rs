@@ -75,6 +75,7 @@ fn describe_length(loss: &WorkloadLoss) -> String {
         (OutageLength::UntilReplaced, _) if loss.impact.ready_precondition.is_some() => {
             "until you act".to_owned()
         }
+        (OutageLength::UntilReplaced, _) if loss.serves_much_later() => "minutes".to_owned(),
         (OutageLength::UntilReplaced, Some(seconds)) => seconds.format_short(),
         (OutageLength::UntilReplaced, None) => "a pod's start".to_owned(),
         _ if loss.after.most > 0 => return "may stay down".to_owned(),

@@ -7,8 +7,6 @@
 //! Without `-o wide`, an answer has four parts: the headline with its to-do, a table, the commands of
 //! the to-do, and what was not checked. It shows evidence only if there is one risk.
 
-use std::collections::BTreeSet;
-
 use serde::Serialize;
 
 use crate::document::accepted::accepted_findings;
@@ -19,12 +17,14 @@ use crate::document::header::AssumptionBasis;
 use crate::document::header::{Assumption, Header};
 use crate::document::helm_values::ReleaseValues;
 use crate::document::phrasing::with_period;
-use crate::document::risk::Cure;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::document::risk::Risk;
 use crate::render::accepted;
 use crate::render::cures;
 use crate::render::findings::{self, FindingItem};
 use crate::render::pictures::Picture;
 use crate::render::pictures::grid::Grid;
+use crate::render::pictures::risk_list::RiskList;
 use crate::render::prometheus::Gauge;
 use crate::render::table::Table;
 use crate::text::shell::shell_quote;
@@ -59,6 +59,12 @@ pub trait Report: Serialize {
     }
 }
 
+/// Heading of the sections with the commands of the to-do.
+pub(crate) const CURE_HEADING: &str = "What to do";
+
+/// Heading of the section with the steps for when a node has failed.
+pub(crate) const EMERGENCY_HEADING: &str = "If it happens";
+
 /// Label of the command that reverts a fix.
 pub(crate) const UNDO_LABEL: &str = "Afterwards";
 
@@ -67,7 +73,9 @@ pub(crate) const UNDO_LABEL: &str = "Afterwards";
 pub struct Page {
     /// The title, such as `Drain of cp-1`.
     pub title: String,
-    /// The picture that follows the headline, in formats that can draw it.
+    /// The risks, which follow the headline in formats that can fold them.
+    pub risks: RiskList,
+    /// The picture that follows those, in formats that can draw it.
     pub picture: Option<Picture>,
     /// The sections, none of which is empty.
     pub sections: Vec<Section>,
@@ -192,6 +200,12 @@ impl Headline {
         Self { to_do: text.into().map(|it| Prose::labelled(TO_DO_LABEL, it)), ..self }
     }
 
+    /// Adds notes above those that it has.
+    pub(crate) fn with_notes(mut self, notes: impl IntoIterator<Item = Prose>) -> Self {
+        self.notes.splice(0..0, notes);
+        self
+    }
+
     /// Adds the line that says where the cluster state came from.
     pub(crate) fn with_source(mut self, header: &Header, wide: bool) -> Self {
         self.notes.extend(describe_source(header, wide).map(Prose::text));
@@ -296,22 +310,12 @@ impl Page {
         blocks.any(|it| if let Block::Table(table) = it { table.show_another_row() } else { false })
     }
 
-    /// Points to `-o wide` if the page omits rows, or if `omits_findings` is set. Names the codes
-    /// of `unnamed` findings, because `--accept` and `explain` need them.
-    pub(crate) fn add_wide_hint(&mut self, omits_findings: bool, unnamed: &[Finding]) {
+    /// Points to `-o wide` if the page omits rows.
+    pub(crate) fn add_wide_hint(&mut self) {
         let mut blocks = self.sections.iter().flat_map(|section| &section.blocks);
-        let omits_rows = blocks.any(|it| matches!(it, Block::Table(it) if it.omits_rows()));
-        let codes = unnamed.iter().filter(|it| it.affects_verdict()).map(|it| it.code.as_str());
-        let codes = Vec::from_iter(BTreeSet::from_iter(codes)).join(", ");
-        let text = match (omits_findings, codes.as_str()) {
-            (true, "") => "-o wide has each finding with its evidence and its fix.".to_owned(),
-            (true, _) => {
-                format!("-o wide has each finding with its evidence and its fix: {codes}.")
-            }
-            (false, _) if omits_rows => "-o wide has every row.".to_owned(),
-            (false, _) => return,
-        };
-        self.add_section("", [Prose::text(text).into()]);
+        if blocks.any(|block| matches!(block, Block::Table(table) if table.omits_rows())) {
+            self.add_section("", [Prose::text("-o wide has every row.").into()]);
+        }
     }
 
     /// Adds a line below the verdict.
@@ -375,22 +379,24 @@ impl Page {
         self.add_items(findings::items(findings.into_iter().collect(), self.stated(), wide));
     }
 
-    /// Like [`Self::add_findings`], but without `wide`, findings of several kinds get a table
-    /// instead of their evidence. Returns whether the page omits anything about them.
-    pub(crate) fn add_findings_or_table(&mut self, all: &[Finding], wide: bool) -> bool {
-        let counting = Vec::from_iter(all.iter().filter(|it| it.affects_verdict()));
-        if wide || counting.is_empty() {
-            self.add_findings(all, wide);
-            return false;
+    /// Like [`Self::add_findings`], but without `wide`, several findings get a table instead of their
+    /// evidence.
+    pub(crate) fn add_findings_or_table<'a>(
+        &mut self,
+        all: impl IntoIterator<Item = &'a Finding>,
+        wide: bool,
+    ) {
+        let all = Vec::from_iter(all);
+        let counting: Vec<&Finding> =
+            all.iter().copied().filter(|finding| finding.affects_verdict()).collect();
+        let is_safe = self.headline().is_none_or(|headline| headline.verdict == Verdict::Safe);
+        if wide || is_safe && counting.is_empty() {
+            return self.add_findings(all, wide);
         }
         match findings::table(&counting) {
             Some(table) => self.add_section("Findings", [table.into()]),
-            None => {
-                self.add_findings(counting.iter().copied(), wide);
-                return counting.len() < all.len();
-            }
+            None => self.add_findings(counting, wide),
         }
-        true
     }
 
     /// Returns the findings whose messages the headline states.
@@ -405,12 +411,12 @@ impl Page {
         }
     }
 
-    /// Like [`Self::add_fix`], for a to-do that leaves out the costs of a lasting fix.
-    pub(crate) fn add_lasting_fix(&mut self, finding: &Finding) {
-        let remedy = &finding.remedy;
-        let Some(cure) = Cure::from_lasting_fix(finding) else { return self.add_fix(remedy) };
-        self.remove_from_findings(remedy);
-        self.add_section("What to do", cures::blocks(&cure, false));
+    /// Adds the commands or the values of the to-do, and removes that fix from the findings above.
+    pub(crate) fn add_cure(&mut self, risk: &Risk, findings: &[Finding]) {
+        for finding in findings.iter().filter(|finding| risk.contains(finding)) {
+            self.remove_from_findings(&finding.remedy);
+        }
+        self.add_section(CURE_HEADING, cures::blocks(&risk.cure, false));
     }
 
     fn remove_from_findings(&mut self, remedy: &Remedy) {
@@ -435,7 +441,7 @@ impl Page {
             .as_ref()
             .map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
         let values = remedy.releases().into_iter().map(Block::Values);
-        self.add_section("What to do", command.into_iter().chain(undo).chain(values));
+        self.add_section(CURE_HEADING, command.into_iter().chain(undo).chain(values));
     }
 
     /// Adds the "Not checked" sections. Gaps that cannot change the verdict are shown only with
@@ -454,12 +460,9 @@ impl Page {
                 continue;
             }
             let mut blocks = vec![Prose::text(title).into()];
-            for gap in gaps {
-                blocks.push(
-                    Prose::text(format!("{}: {}", gap.what, with_period(&gap.why)))
-                        .indented(1)
-                        .into(),
-                );
+            for gap in merge_by_reason(gaps, wide) {
+                let text = format!("{}: {}", gap.what, with_period(&gap.why));
+                blocks.push(Prose::text(text).indented(1).into());
                 if let Some(permission) = &gap.missing_right {
                     blocks.push(
                         Prose::labelled(
@@ -476,10 +479,16 @@ impl Page {
     }
 
     /// Adds the assumptions. The user's own go into the headline, and those about unread data into
-    /// a one-line section.
-    pub(crate) fn add_assumptions(&mut self, assumed: &[Assumption]) {
+    /// a one-line section. Without `wide`, it omits those that could not change the verdict.
+    pub(crate) fn add_assumptions(&mut self, assumed: &[Assumption], wide: bool) {
+        let is_unsafe = self.headline().is_some_and(|headline| headline.verdict == Verdict::Unsafe);
+        let shown = assumed.iter().filter(|assumed| match assumed.basis {
+            AssumptionBasis::Minor => wide,
+            AssumptionBasis::Unread => wide || !is_unsafe,
+            AssumptionBasis::Unknowable | AssumptionBasis::Given => true,
+        });
         let (given, unread): (Vec<&Assumption>, Vec<&Assumption>) =
-            assumed.iter().partition(|assumed| assumed.is_given());
+            shown.partition(|assumed| assumed.is_given());
         let given = given.iter().flat_map(|assumed| assumed.what.lines());
         let given = given.map(|line| Prose::labelled("With", line));
         let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
@@ -494,7 +503,7 @@ impl Page {
                 self.sections.insert(0, Section { heading: "", blocks, takes_source_args: false });
             }
         }
-        let label = if unread.iter().all(|it| it.basis == AssumptionBasis::Unread) {
+        let label = if unread.iter().all(|it| it.is_about_unread_objects()) {
             "Not read, so assumed"
         } else {
             "Assumed"
@@ -504,6 +513,22 @@ impl Page {
             self.add_section("Assumed", [Prose::labelled(label, what.join(", and ")).into()]);
         }
     }
+}
+
+/// Merges the gaps that have the same reason, unless `wide` is set.
+fn merge_by_reason(gaps: Vec<&NotAssessed>, wide: bool) -> Vec<NotAssessed> {
+    let mut groups: Vec<(&NotAssessed, Vec<String>)> = Vec::new();
+    for gap in gaps {
+        match groups.iter_mut().find(|(first, _)| !wide && first.why == gap.why) {
+            Some((_, subjects)) => subjects.push(gap.what.clone()),
+            None => groups.push((gap, vec![gap.what.clone()])),
+        }
+    }
+    let merge = |(first, subjects): (&NotAssessed, Vec<String>)| NotAssessed {
+        what: abbreviated_list(&subjects, MAX_LISTED_NAMES - 1),
+        ..first.clone()
+    };
+    groups.into_iter().map(merge).collect()
 }
 
 /// Returns one line that says where the cluster state came from and when it was read.

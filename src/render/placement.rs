@@ -4,7 +4,10 @@ use std::collections::BTreeMap;
 
 use std::cmp::Reverse;
 
+use crate::document::codes::Code;
+use crate::document::finding::Finding;
 use crate::document::finding::Verdict;
+use crate::document::phrasing::abbreviated_sentence_list;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, with_period};
 use crate::document::placement::{
     ComponentPlacement, Leadership, LossOfNode, PlacementRows, PlacementStatus, Replica,
@@ -37,7 +40,6 @@ impl view::ViewContent for PlacementRows {
     const TITLE: &str = "Placement";
 
     fn healthy_headline(doc: &PlacementStatus) -> String {
-        let losses = || doc.components.iter().flat_map(|component| &component.loss_of_node);
         let on_one_node: Vec<String> = doc
             .components
             .iter()
@@ -47,21 +49,17 @@ impl view::ViewContent for PlacementRows {
         if doc.components.iter().all(|component| component.ready == 0) {
             "no workload with a Ready replica was found".to_owned()
         } else if let ([only], true) = (doc.nodes.as_slice(), doc.single_node) {
-            format!("nothing could be placed better, as {} is the only node", only.name)
-        } else if losses().any(|loss| !loss.unserved.is_empty()) {
-            "nothing can be placed better in this cluster".to_owned()
+            format!("{} is the only node, so everything fails with it wherever it runs", only.name)
         } else if on_one_node.is_empty() {
             "every workload keeps a Ready replica when any one node fails".to_owned()
         } else {
-            let mut others = doc.components.iter().filter(|component| component.ready > 1);
-            let shared =
-                others.any(|component| component.loss_of_node.iter().any(|loss| loss.left == 0));
-            let label = if shared { "All replicas on one node" } else { "Only one replica" };
-            format!(
-                "no finding counts against this placement. {label}: {}",
-                abbreviated_list(&on_one_node, MAX_LISTED_NAMES)
-            )
+            let names = abbreviated_sentence_list(&on_one_node, MAX_LISTED_NAMES);
+            format!("any one node may fail. That stops only {names}, which nothing waits for")
         }
+    }
+
+    fn has_row(finding: &Finding) -> bool {
+        matches!(finding.code, Code::FailureOutage | Code::FailureStaysDown)
     }
 
     fn why_nothing_was_checked(doc: &PlacementStatus) -> Option<String> {
@@ -84,7 +82,7 @@ impl view::ViewContent for PlacementRows {
         }
         page.add_section("Nodes", [node_table(doc, wide).into()]);
         let unmarked = unmarked_leaders(doc).filter(|_| !wide);
-        page.add_section("", unmarked.into_iter().chain(summarize_daemon_sets(doc)));
+        page.add_section("", unmarked.into_iter().chain(summarize_daemon_sets(doc, wide)));
     }
 
     fn names(&self) -> Vec<String> {
@@ -189,16 +187,24 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
         &["COMPONENT", "READY", "NODES", "IF ONE NODE FAILS"]
     };
     let name = component_namer(&doc.components);
-    let mut table = Table::new(headers, 2).optional(if wide { &[] } else { &["ZONES"] });
+    let mut table =
+        Table::new(headers, 2).wrapping().optional(if wide { &[] } else { &["ZONES", "NODES"] });
     table = table.limited("workload", wide);
     let mut components = Vec::from_iter(&doc.components);
     if !wide && components.len() > MIN_ROWS + 1 {
-        components.sort_by_cached_key(|it| Reverse(grade(it)));
+        let first = doc.risks.first().and_then(|risk| risk.workloads.first());
+        let leads = |component: &ComponentPlacement| {
+            first.is_some_and(|first| {
+                first.name == component.name
+                    && first.namespace.as_ref() == Some(&component.namespace)
+            })
+        };
+        components.sort_by_cached_key(|component| Reverse((leads(component), grade(component))));
     }
     for component in components {
         let (words, tint) = describe_node_loss(component);
         let mut cells = vec![
-            Cell::new(name(component)),
+            Cell { short: (!wide).then(|| component.name.clone()), ..Cell::new(name(component)) },
             ready_cell(component),
             Cell::new(list_nodes(component)),
         ];
@@ -498,12 +504,12 @@ fn unmarked_leaders(doc: &PlacementStatus) -> Option<Block> {
         .then(|| Prose::labelled("No leader shown", with_period(&reasons.join("; "))).into())
 }
 
-/// Summarizes the DaemonSets' readiness in one sentence.
-fn summarize_daemon_sets(doc: &PlacementStatus) -> Option<Block> {
+/// Summarizes the readiness of the DaemonSets that lack a pod, or with `wide` of all.
+fn summarize_daemon_sets(doc: &PlacementStatus, wide: bool) -> Option<Block> {
     let sets: Vec<String> = doc
         .daemon_sets
         .iter()
-        .filter(|set| set.desired > 0 || set.ready > 0)
+        .filter(|set| set.ready < set.desired || wide && set.ready > 0)
         .map(|set| format!("{} {}/{}", set.name, set.ready, set.desired))
         .collect();
     (!sets.is_empty()).then(|| {

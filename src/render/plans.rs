@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::document::action::PlanCommand;
+use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, RemedyTiming};
 use crate::document::helm_values::ReleaseValues;
@@ -42,15 +43,24 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
         urgent.is_none() || risk.lead().is_none_or(|it| it.remedy.timing != RemedyTiming::First)
     });
     let first = urgent.unwrap_or_default();
+    let is_for_afterwards = cure.is_some_and(|risk| {
+        risk.cure.kind != CureKind::Proven
+            && risk.lead().is_some_and(|lead| {
+                lead.code == Code::ReplicaNeverReady && lead.remedy.timing == RemedyTiming::After
+            })
+    });
+    let is_listed = plan.command_count_through_drain() <= MAX_LISTED_COMMANDS;
+    let the_plan = if is_listed { "the plan below" } else { "the plan (-o sh)" };
     let steps = match cure.map(|risk| &risk.cure) {
         None => describe_steps(plan),
         Some(cure) if plan.is_unchanged_drain => {
             format!("{}. Or {}", cure.text, describe_steps(plan))
         }
-        Some(cure) if cure.kind == CureKind::Proven => {
-            format!("{}, as in the plan below", cure.text)
+        Some(cure) if is_for_afterwards => {
+            format!("{}. Afterwards, {}", describe_steps(plan), cure.text)
         }
-        Some(cure) => format!("{}. Then follow the plan below", cure.text),
+        Some(cure) if cure.kind == CureKind::Proven => format!("{}, as in {the_plan}", cure.text),
+        Some(cure) => format!("{}. Then follow {the_plan}", cure.text),
     };
     // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {

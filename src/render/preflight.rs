@@ -8,7 +8,8 @@ use crate::document::plan;
 use crate::document::preflight::{
     DrainPreflight, LeaderRow, OutageEnd, ServedKind, UnservedRow, WorkloadLoss,
 };
-use crate::render::page::{Block, Page, Report};
+use crate::render::page::{Block, CURE_HEADING, Page, Prose, Report};
+use crate::render::pictures::risk_list::RiskList;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{evictions, headline, models, next_node, outages, plans, risks};
@@ -39,32 +40,37 @@ impl Report for DrainPreflight {
 fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
     let mut page = Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)));
     page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
+    page.risks = RiskList::of_drain(&doc.risks, wide);
     page.add_section("", [headline::headline(doc, wide).into()]);
     let workloads = outages::table(doc, wide);
     let has_table = workloads.is_some();
     page.add_section("Workloads", workloads.map(Block::from));
     page.add_section("Nodes", [node_table(doc, wide).into()]);
     page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
-    let mut omits_findings = false;
     if !wide {
         page.add_section("Pods", evictions::blocks(doc, wide).into_iter().filter(|_| !has_table));
         let has_row = |it: &ObjectRef| has_table && it.namespace.is_some();
         let notes = doc.findings.iter().filter(|it| is_worth_a_note(doc, it, has_table));
-        omits_findings = risks::add_evidence(&mut page, &doc.risks, has_row, notes);
+        risks::add_evidence(&mut page, &doc.risks, has_row, notes);
         let is_down = |object: &ObjectRef| {
             let mut down = doc.losses.iter().filter(|it| it.is_down());
             down.any(|it| {
                 it.name == object.name && Some(&it.namespace) == object.namespace.as_ref()
             })
         };
-        page.add_section("", super::requests::note(&doc.findings, is_down));
+        // The result of a plan says which requests fail with it.
+        if doc.ways.first().is_none_or(|plan| plan.is_unchanged_drain) {
+            page.add_section("", super::requests::note(&doc.findings, is_down));
+        } else if has_table {
+            page.add_section("", pending_note(doc));
+        }
     }
     let go_ahead = doc.deciding_finding().is_none() && doc.header.provided.is_none();
     if go_ahead {
-        page.add_section("What to do", plans::command_blocks(&plan::unchanged_drain_plan(doc)));
+        page.add_section(CURE_HEADING, plans::command_blocks(&plan::unchanged_drain_plan(doc)));
     }
-    page.add_section("What to do", plans::introduction(doc, has_table).map(Block::from));
-    page.add_section("What to do", plans::blocks(doc, wide));
+    page.add_section(CURE_HEADING, plans::introduction(doc, has_table).map(Block::from));
+    page.add_section(CURE_HEADING, plans::blocks(doc, wide));
     let fix = headline::finding_to_fix(doc).map(|finding| &finding.remedy);
     if let Some(fix) = fix.filter(|_| !wide) {
         page.add_fix(fix);
@@ -72,7 +78,7 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
     let is_one_risk = risks::predicted(&doc.risks).nth(1).is_none();
     if wide || is_one_risk && fix.is_none_or(|fix| fix.command.is_none()) {
         let reasons = plans::explain_no_plan(&doc.no_way_out, doc.ways.is_empty(), wide);
-        page.add_section("What to do", reasons);
+        page.add_section(CURE_HEADING, reasons);
     }
     if wide {
         page.add_findings(&doc.findings, wide);
@@ -85,7 +91,7 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
     // If no pod is evicted, none is created, so assumptions about unread data do not matter.
     let idle = doc.removed_pods().count() == 0 && doc.deciding_finding().is_none();
     let assumed = doc.header.assumed.iter().filter(|assumed| assumed.is_given() || !idle);
-    page.add_assumptions(&assumed.cloned().collect::<Vec<_>>());
+    page.add_assumptions(&assumed.cloned().collect::<Vec<_>>(), wide);
     let shown = match doc.ways.first() {
         Some(plan) => !wide || plan.drain_command == doc.drain_command,
         None => {
@@ -96,8 +102,24 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
         let label = "Predicted for".to_owned();
         page.add_section("", [Block::Command { label, command: doc.drain_command.clone() }]);
     }
-    page.add_wide_hint(omits_findings, &doc.findings);
+    page.add_wide_hint();
     page
+}
+
+/// Names the workloads that keep a Ready pod, but whose replacements stay Pending.
+fn pending_note(doc: &DrainPreflight) -> Option<Block> {
+    let reduced = doc.losses.iter().filter(|loss| !loss.is_down() && loss.after.most < loss.before);
+    let names: Vec<String> = reduced.map(|loss| loss.name.clone()).collect();
+    if names.is_empty() || doc.after.pending.is_empty() {
+        return None;
+    }
+    let run = phrasing::singular_or_plural(names.len(), "runs", "run");
+    let text = format!(
+        "{} until the uncordon, so {} {run} fewer replicas.",
+        evictions::describe_pending(doc)?,
+        phrasing::abbreviated_sentence_list(&names, phrasing::MAX_LISTED_NAMES)
+    );
+    Some(Prose::labelled("Also", text).into())
 }
 
 /// Returns whether a drain without a risk shows a finding, because nothing else on its page does.

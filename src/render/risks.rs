@@ -1,17 +1,18 @@
-//! The parts of a page that follow from its risks: the reason for the verdict, the effects in a
-//! table's rows, and the evidence.
+//! The parts of a page that follow from its risks: the effects in a table's rows, and the
+//! evidence.
 
 use std::collections::BTreeMap;
 
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::outcome::BLOCKING_CODES;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, join_sentences};
+use crate::document::phrasing::singular_or_plural;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::document::risk::{Cause, Risk};
 use crate::render::findings::{self, FindingItem};
-use crate::render::page::{Headline, Page, Prose};
+use crate::render::page::{Page, Prose};
 
 /// What the risks of an answer do to one workload or other object.
 pub(super) struct Affected<'a> {
@@ -103,6 +104,9 @@ pub(super) fn effect(finding: &Finding) -> String {
         (Code::WebhookDeadlock, ..) => ("deadlocks", "may deadlock"),
         (Code::RolloutStalls, ..) => ("stalls", "may stall"),
         (Code::RolloutBreaksSpread, ..) => ("loses spread", "may lose spread"),
+        (Code::ReplicaNeverReady, ..) if finding.object.kind == "Pod" => {
+            ("stays unready", "stays unready")
+        }
         (Code::QuorumLost, ..) => ("may lose quorum", "may lose quorum"),
         (Code::DependencyOutage, ..) => ("hangs", "may hang"),
         (Code::JobInterrupted, ..) => ("is interrupted", "may be interrupted"),
@@ -161,39 +165,7 @@ pub(super) fn list_causes(risks: &[Risk], row_of: impl Fn(&str) -> String) -> Op
     (parts.len() > 1).then(|| Prose::labelled("Risks", format!("{}.", parts.join(", "))))
 }
 
-/// Returns the problem that makes the verdict `unsafe`, if the first line is about a milder one.
-/// For example, lost data is only `at-risk`, while a pause of a webhook can be `unsafe`.
-fn deciding_problem<'a>(risks: &'a [Risk], stated: &[&Finding]) -> Option<&'a Problem> {
-    let is_unsafe = |it: &Finding| it.severity == Severity::Unsafe;
-    let mut problems = risks.iter().flat_map(|it| &it.problems);
-    problems.find(|it| is_unsafe(&it.finding)).filter(|_| !stated.iter().any(|it| is_unsafe(it)))
-}
-
-/// Builds a headline from clauses that state some findings. If those do not explain the verdict,
-/// one more sentence does.
-pub(super) fn headline(
-    (verdict, all, risks): (Verdict, &[Finding], &[Risk]),
-    mut clauses: Vec<String>,
-    stated: &[&Finding],
-) -> Headline {
-    clauses.extend(deciding_problem(risks, stated).map(|problem| {
-        let name = &problem.subject.name;
-        let is_certain = problem.finding.certainty == Certainty::Certain;
-        let are = if is_certain { "are" } else { "may be" };
-        let why = match problem.code {
-            _ if problem.subject.kind == "Service" || problem.subject.namespace.is_none() => None,
-            Code::WebhookUnserved | Code::ConversionWebhookUnserved => Some("webhooks"),
-            Code::ApiServiceUnserved => Some("APIs"),
-            _ => None,
-        };
-        let why = why.map(|what| format!("the {what} of {name} {are} down"));
-        format!("it is unsafe because {}", why.as_ref().unwrap_or(&problem.message))
-    }));
-    let stated = stated.iter().map(|it| it.key()).collect();
-    Headline { stated, ..Headline::new(verdict, all, join_sentences(&clauses)) }
-}
-
-/// Adds the findings that a page shows without `-o wide`, and returns whether it omits any evidence.
+/// Adds the findings that a page shows without `-o wide`.
 ///
 /// With one risk, that is the evidence of its worst finding. With more, it is a line for each finding
 /// whose subject has no row in the table. Without a risk, it is whatever `notes` has.
@@ -202,11 +174,11 @@ pub(super) fn add_evidence<'a>(
     risks: &'a [Risk],
     has_row: impl Fn(&ObjectRef) -> bool,
     notes: impl IntoIterator<Item = &'a Finding>,
-) -> bool {
+) {
     let problems = Vec::from_iter(predicted(risks).flat_map(|it| &it.problems));
     let Some(lead) = problems.first() else {
         page.add_findings(notes.into_iter().filter(|it| it.code != Code::NotAssessed), false);
-        return false;
+        return;
     };
     let is_only_risk = predicted(risks).nth(1).is_none();
     let others = problems.iter().skip(usize::from(is_only_risk));
@@ -221,9 +193,20 @@ pub(super) fn add_evidence<'a>(
     // The to-do and its commands have the fix.
     items.iter_mut().for_each(|item| item.remedy = Remedy::default());
     page.add_items(items);
-    problems.len() > 1
 }
 
 fn without_evidence(item: FindingItem) -> FindingItem {
     FindingItem { why: String::new(), facts: Vec::new(), explain: None, ..item }
+}
+
+/// Returns the namespaces of a risk's workloads, as in `namespace ai`.
+pub(super) fn describe_namespaces(risk: &Risk) -> Option<String> {
+    let mut names: Vec<String> = Vec::new();
+    for namespace in risk.workloads.iter().filter_map(|workload| workload.namespace.as_ref()) {
+        if !names.contains(namespace) {
+            names.push(namespace.clone());
+        }
+    }
+    let noun = singular_or_plural(names.len(), "namespace", "namespaces");
+    (!names.is_empty()).then(|| format!("{noun} {}", abbreviated_list(&names, 2)))
 }

@@ -7,15 +7,15 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
 use crate::document::phrasing::join_clauses;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
-    with_period,
+    MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
 };
 use crate::document::risk::Risk;
 use crate::document::rollout::{
     ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
 };
-use crate::render::accepted::accepted_reminder;
-use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
+use crate::render::opening::{Answer, Lead};
+use crate::render::page::{Block, CURE_HEADING, Headline, NOTHING_CHECKED, Page, Prose, Report};
+use crate::render::pictures::risk_list::RiskList;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
@@ -140,13 +140,15 @@ impl RolloutPreflight {
                 .flat_map(|change| describe_change(change, is_rejected, wide))
                 .map(Prose::text),
         );
-        let to_do = self.risks.first().map(|it| it.cure.sentence());
         let stated = Vec::from_iter(worst.into_iter().chain(known));
-        let result = (self.verdict, &self.findings[..], &self.risks[..]);
-        let headline = risks::headline(result, vec![capitalize_clause(&text)], &stated);
-        Headline { is_skipped, notes, ..headline }
-            .with_to_do(to_do.or_else(|| accepted_reminder(&self.findings)))
-            .with_source(&self.header, wide)
+        let answer = Answer {
+            header: &self.header,
+            verdict: self.verdict,
+            findings: &self.findings,
+            risks: &self.risks,
+        };
+        let headline = answer.opening(Lead { clauses: vec![text], stated }, wide);
+        Headline { is_skipped, ..headline }.with_notes(notes)
     }
 
     fn table(&self, wide: bool) -> Vec<Block> {
@@ -311,6 +313,7 @@ impl Report for RolloutPreflight {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Rollout preflight");
         page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
+        page.risks = RiskList::new(&self.risks, wide);
         page.add_section("", [self.headline(wide).into()]);
         page.add_section("Rollouts", self.table(wide));
         let has_row = |it: &ObjectRef| {
@@ -323,7 +326,9 @@ impl Report for RolloutPreflight {
         let notes = self.findings.iter().filter(|it| {
             (it.code != Code::ReplicasLowered || it.accepted) && !requests::covers(it)
         });
-        let omits_findings = !wide && risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        if !wide {
+            risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        }
         let is_down = |object: &ObjectRef| {
             let mut down = self.rollouts.iter().filter(|row| row.lowest == 0);
             down.any(|row| {
@@ -332,11 +337,11 @@ impl Report for RolloutPreflight {
         };
         page.add_section("", requests::note(&self.findings, is_down).filter(|_| !wide));
         let first = self.risks.first().filter(|_| !wide);
-        page.add_section("What to do", first.iter().flat_map(|it| cures::blocks(&it.cure, wide)));
+        page.add_section(CURE_HEADING, first.iter().flat_map(|it| cures::blocks(&it.cure, wide)));
         page.add_findings(self.findings.iter().filter(|_| wide), wide);
         page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed);
-        page.add_wide_hint(omits_findings, &self.findings);
+        page.add_assumptions(&self.header.assumed, wide);
+        page.add_wide_hint();
         page
     }
 

@@ -12,7 +12,7 @@ use crate::document::stuck::RemainingPod;
 use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
 use crate::render::accepted::accepted_reminder;
 use crate::render::node_failure::emergency_blocks;
-use crate::render::page::{Block, Headline, Page, Prose, Report};
+use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
@@ -40,7 +40,7 @@ impl Report for StuckNodes {
         page.add_section("", [headline(self, wide).into()]);
         page.add_section("Nodes", node_blocks(self, wide));
         for node in self.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
-            page.add_section("What to do", plan_blocks(node, wide));
+            page.add_section(CURE_HEADING, plan_blocks(node, wide));
         }
         for node in &self.failed_nodes {
             page.add_section("Failed nodes", failed_node_blocks(node, wide));
@@ -51,7 +51,7 @@ impl Report for StuckNodes {
         }
         page.add_not_assessed(&self.not_assessed, wide);
         if !self.nodes.is_empty() {
-            page.add_assumptions(&self.header.assumed);
+            page.add_assumptions(&self.header.assumed, wide);
         }
         page
     }
@@ -125,6 +125,15 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         "does not respond, and has pods to replace",
         "do not respond, and have pods to replace",
     );
+    let mut down = doc
+        .findings
+        .iter()
+        .filter(|finding| finding.code == Code::ReplicasNotReady && !finding.accepted);
+    if let Some(first) = down.next() {
+        sentences.push(first.message.clone());
+        let others = Vec::from_iter(down.map(|finding| finding.object.name.clone()));
+        push_node_sentence(&mut sentences, &others, "is down, too", "are down, too");
+    }
     let text = match sentences.as_slice() {
         [] if doc.nodes.is_empty() => "No node is cordoned, or being drained or deleted".to_owned(),
         [] => format!(
@@ -159,7 +168,9 @@ fn to_do_text(doc: &StuckNodes) -> Option<String> {
         let first = plans::repair_prefix(&doc.findings).unwrap_or_default();
         return Some(format!("{first}run the commands below. The drain then continues."));
     }
-    let open = doc.findings.iter().find(|finding| finding.severity > Severity::Info);
+    // A workload that is down follows from the state of a node, so that comes first.
+    let open = doc.findings.iter().filter(|finding| finding.severity > Severity::Info);
+    let open = open.min_by_key(|finding| finding.code == Code::ReplicasNotReady);
     if let Some(finding) = open {
         return Some(finding.remedy.sentence_above_command());
     }

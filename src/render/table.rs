@@ -1,7 +1,7 @@
 //! Tables in kubectl's style: uppercase headers, three-space gaps, no borders, and `<none>` for
 //! empty cells.
 //!
-//! Rows never wrap. If the terminal is too narrow, optional columns are dropped, and then the other
+//! A table of sentences wraps its last column. Other rows never wrap. If the terminal is too narrow, optional columns are dropped, and then the other
 //! columns move below the row as prose, starting from the right. A name is truncated only if it is
 //! wider than the terminal on its own.
 //!
@@ -20,6 +20,9 @@ pub(crate) const EMPTY_CELL: &str = "<none>";
 
 /// The number of rows that a table with a limit shows on any terminal.
 pub(crate) const MIN_ROWS: usize = 12;
+
+/// The least width at which a column of sentences wraps.
+const MIN_WRAPPED_WIDTH: usize = 24;
 
 const COLUMN_GAP: usize = 3;
 const INDENT: usize = 3;
@@ -76,6 +79,8 @@ pub struct Table {
     fixed_columns: usize,
     /// Headers of the columns that a narrow terminal drops, in that order.
     optional: &'static [&'static str],
+    /// Whether the last column holds sentences, which wrap.
+    wraps: bool,
     rows: Vec<Row>,
     /// The number of rows to show, and the noun by which the others are counted.
     limit: Option<(usize, &'static str)>,
@@ -94,6 +99,7 @@ impl Table {
             headers: headers.to_vec(),
             fixed_columns: fixed.clamp(1, headers.len().max(1)),
             optional: &[],
+            wraps: false,
             rows: Vec::new(),
             limit: None,
         }
@@ -102,6 +108,11 @@ impl Table {
     /// Names the columns that a narrow terminal drops, least important first.
     pub fn optional(self, optional: &'static [&'static str]) -> Self {
         Self { optional, ..self }
+    }
+
+    /// Lets the last column wrap. The notes of a row continue in that column.
+    pub(crate) fn wrapping(self) -> Self {
+        Self { wraps: true, ..self }
     }
 
     /// Adds a row. Each entry of `below` is printed on its own line under the row.
@@ -209,7 +220,10 @@ impl Table {
                 table.remove_column(column);
             }
         }
-        table.write_escaped(style, out)?;
+        match table.wrapping_layout(style) {
+            Some(layout) => table.write_wrapped(&layout, style, out)?,
+            None => table.write_escaped(style, out)?,
+        }
         let lines = omitted.iter().flat_map(|it| wrap(it, style.width));
         lines.into_iter().try_for_each(|line| writeln!(out, "{line}"))
     }
@@ -229,12 +243,43 @@ impl Table {
         }
     }
 
+    /// Returns the layout in which the last column wraps, if that leaves it enough room.
+    fn wrapping_layout(&self, style: &Style) -> Option<Layout> {
+        let mut widths = self.widths();
+        widths.pop().filter(|_| self.wraps)?;
+        let room = style.width.checked_sub(total_width(&widths) + COLUMN_GAP)?;
+        widths.push(room.min(Style::MAX_PROSE_WIDTH));
+        (room >= MIN_WRAPPED_WIDTH).then_some(Layout { widths })
+    }
+
+    fn write_wrapped(&self, layout: &Layout, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+        self.write_headers(layout, style, out)?;
+        let room = layout.widths.last().copied().unwrap_or_default();
+        let blank = Cell { text: String::new(), tint: None, short: None };
+        for row in &self.rows {
+            let Some((last, first)) = row.cells.split_last() else { continue };
+            let text =
+                wrap(&last.text, room).into_iter().map(|line| Cell::new(line).tinted(last.tint));
+            let notes = row.notes.iter().flat_map(|note| wrap(note, room)).map(Cell::new);
+            for (index, line) in text.chain(notes).enumerate() {
+                let first = first.iter().map(|cell| if index == 0 { cell } else { &blank });
+                layout.write_row(&Vec::from_iter(first.chain([&line])), style, out)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn write_headers(&self, layout: &Layout, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+        if !style.headers {
+            return Ok(());
+        }
+        let headers: Vec<Cell> = self.headers.iter().map(|header| Cell::new(*header)).collect();
+        layout.write_row(&Vec::from_iter(&headers), style, out)
+    }
+
     fn write_escaped(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
         let layout = self.layout(style.width);
-        if style.headers {
-            let headers: Vec<Cell> = self.headers.iter().map(|header| Cell::new(*header)).collect();
-            layout.write_row(&headers.iter().collect::<Vec<_>>(), style, out)?;
-        }
+        self.write_headers(&layout, style, out)?;
         let rows = Vec::from_iter(self.rows.iter().map(|row| (row, self.split_row(row, &layout))));
         // Consecutive rows with the same moved cell print it once.
         let groups = rows.chunk_by(|(one, (_, moved)), (next, (_, next_moved))| {
@@ -496,5 +541,22 @@ mod tests {
         let text = String::from_utf8(out).unwrap();
         assert!(text.starts_with('\u{1b}'));
         assert_eq!(anstream::adapter::strip_str(&text).to_string(), "stuck   x\n");
+    }
+
+    #[test]
+    fn a_column_of_sentences_wraps_with_its_notes() {
+        let mut table = Table::new(&["RISK", "WHAT HAPPENS"], 1).wrapping();
+        let cells = vec![Cell::new("1"), Cell::new("If n1 fails, web is down for 6 min.")];
+        table.push(cells, vec!["Cure: run 2 replicas.".to_owned()]);
+        let (style, mut out) =
+            (Style { color: false, width: 32, ascii: false, headers: true }, Vec::new());
+        table.write(&style, &mut out).unwrap();
+        let lines = [
+            "RISK   WHAT HAPPENS",
+            "1      If n1 fails, web is down",
+            "       for 6 min.",
+            "       Cure: run 2 replicas.",
+        ];
+        assert_eq!(Vec::from_iter(String::from_utf8(out).unwrap().lines()), lines);
     }
 }

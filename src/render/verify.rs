@@ -1,16 +1,21 @@
 //! Renders the result of `verify`.
 
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Severity, Verdict};
-use crate::document::phrasing::{capitalize_clause, join_sentences, pluralize, with_period};
+use crate::document::finding::Finding;
+use crate::document::phrasing::pluralize;
 use crate::document::verify::{Verification, VerifyCheck};
-use crate::render::page::{Page, Prose, Report};
+use crate::render::opening::Answer;
+use crate::render::page::{Page, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{placement, view};
 
 impl Verification {
+    fn has_row(&self, finding: &Finding) -> bool {
+        self.checks.iter().any(|check| check.code == Some(finding.code))
+    }
+
     /// Returns the number of passed checks per component.
     fn passed_per_component(&self) -> Vec<(&str, usize)> {
         let mut passed: Vec<(&str, usize)> = Vec::new();
@@ -46,6 +51,10 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::WebhookSingleEndpoint => "one pod serves its webhooks",
         Code::StrategyRecreate => "is down during a rollout",
         Code::SurgePortCollision | Code::RolloutStalls => "a rollout can stall",
+        Code::FailureOutage => "is down if a node fails",
+        Code::FailureStaysDown => "stays down if a node fails",
+        Code::DependencyOutage => "hangs if a node fails",
+        Code::QuorumLost => "may lose its quorum with a node",
         Code::ToleratesEverything => "tolerates every taint",
         Code::TaintNotTolerated => "does not tolerate a taint",
         _ => return format!("not met: {}", check.what),
@@ -53,58 +62,22 @@ fn describe_unmet(check: &VerifyCheck) -> String {
     problem.to_owned()
 }
 
-impl Verification {
-    /// Returns the findings from which the to-do is taken. If the headline names a component that
-    /// stays down, those are its own, unless others are more severe.
-    fn findings_to_fix_first(&self) -> Vec<Finding> {
-        let stays_down = self.components.iter().find(|component| {
-            component.loss_of_node.iter().any(|it| it.outage.is_some_and(|it| it.may_stay_down()))
-        });
-        let worst = view::most_urgent_finding(&self.findings).map(|it| it.severity);
-        let own = self.findings.iter().filter(|it| {
-            it.affects_verdict()
-                && Some(it.severity) == worst
-                && stays_down.is_some_and(|own| own.name == it.object.name)
-        });
-        let own = Vec::from_iter(own.cloned());
-        if own.is_empty() || self.survives_any_node != Some(false) {
-            self.findings.clone()
-        } else {
-            own
-        }
-    }
-}
-
 impl Report for Verification {
     fn page(&self, wide: bool) -> Page {
-        let conditional = self.header.provided.is_some();
-        let healthy_text =
-            if conditional { "Nothing that was read fails" } else { self.survives.as_str() };
-        let urgent = self.findings_to_fix_first();
-        let mut headline = view::headline(&self.header, self.verdict, &urgent, healthy_text, wide);
-        // The statement about surviving a node loss already implies these findings.
-        let implied = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
-        match view::most_urgent_finding(&self.findings) {
-            _ if conditional => {}
-            Some(finding) if finding.severity == Severity::Unknown => {
-                headline.text = with_period(&format!("{}: {}", self.survives, finding.message));
-            }
-            Some(_) if self.survives_any_node != Some(false) => {}
-            Some(finding) if !implied.contains(&finding.code) => {
-                let clauses = [capitalize_clause(&finding.message), self.survives.clone()];
-                (headline.text, headline.stated) = (join_sentences(&clauses), vec![finding.key()]);
-            }
-            None if self.survives_any_node.is_none() => {
-                headline.text = format!("No check fails. {}", with_period(&self.survives));
-                headline.stated.clear();
-            }
-            _ => (headline.text, headline.stated) = (with_period(&self.survives), Vec::new()),
-        }
-        let has_outage = self.components.iter().any(|it| it.node_loss_causing_outage().is_some());
-        let is_ungraded =
-            self.survives_any_node.is_none() && has_outage && self.header.install.is_none();
-        let note = "This verdict omits outages after a node failure. `audit` grades them.";
-        headline.notes.extend(is_ungraded.then(|| Prose::text(note)));
+        let good = if self.header.provided.is_some() {
+            "nothing that was read fails".to_owned()
+        } else if self.single_node {
+            format!("the cluster has one node, so no layout survives its loss. {}", self.survives)
+        } else {
+            self.survives.clone()
+        };
+        let answer = Answer {
+            header: &self.header,
+            verdict: self.verdict,
+            findings: &self.findings,
+            risks: &self.risks,
+        };
+        let headline = view::headline(answer, None, &good, wide);
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
         page.add_section("", [headline.into()]);
@@ -114,6 +87,7 @@ impl Report for Verification {
             true => Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3),
             false => Table::new(&["STATE", "COMPONENT", "RESULT", "EVIDENCE"], 3),
         };
+        table = table.limited("check", wide);
         if !wide && self.checks.iter().all(|check| check.state != "unknown") {
             table = table.optional(&["EVIDENCE"]);
         }
@@ -142,16 +116,18 @@ impl Report for Verification {
                 ],
                 vec![],
             );
+            table.grade_last(None, check.passed());
         }
         if !show_all {
             let mut passed = self.passed_per_component();
-            if self.verdict != Verdict::Safe && passed.len() > 1 {
+            if passed.len() > 1 {
                 passed = vec![("all", passed.iter().map(|(_, count)| count).sum())];
             }
             for (component, passed) in passed {
                 let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
                 let passed = Cell::new(format!("{} passed", pluralize(passed, "check")));
                 table.push(vec![mark, Cell::new(component), passed, Cell::new("-")], vec![]);
+                table.grade_last(None, true);
             }
         }
         page.add_section("Checks", [table.into()]);
@@ -160,16 +136,20 @@ impl Report for Verification {
         match counting.as_slice() {
             [_, _, ..] if !wide => {}
             [only] if !wide => page.add_findings([*only], wide),
-            _ => page.add_findings(&self.findings, wide),
+            // Its rows also have the notes.
+            _ => page.add_findings(
+                self.findings
+                    .iter()
+                    .filter(|finding| wide || finding.accepted || !self.has_row(finding)),
+                wide,
+            ),
         }
-        if let Some(finding) = view::most_urgent_finding(&urgent).filter(|_| !wide) {
-            page.add_lasting_fix(finding);
+        if let Some(risk) = answer.first_risk().filter(|_| !wide) {
+            page.add_cure(risk, &self.findings);
         }
-        if is_ungraded || self.survives_any_node == Some(false) {
-            page.add_follow_up("All workloads", ["audit"]);
-        }
+        page.add_section("", answer.accept_flags().filter(|_| answer.first_curable().is_none()));
         page.add_not_assessed(&self.not_assessed, wide);
-        page.add_wide_hint(!wide && counting.len() > 1, &self.findings);
+        page.add_wide_hint();
         page
     }
 

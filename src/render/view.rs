@@ -3,14 +3,10 @@
 use serde::Serialize;
 
 use crate::document::accepted::accepted_findings;
-use crate::document::codes::Code;
 use crate::document::finding::{Finding, Verdict};
-use crate::document::header::Header;
-use crate::document::phrasing::{capitalize_clause, with_period};
-use crate::document::risk::Cure;
 use crate::document::view::View;
-use crate::render::accepted::accepted_reminder;
-use crate::render::page::{Headline, NOTHING_CHECKED, Page, Prose, Report};
+use crate::render::opening::{Answer, Lead};
+use crate::render::page::{Headline, NOTHING_CHECKED, Page, Report};
 
 /// The command-specific content of a view, shown between its headline and its findings.
 pub trait ViewContent: Serialize + Sized {
@@ -19,8 +15,23 @@ pub trait ViewContent: Serialize + Sized {
     /// Returns the headline text to use when no finding decides the verdict.
     fn healthy_headline(doc: &View<Self>) -> String;
 
-    /// Returns why the view had nothing to check, as a clause. Returns `None` if it had something.
+    /// Returns why the view has no row to show, as a clause.
     fn why_nothing_was_checked(doc: &View<Self>) -> Option<String>;
+
+    /// Returns the sentence that comes before the first risk.
+    fn summary(_doc: &View<Self>) -> Option<String> {
+        None
+    }
+
+    /// Returns the finding of severity `info` whose fix is the to-do of a `safe` view.
+    fn note_to_fix(_doc: &View<Self>) -> Option<&Finding> {
+        None
+    }
+
+    /// Returns whether a row of its tables says what a finding says.
+    fn has_row(_finding: &Finding) -> bool {
+        false
+    }
 
     /// Adds the view's tables to the page.
     fn add_tables(doc: &View<Self>, page: &mut Page, wide: bool);
@@ -35,20 +46,35 @@ impl<T: ViewContent> Report for View<T> {
         let is_skipped = skipped.is_some();
         let good = skipped
             .map_or_else(|| T::healthy_headline(self), |why| format!("{NOTHING_CHECKED}: {why}"));
-        let headline = Headline {
-            is_skipped,
-            ..headline(&self.header, self.verdict, &self.findings, &good, wide)
+        let answer = Answer {
+            header: &self.header,
+            verdict: self.verdict,
+            findings: &self.findings,
+            risks: &self.risks,
         };
+        let mut headline =
+            Headline { is_skipped, ..headline(answer, T::summary(self), &good, wide) };
+        let note = T::note_to_fix(self).filter(|_| headline.to_do.is_none());
+        if let Some(note) = note {
+            headline.stated.push(note.key());
+            headline = headline.with_to_do(note.remedy.sentence_above_command());
+        }
+
         let mut page = Page::new(T::TITLE);
         page.add_section("", [headline.into()]);
         T::add_tables(self, &mut page, wide);
-        let omits_findings = page.add_findings_or_table(&self.findings, wide);
-        if let Some(finding) = most_urgent_finding(&self.findings).filter(|_| !wide) {
-            page.add_lasting_fix(finding);
+        let findings =
+            self.findings.iter().filter(|finding| wide || finding.accepted || !T::has_row(finding));
+        page.add_findings_or_table(findings, wide);
+        match (answer.first_risk(), note) {
+            _ if wide => {}
+            (Some(risk), _) => page.add_cure(risk, &self.findings),
+            (None, Some(note)) => page.add_fix(&note.remedy),
+            (None, None) => {}
         }
         page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed);
-        page.add_wide_hint(omits_findings, &[]);
+        page.add_assumptions(&self.header.assumed, wide);
+        page.add_wide_hint();
         page
     }
 
@@ -61,63 +87,24 @@ impl<T: ViewContent> Report for View<T> {
     }
 }
 
-/// Codes that describe a current problem, most urgent first.
-const URGENT_CODES: &[Code] = &[
-    Code::PdbNeverAllows,
-    Code::ReplicasNotReady,
-    Code::LeaseMissing,
-    Code::LeaseStale,
-    Code::LeaseHolderGone,
-    Code::WebhookSingleEndpoint,
-    Code::BelowHaReplicas,
-    Code::ReplicasShareNode,
-    Code::SpreadSkewed,
-];
-
-/// Returns the finding to fix first. At equal severity, current problems come before potential
-/// ones, then certain findings before possible ones, then earlier before later.
-pub(crate) fn most_urgent_finding(findings: &[Finding]) -> Option<&Finding> {
-    let open = findings.iter().filter(|finding| finding.affects_verdict());
-    let urgency =
-        |finding: &Finding| URGENT_CODES.iter().rev().position(|code| *code == finding.code);
-    open.rev().max_by_key(|finding| (finding.severity, urgency(finding), finding.certainty))
-}
-
-/// Builds a view's headline from the finding that decides the verdict, or from `good` if there is
-/// none.
-pub(crate) fn headline(
-    header: &Header,
-    verdict: Verdict,
-    findings: &[Finding],
+/// Builds a view's opening. `summary` comes before its first risk, and `good` stands in without one.
+pub(super) fn headline(
+    answer: Answer<'_>,
+    summary: Option<String>,
     good: &str,
     wide: bool,
 ) -> Headline {
-    let worst = most_urgent_finding(findings);
-    let mut notes = Vec::new();
-    let covered = accepted_findings(findings).next();
-    if verdict == Verdict::Safe && covered.is_none() {
-        // A `safe` view does not mean that a drain is safe.
-        notes.push(Prose::text(
-            "This is the current state. `drain-preflight NODE` predicts a drain.",
-        ));
-    }
-    let to_do = worst.map(|finding| match Cure::from_lasting_fix(finding) {
-        Some(cure) => cure.sentence(),
-        None => finding.remedy.sentence_above_command(),
-    });
-    let lead = worst.or(covered).filter(|_| header.provided.is_none());
-    let text = match &header.provided {
-        Some(provided) => format!(
-            "{} This holds provided that {}",
-            with_period(provided.why.as_deref().unwrap_or(good)),
-            provided.describe_conditions()
-        ),
-        None => lead.map_or(good, |finding| finding.message.as_str()).to_owned(),
+    let accepted = accepted_findings(answer.findings).next();
+    let lead = match (&answer.header.provided, answer.first_risk(), accepted) {
+        (Some(provided), ..) => {
+            let conditions = format!("this holds provided that {}", provided.describe_conditions());
+            Lead::plain(conditions).after([provided.why.as_deref().unwrap_or(good).to_owned()])
+        }
+        (_, Some(risk), _) => Lead::of_risk(risk).after(summary),
+        (_, _, Some(finding)) => Lead { stated: vec![finding], ..Lead::plain(&finding.message) },
+        _ => Lead::plain(good),
     };
-    let headline = Headline::new(verdict, findings, with_period(&capitalize_clause(&text)));
-    Headline { notes, stated: Vec::from_iter(lead.map(Finding::key)), ..headline }
-        .with_to_do(to_do.or_else(|| accepted_reminder(findings)))
-        .with_source(header, wide)
+    answer.opening(lead, wide)
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ nodeFields:
   w-1: {object: {status: {addresses: [{type: InternalIP, address: 10.0.0.9}]}}}
 cases:
   verify reports a single etcd member, even without GPUStack:
-    {ask: [verify], verdict: at-risk, exit: 1, findings: [etcd-single-member: at-risk, install-not-found: info], document: {/checks/0/state: fail, /checks/0/code: etcd-single-member}}
+    {ask: [verify], verdict: unsafe, exit: 1, findings: [etcd-single-member: at-risk, install-not-found: info], document: {/checks/0/state: fail, /checks/0/code: etcd-single-member}}
   a single etcd member is at-risk:
     {ask: [control-plane], verdict: at-risk, exit: 0, findings: [etcd-single-member: at-risk]}
   the reboot of the only control-plane node stops the API:

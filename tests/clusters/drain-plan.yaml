@@ -33,7 +33,7 @@ cases:
       /steps/2: null
       /neverTogether/0/nodes: [ash, elm]
       /blocked: []
-      /headline/text: 4 nodes drain in 2 steps. But till runs 1 of 2 replicas until you uncordon the nodes.
+      /headline/text: 4 nodes drain in 2 steps. But till runs 1 of 2 replicas until you uncordon the nodes. That is in step 1 (fir).
   a blocked node is reported, and the other nodes are planned:
     ask: [drain-plan]
     verdict: unsafe

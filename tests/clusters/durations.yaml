@@ -192,7 +192,7 @@ cases:
     says: there is no PDB pinned in namespace dev
   placement shows one namespace:
     ask: [placement, -n, dev]
-    verdict: safe
+    verdict: at-risk
     exit: 0
     document: {/components/0/name: tool, /components/1: null}
   leases works without GPUStack:

@@ -8,8 +8,10 @@ claims:
 cases:
   verify does not ask for a shareable volume:
     ask: [verify]
-    verdict: at-risk
+    verdict: unsafe
     exit: 1
     findings: [below-ha-replicas: at-risk]
-    shows: [--accept below-ha-replicas=gpustack-server]
+    shows: ["--accept=below-ha-replicas=gpustack-system/gpustack-server"]
     hides: [keep its volume]
+  accepting its one replica accepts its outage:
+    {ask: [verify, --accept, below-ha-replicas=gpustack-server], verdict: safe, exit: 0, findings: [failure-stays-down], shows: [ACCEPTED]}

@@ -21,12 +21,12 @@ cases:
     {ask: [plain], verdict: safe, outcome: finishes, exit: 0, absent: [install-not-found]}
   placement lists each workload of the chart as a component:
     ask: [placement]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [below-ha-replicas: at-risk, replicas-share-node: at-risk]
     document: {/install/release: gpustack, /components/0/name: gpustack-higress-plugins, /components/3/name: gpustack-server, /components/3/kind: StatefulSet}
   verify reports that the installation does not survive a node loss:
-    {ask: [verify], verdict: at-risk, exit: 1, findings: [below-ha-replicas: at-risk], absent: [install-not-found], document: {/survivesAnyNode: false}}
+    {ask: [verify], verdict: unsafe, exit: 1, findings: [below-ha-replicas: at-risk], absent: [install-not-found], document: {/survivesAnyNode: false}}
 ---
 apiVersion: apps/v1
 kind: StatefulSet

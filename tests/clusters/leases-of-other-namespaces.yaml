@@ -5,7 +5,7 @@ run:
 cases:
   holders are found in another namespace, and API servers hold no election:
     ask: [leases, -A]
-    verdict: safe
+    verdict: at-risk
     exit: 0
     document:
       /leases/0/holder: {pod: cainjector-1-0, node: n1}

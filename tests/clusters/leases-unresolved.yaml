@@ -22,7 +22,7 @@ cases:
     findings: [lease-missing: at-risk]
     absent: [lease-holder-gone, lease-stale]
     document:
-      /findings/0/message: "csi-nfs-controller (csi-provisioner) elects by Endpoints, not by a lease, so its leader is unknown"
+      /findings/1/message: "csi-nfs-controller (csi-provisioner) elects by Endpoints, not by a lease, so its leader is unknown"
       /missing: [{name: nfs-csi-gpustack-ai, namespace: old, component: deployment/csi-nfs-controller, lock: Endpoints}]
       /leases/1/name: external-resizer-nfs-csi-gpustack-ai
       /withoutElection: [deployment/csi-s3-controller]

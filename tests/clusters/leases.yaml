@@ -33,8 +33,8 @@ skipsLaws: true
 cases:
   every format of a holder identity is resolved:
     ask: [leases, -n, led, --fail-on, at-risk]
-    verdict: safe
-    exit: 0
+    verdict: at-risk
+    exit: 1
     absent: [lease-missing, lease-stale, lease-holder-gone, leader-election-disabled]
     document:
       /leases/0/name: worker.gpustack.ai
@@ -62,7 +62,7 @@ cases:
       /leases/5/successors: []
       /leases/5/gapAfterLoss: null
       /leases/6/name: cache-leader
-      /leases/6/component: null
+      /leases/6/component: deployment/worker
       /leases/6/holder: {pod: worker-1-0, node: n1.example.org}
       /leases/7: null
       /missing: []
@@ -122,7 +122,7 @@ cases:
       /leases/0/successors: [node-feature-discovery-master-1-2]
   "-A lists the leases of all namespaces":
     ask: [leases, -A, -n, led]
-    verdict: safe
+    verdict: at-risk
     exit: 0
     document:
       /leases/7/name: c1f6bfd2.kueue.x-k8s.io
@@ -148,8 +148,9 @@ cases:
   the verdict does not depend on ReplicaSets, PDBs or Services:
     ask: [leases, -n, led]
     without: [ReplicaSet, PodDisruptionBudget, Service]
-    verdict: safe
+    verdict: at-risk
     exit: 0
+    findings: [leader-without-standby: at-risk]
 ---
 apiVersion: coordination.k8s.io/v1
 kind: Lease

@@ -14,9 +14,9 @@ cases:
     findings: [below-ha-replicas: at-risk]
     document:
       /install/release: gpustack
-      /findings/0/remedy/valuesKey: "gpustack-operator.worker.replicas: 2"
-      /findings/0/evidence/1: "GPUStack applies this release: set values in the cluster's Chart Values there, as it undoes `helm upgrade --set`"
-      /findings/1/remedy/valuesKey: "gpustack-operator.kueue.controllerManager.replicas: 2"
+      /findings/2/remedy/valuesKey: "gpustack-operator.worker.replicas: 2"
+      /findings/2/evidence/1: "GPUStack applies this release: set values in the cluster's Chart Values there, as it undoes `helm upgrade --set`"
+      /findings/3/remedy/valuesKey: "gpustack-operator.kueue.controllerManager.replicas: 2"
   a plan names the values key that makes its change permanent:
     ask: [n2]
     verdict: at-risk

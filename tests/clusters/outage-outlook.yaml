@@ -8,7 +8,7 @@ run:
 cases:
   placement says how each outage ends:
     ask: [placement, -A]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [rollout-stalls]
     document:
@@ -19,13 +19,13 @@ cases:
   placement predicts no recovery without the volumes:
     ask: [placement, -A]
     without: [PersistentVolume]
-    verdict: safe
+    verdict: unsafe
     exit: 0
     document:
       /components/3/lossOfNode/0: {node: n3, left: 0, unserved: []}
   verify counts the workloads that may stay down:
     ask: [verify]
-    verdict: at-risk
+    verdict: unsafe
     exit: 1
     findings: [rollout-stalls]
     document:

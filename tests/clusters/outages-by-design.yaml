@@ -5,13 +5,13 @@ run:
 cases:
   verify does not list Recreate rollouts or a PDB that allows a full outage as passed:
     ask: [verify]
-    verdict: safe
-    exit: 0
+    verdict: at-risk
+    exit: 1
     findings: [{strategy-recreate: info}]
     document:
-      /checks/2/what: replicas run on different nodes
-      /checks/3/code: strategy-recreate
-      /checks/4/what: tolerates its nodes' taints
+      /checks/3/what: replicas run on different nodes
+      /checks/4/code: strategy-recreate
+      /checks/5/what: tolerates its nodes' taints
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

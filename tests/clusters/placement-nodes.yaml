@@ -25,19 +25,19 @@ run:
 eachFlags: [--release, gpustack-operator, -n, zone]
 skipsLaws: true
 cases:
-  findings are infos if only one node is eligible:
+  findings about the layout are infos if only one node is eligible:
     ask: [placement, -n, lonely]
-    verdict: safe
+    verdict: unsafe
     exit: 0
     findings: [replicas-share-node: info, below-ha-replicas: info, too-few-nodes: info]
   a Pending replica is reported with the cordoned and tainted nodes:
     ask: [placement, -n, waits]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [replicas-not-ready: at-risk, taint-not-tolerated: at-risk]
     document:
-      /findings/1/remedy/command: kubectl uncordon n2
-      /findings/0/code: pdb-missing
+      /findings/2/remedy/command: kubectl uncordon n2
+      /findings/1/code: pdb-missing
       /nodes/0/name: n1
   replicas that share a zone are an info:
     ask: [placement, -n, zone]
@@ -49,7 +49,7 @@ cases:
       /nodes/1/cordoned: true
   a replica on an unreachable node is not Ready:
     ask: [placement, -n, down]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [replicas-not-ready]
     document:

@@ -16,8 +16,9 @@ cases:
   placement says that it did not check the volumes:
     ask: [placement, -A]
     partial: true
-    verdict: safe
+    verdict: at-risk
     exit: 0
-    shows: [whether volumes let rollouts finish]
+    findings: [failure-outage: at-risk]
+    document: {/notAssessed/0/what: whether volumes let rollouts finish}
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: app}}

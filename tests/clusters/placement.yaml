@@ -116,7 +116,7 @@ cases:
       /daemonSets: [{name: csi-nfs-node, namespace: well, desired: 3, ready: 2}]
   single replicas are at-risk:
     ask: [placement, -n, single]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
     absent: [spread-not-enforced, replicas-share-node, replicas-not-ready]
@@ -124,17 +124,17 @@ cases:
       /components/0/lossOfNode: [{node: n1, left: 0, unserved: [], outage: {ends: automatic, certainty: certain, downtimeSeconds: {least: 340, most: 355}, cause: toleration}}]
       /components/1/lossOfNode: [{node: n2, left: 0, unserved: [webhook/single-kueue], outage: {ends: automatic, certainty: certain, downtimeSeconds: {least: 340, most: 355}, cause: toleration}}]
       /components/1/lossOfZone: [{zone: b, left: 0, unserved: [webhook/single-kueue]}]
-      /findings/2/object: {kind: Service, namespace: single, name: webhook}
-      /findings/2/remedy/valuesKey: "kueue.controllerManager.replicas: 2"
+      /findings/5/object: {kind: Service, namespace: single, name: webhook}
+      /findings/5/remedy/valuesKey: "kueue.controllerManager.replicas: 2"
   single replicas fail --fail-on at-risk:
     ask: [placement, -n, single, --fail-on, at-risk]
-    verdict: at-risk
+    verdict: unsafe
     exit: 1
     findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
-  single replicas pass --fail-on unsafe:
+  the outage of a webhook fails --fail-on unsafe:
     ask: [placement, -n, single, --fail-on, unsafe]
-    verdict: at-risk
-    exit: 0
+    verdict: unsafe
+    exit: 1
     findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
   accepted findings pass --fail-on at-risk:
     ask: [placement, -n, single, --fail-on, at-risk, --accept, below-ha-replicas, --accept, webhook-single-endpoint=single/webhook]

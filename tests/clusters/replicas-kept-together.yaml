@@ -12,13 +12,13 @@ run:
 cases:
   the fix names the rule that keeps the replicas off the other node:
     ask: [placement, -A]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     document:
-      /findings/0/remedy/text: "free room on another node, or loosen the pods' scheduling rules. The scheduler says: node(s) didn't satisfy existing pods anti-affinity rules"
+      /findings/2/remedy/text: "free room on another node, or loosen the pods' scheduling rules. The scheduler says: node(s) didn't satisfy existing pods anti-affinity rules"
   two replicas with only one eligible node are not called a single replica:
     ask: [placement, -A, --with, "kubectl taint node n2 own=guard:NoSchedule"]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [rollout-stalls: at-risk]
     absent: [single-replica]

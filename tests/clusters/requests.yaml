@@ -103,7 +103,7 @@ cases:
     findings: [single-replica: at-risk]
     verdict: at-risk
     exit: 1
-    shows: ["single has no readiness probe", "clients may wait longer"]
+    shows: ["single has no readiness probe", "requests may fail"]
     hides: [nothing goes down]
   the audit has one risk for each cause:
     ask: [audit, -n, app]

@@ -16,23 +16,23 @@ cases:
   a rollout stalls if its surge pod fits on no node:
     reports: ["https://github.com/pytorch/ci-infra/pull/984"]
     ask: [placement, -A]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [rollout-stalls: at-risk]
     document:
-      /findings/0/object: {kind: Deployment, namespace: app, name: crowded}
-      /findings/0/evidence/0: "crowded-1-1: 0/2 nodes are available: 2 Too many pods."
-      /findings/1/code: rollout-stalls
-      /findings/1/object: {kind: Deployment, namespace: app, name: large}
-      /findings/1/evidence/0: "n1: Insufficient cpu"
+      /findings/1/object: {kind: Deployment, namespace: app, name: crowded}
+      /findings/1/evidence/0: "crowded-1-1: 0/2 nodes are available: 2 Too many pods."
       /findings/2/code: rollout-stalls
-      /findings/2/object: {kind: Deployment, namespace: app, name: web}
-      /findings/2/certainty: certain
-      /findings/2/evidence/0: "n1, n2: node(s) didn't match pod anti-affinity rules"
-      /findings/3/code: surge-port-collision
-      /findings/3/object: {kind: DaemonSet, namespace: app, name: agent}
-      /findings/3/evidence/0: "binds 54323 (declared by container main)"
-      /findings/4/severity: info
+      /findings/2/object: {kind: Deployment, namespace: app, name: large}
+      /findings/2/evidence/0: "n1: Insufficient cpu"
+      /findings/3/code: rollout-stalls
+      /findings/3/object: {kind: Deployment, namespace: app, name: web}
+      /findings/3/certainty: certain
+      /findings/3/evidence/0: "n1, n2: node(s) didn't match pod anti-affinity rules"
+      /findings/4/code: surge-port-collision
+      /findings/4/object: {kind: DaemonSet, namespace: app, name: agent}
+      /findings/4/evidence/0: "binds 54323 (declared by container main)"
+      /findings/6/severity: info
   no stalled rollout is reported if pods were not read:
     ask: [placement, -A]
     without: [Pod]

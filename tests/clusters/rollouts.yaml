@@ -23,19 +23,19 @@ cases:
     exit: 0
     findings: [surge-port-collision: at-risk, below-ha-replicas: info]
     document:
-      /findings/0/certainty: possible
-      /findings/0/object/name: csi-nfs-controller
-      /findings/0/remedy/valuesKey: "csi-driver-nfs.controller.strategyType: Recreate"
+      /findings/1/certainty: possible
+      /findings/1/object/name: csi-nfs-controller
+      /findings/1/remedy/valuesKey: "csi-driver-nfs.controller.strategyType: Recreate"
   with one node per replica, a host port collides but maxUnavailable 1 avoids a stall:
     ask: [placement, -A]
     verdict: at-risk
     exit: 0
     absent: [rollout-stalls]
     document:
-      /findings/1/code: surge-port-collision
-      /findings/1/object: {kind: Deployment, namespace: gpustack-system, name: csi-nfs-controller}
-      /findings/0/object: {kind: Deployment, namespace: edge, name: declared}
-      /findings/0/certainty: certain
+      /findings/2/code: surge-port-collision
+      /findings/2/object: {kind: Deployment, namespace: gpustack-system, name: csi-nfs-controller}
+      /findings/1/object: {kind: Deployment, namespace: edge, name: declared}
+      /findings/1/certainty: certain
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

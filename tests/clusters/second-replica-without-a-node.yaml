@@ -10,9 +10,9 @@ run:
 cases:
   the advice does not blame capacity:
     ask: [placement]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
-    document: {/findings/0/remedy/text: "add a node that can run a second replica, then scale it up"}
+    document: {/findings/1/remedy/text: "add a node that can run a second replica, then scale it up"}
 ---
 apiVersion: v1
 kind: Node

@@ -8,7 +8,7 @@ cases:
     ask: [placement, -A]
     verdict: at-risk
     exit: 0
-    document: {/findings/1/message: "web has 2 replicas in zone a and 0 in zone b, though maxSkew is 1"}
+    document: {/findings/2/message: "web has 2 replicas in zone a and 0 in zone b, though maxSkew is 1"}
 ---
 apiVersion: v1
 kind: Node

@@ -8,7 +8,7 @@ run:
 cases:
   the installation does not survive the loss of the only API server:
     ask: [verify]
-    verdict: at-risk
+    verdict: unsafe
     exit: 1
     findings: [etcd-single-member]
     document:

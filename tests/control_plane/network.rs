@@ -49,7 +49,9 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
         .map_err(|error| format!("cannot run setpriv and unshare ({error}): install util-linux"))?;
     // With the default timers, a controller's backoff alone can take a quarter of an hour.
     let has = |variable| environment.iter().any(|(name, _)| *name == variable);
-    let is_long = std::env::var_os("TIMERS").is_some() || has(crate::real_nodes::IMAGE_ENV_VAR);
+    let is_long = std::env::var_os("TIMERS").is_some()
+        || has(crate::real_nodes::IMAGE_ENV_VAR)
+        || has(crate::real_chart::HELM_ENV_VAR);
     let deadline = if is_long { DEADLINE * 4 } else { DEADLINE };
     let is_upgrade = has(crate::upgrades::HELM_ENV_VAR);
     let deadline = if is_upgrade { deadline + crate::upgrades::extra_time() } else { deadline };

@@ -56,6 +56,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         };
         users.grant();
         users.check_permissions_suffice(&mut problems);
+        users.check_released_roles(&mut problems);
         users.check_missing_permission(&mut problems);
         users.check_namespaced_user(&mut problems);
         users.check_no_writes(&mut problems);
@@ -228,6 +229,26 @@ impl RbacTrial<'_> {
                     "roleRef": {"apiGroup": group, "kind": kind, "name": name},
                     "subjects": [{"apiGroup": group, "kind": "User", "name": name}]}),
         ]
+    }
+
+    /// Checks that the views give an administrator's verdict with the roles of the release.
+    fn check_released_roles(&self, problems: &mut Vec<String>) {
+        self.apply(include_str!("fixtures/released-roles.yaml"));
+        for view in ["placement", "verify", "pdb", "leases"] {
+            let user = format!("released-{view}");
+            let binding =
+                format!("create clusterrolebinding {user} --clusterrole={user} --user={user}");
+            self.cluster.run_kubectl(&Vec::from_iter(binding.split(' ').map(str::to_owned)));
+            let command = [view.to_owned()];
+            let wanted = self.run_as_admin(&command);
+            // The authorizer sees new roles after a short delay.
+            let mut results = (0..5).map(|_| self.run_as(&command, &user, &[]));
+            if wanted.document.is_none()
+                || !results.any(|result| result.verdict() == wanted.verdict())
+            {
+                problems.push(format!("{user} does not get the verdict {}", wanted.verdict()));
+            }
+        }
     }
 
     /// Checks that a user with the printed permissions gets the same result as an administrator.

@@ -343,7 +343,7 @@ fn each_node_has_a_row_in_every_format() {
         let (exit, text) = preflight_each(&["-o", format]);
         assert!(
             exit == Some(1)
-                && ["cp-1", "cp-2", "cp-3", "pdb-blocks-drain"]
+                && ["cp-1", "cp-2", "cp-3", "kueue-manager-pdb"]
                     .iter()
                     .all(|word| text.contains(word)),
             "{text}"
@@ -1245,7 +1245,7 @@ fn example_workflow_follows_the_verdict() {
     assert_eq!(passed, Some(0), "{summary}");
     assert!(summary.contains("| cp-1 |"), "{summary}");
     let (failed, summary) = run_workflow_step(TWO_REPLICA_EXAMPLE).unwrap();
-    assert!(failed == Some(1) && summary.contains("pdb-blocks-drain"), "{summary}");
+    assert!(failed == Some(1) && summary.contains("kueue-manager-pdb"), "{summary}");
 }
 
 #[test]

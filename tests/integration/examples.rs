@@ -1,6 +1,7 @@
 //! Checks that the examples in `explain` match the tool's findings on recorded clusters. `BLESS=1
 //! cargo test --test integration examples::` updates them.
 
+use crate::support::sample;
 use std::fs;
 use std::process::Command;
 
@@ -168,7 +169,7 @@ fn format_example(finding: &Value) -> String {
 #[test]
 fn explain_examples_match_real_findings() {
     let mut outdated = Vec::new();
-    for (code, command, cluster) in EXAMPLES {
+    for (code, command, cluster) in EXAMPLES.iter().filter(|(code, ..)| sample::is_swept(code, 6)) {
         let document = run_on_recording(command, cluster);
         let mut findings = document["findings"].as_array().unwrap().iter();
         let finding = findings.find(|finding| finding["code"] == **code);

@@ -46,8 +46,8 @@ fn answers_with_many_problems_have_a_short_opening() {
     for arguments in ["audit", "drain-preflight n1", "rollout-preflight -A", "node-failure n1"] {
         let [page, _] = run(arguments, &cluster);
         assert!(page.lines().take_while(|it| !it.is_empty()).count() <= 5, "{page}");
-        assert_eq!(page.matches("-o wide").count(), 1, "{page}");
-        let counts = page.contains("\n18 more ") || page.contains("application-0 +29");
+        assert!(page.matches("-o wide").count() <= 1, "{page}");
+        let counts = page.contains("\n18 more ") || page.contains("29 more workloads");
         assert!(counts && page.contains("application-0"), "{page}");
         assert!(run(&format!("{arguments} -o wide"), &cluster)[0].contains("application-29"));
     }

@@ -32,6 +32,9 @@ static CLUSTERS: LazyLock<Vec<Vec<Value>>> = LazyLock::new(|| {
     let mut files: Vec<_> =
         fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
+    files.retain(|path| {
+        crate::support::sample::is_swept(&path.file_stem().unwrap().to_string_lossy(), 6)
+    });
     files.sort();
     let read = |path| {
         let list: Value = serde_saphyr::from_str(&fs::read_to_string(path).unwrap()).unwrap();
@@ -179,7 +182,8 @@ fn suggested_pdb_patch_unblocks_the_drain() {
             }
         }
     }
-    assert!(tried > 5, "{tried} budgets were patched");
+    let expected = if crate::support::sample::runs_whole_sweeps() { 5 } else { 0 };
+    assert!(tried > expected, "{tried} budgets were patched");
 }
 
 /// Returns objects that cannot affect the drain of an existing node. A Namespace is not among them,

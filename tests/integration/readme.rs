@@ -55,21 +55,20 @@ fn spans(line: &str) -> String {
     svg
 }
 
-/// Draws the answer up to its cure, and then the opening and the table with that cure.
-fn render_svg(arguments: &str, cure: &str) -> String {
-    // On a cluster, the command needs no file.
-    let (command, _) = arguments.split_once(" -f ").unwrap();
+/// Draws the opening, the table and the cure of each command.
+fn render_svg(commands: [&str; 2], source: &str) -> String {
     let mut lines = Vec::new();
-    for (command, with, paragraphs) in [
-        (command.to_owned(), &[][..], 3),
-        (format!("{command} --with '{cure}'"), &["--with", cure], 2),
-    ] {
+    for command in commands {
+        // On a cluster, the command needs no file.
         lines.push(format!(
-            "<tspan class=\"sgr2\">$ kubectl gpustack-ha </tspan><tspan class=\"command\">{}</tspan>",
-            escaped(&command)
+            "<tspan class=\"sgr2\">$ kubectl gpustack-ha </tspan><tspan class=\"command\">{command}</tspan>"
         ));
-        let text = run(arguments, &[with, &["--color", "always"]].concat());
-        for paragraph in text.split("\n\n").take(paragraphs) {
+        let text = run(&format!("{command} {source}"), &["--color", "always"]);
+        let is_cure = |paragraph: &str| {
+            paragraph.contains("Values for release") || paragraph.contains("kubectl cordon")
+        };
+        let cure = text.split("\n\n").find(|paragraph| is_cure(paragraph));
+        for paragraph in text.split("\n\n").take(2).chain(cure) {
             lines.extend(paragraph.lines().map(spans));
             lines.push(String::new());
         }
@@ -87,16 +86,18 @@ fn render_svg(arguments: &str, cure: &str) -> String {
 }
 
 #[test]
-fn the_picture_shows_that_the_first_cure_helps() {
+fn the_picture_shows_the_example_and_its_cure_helps() {
     let readme = fs::read_to_string("README.md").unwrap();
     assert!(readme.contains(&format!("]({PICTURE})")));
     let example = readme.lines().find_map(|line| line.strip_prefix(EXAMPLE)).unwrap();
     let document = |more: &[&str]| serde_json::from_str::<Value>(&run(example, more)).unwrap();
     let before = document(&["-ojson"]);
-    let cure = before["risks"][0]["cure"]["commands"][0].as_str().unwrap();
-    let after = document(&["-ojson", "--with", cure]);
+    let cure = before["risks"][0]["cure"]["commands"].as_array().unwrap();
+    let with = cure.iter().flat_map(|command| ["--with", command.as_str().unwrap()]);
+    let after = document(&Vec::from_iter(with.chain(["-ojson"])));
     assert_eq!([&before["verdict"], &after["verdict"]], ["unsafe", "at-risk"]);
-    let picture = render_svg(example, cure);
+    let (command, source) = example.split_once(' ').unwrap();
+    let picture = render_svg([command, "drain-preflight cp-2"], source);
     if std::env::var_os("BLESS").is_some() {
         fs::write(PICTURE, &picture).unwrap();
     }

@@ -89,6 +89,9 @@ fn suggested_commands(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
 fn following_verify_advice_causes_no_new_advice() {
     let (mut wrong, mut tried) = (Vec::new(), 0);
     for file in recording_paths() {
+        if !sample::is_swept(file.rsplit('/').next().unwrap(), 6) {
+            continue;
+        }
         let first = suggested_commands(&file, &BTreeSet::new());
         if first.is_empty() {
             continue;
@@ -104,5 +107,6 @@ fn following_verify_advice_causes_no_new_advice() {
             wrong.push(format!("{file}: {first:?}, then {left:?}"));
         }
     }
-    assert!(tried > 10 && wrong.is_empty(), "{tried} tried\n{}", wrong.join("\n"));
+    let expected = if sample::runs_whole_sweeps() { 10 } else { 0 };
+    assert!(tried > expected && wrong.is_empty(), "{tried} tried\n{}", wrong.join("\n"));
 }

@@ -58,6 +58,7 @@ fn check_with_providers(cluster: &Input, is_provider: fn(&str) -> bool) -> Resul
         less_room(cluster, is_provider)?,
         agreement(cluster, &audit)?,
         cures(cluster)?,
+        views(cluster, &audit)?,
     ]
     .concat();
     if violations.is_empty() { Ok(()) } else { Err(violations.join("\n").into()) }
@@ -289,6 +290,23 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
     Ok(violations)
 }
 
+/// Checks that a view is not `safe` if the failure of a node takes down a workload that it covers.
+fn views(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
+    let arguments = ["placement", "-A", "--complete"].map(str::to_owned);
+    let placement =
+        cluster.run_in_process(&arguments, Formats::JsonAndText)?.document.unwrap_or_default();
+    let mut violations = check_risks(&placement);
+    let nodes = cluster.objects.iter().filter(|object| object["kind"] == "Node").count();
+    let down = list(&audit["workloads"]).iter().find(|row| {
+        ["Deployment", "StatefulSet"].contains(&text(&row["kind"]))
+            && row["nodeFailure"] == "unsafe"
+    });
+    if let Some(row) = down.filter(|_| nodes > 1 && placement["verdict"] == "safe") {
+        violations.push(format!("placement is safe, but a failure takes down {}", row["name"]));
+    }
+    Ok(violations)
+}
+
 /// Checks the risks of the audit, of all rollouts, and of the drain and the failure of one node.
 fn cures(cluster: &Input) -> Result<Vec<String>, Failed> {
     let node = cluster
@@ -387,7 +405,11 @@ pub fn check_nothing_hidden(document: &Value, page: &str) -> Vec<String> {
     for (index, risk) in risks.iter().enumerate().filter(|(_, it)| it["severity"] != "info") {
         let lead = &risk["problems"][0];
         let is_shown = match text(&document["kind"]) {
-            "Audit" => page.contains(&format!("\n{}. ", index + 1)) || page.contains(" more risks"),
+            // The opening has the only risk.
+            "Audit" if risks.len() == 1 => {
+                joined.to_lowercase().contains(&text(&risk["text"]).replace(' ', "").to_lowercase())
+            }
+            "Audit" => page.contains(&format!("\n{} ", index + 1)) || page.contains(" more risks"),
             _ if risk["cause"] == "not-assessed" => page.contains("Not checked"),
             "DrainPreflights" | "NodeFailures" => {
                 page.contains("\nRisks: ") || is_named(&lead["node"]) || counts_rest

@@ -46,6 +46,18 @@ use crate::short_form::system_classes;
 /// The laws are checked on one in this many recordings and states.
 const LAWS_SAMPLE_RATIO: u32 = 32;
 
+/// The sweeps by the start of their names. Plain `cargo test` runs one in this many trials of each.
+const SWEEPS: [(&str, u32); 8] = [
+    ("captured/", 4),
+    ("each/", 8),
+    ("grading/", 3),
+    ("laws/", 8),
+    ("recorded/", 8),
+    ("snapshot/", 4),
+    ("withheld", 8),
+    ("wording/", 12),
+];
+
 fn main() {
     let mut trials = recordings::trials();
     trials.extend(captures::trials());
@@ -59,7 +71,16 @@ fn main() {
     for file in yaml_files("tests/clusters") {
         trials.extend(cases::trials(&file));
     }
-    libtest_mimic::run(&Arguments::from_args(), trials).exit();
+    let arguments = Arguments::from_args();
+    if arguments.filter.is_none() {
+        trials.retain(|trial| is_in_sample(trial.name()));
+    }
+    libtest_mimic::run(&arguments, trials).exit();
+}
+
+fn is_in_sample(name: &str) -> bool {
+    let sweep = SWEEPS.iter().find(|(prefix, _)| name.starts_with(prefix) && !name.contains(": "));
+    sweep.is_none_or(|(_, ratio)| sample::is_swept(name, *ratio))
 }
 
 fn yaml_files(folder: &str) -> Vec<PathBuf> {

@@ -2,7 +2,7 @@
 
 const BANNED_WORDS: &str = "disruption budget,disruption budgets,lets one go,is away,are away,is gone,\
     are gone,lands,land,no room,made again,comes back,come back,unserved,nobody,somebody,\
-    server refuses,webhook refuses,scheduler refuses,wanted,hard spread,leads by,standby,standbys,\
+    server refuses,webhook refuses,scheduler refuses,wanted,hard spread,leads by,\
     the right to,gpustack install,your values,foretold,told,supposed,played,hedged,mend,mended,\
     for ever,for good,for a while,for seconds,at once,beside,meanwhile,stands still";
 

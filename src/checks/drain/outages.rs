@@ -156,8 +156,8 @@ fn finding_harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
         (Code::UnmanagedPod | Code::OrphanedPod, _) => HarmClass::NeedsAction,
         (code, _) if BLOCKING_CODES.contains(&code) => HarmClass::NeedsAction,
         (Code::JobInterrupted, _) if is_certain => HarmClass::NeedsAction,
-        // If the pod was its workload's last, the finding about the workload reports that.
-        (Code::ReplicaNeverReady, None) if finding.object.kind == "Pod" => HarmClass::Degraded,
+        // Its workload stays up, but only a person restores the replica.
+        (Code::ReplicaNeverReady, None) if finding.object.kind == "Pod" => HarmClass::NeedsAction,
         (_, Some(loss)) => return loss.outage_harm(),
         (_, None) => return finding.harm,
     };

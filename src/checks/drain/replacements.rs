@@ -487,7 +487,16 @@ pub(super) fn pending_issue(
         .map(|(end, position)| filter_rejections(trace, end, position))
         .unwrap_or_default();
     let mut insufficient = rejections.iter().flat_map(|rejection| &rejection.insufficient);
-    let obstacle = Obstacle::of(&rejections);
+    let occupant =
+        first_pending.and_then(|(end, position)| end.as_occupant(&trace.model, position));
+    let obstacle = match Obstacle::of(&rejections) {
+        Obstacle::Room | Obstacle::Size
+            if occupant.is_some_and(|pod| volumes::excludes_large_nodes(context, &pod)) =>
+        {
+            Obstacle::RoomAtVolume
+        }
+        obstacle => obstacle,
+    };
     let pinned = matches!(obstacle, Obstacle::Volume | Obstacle::RoomAtVolume);
     let accelerator = !pinned && insufficient.any(|resource| is_accelerator(resource));
     let nodes = drained_nodes_label(trace);

@@ -11,6 +11,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::fixes::repair;
 use crate::kubernetes::scheduling::{self, Occupant};
+use crate::kubernetes::selectors;
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, Workload};
 use crate::simulation::eviction::state::ReplacementStage;
@@ -40,6 +41,36 @@ pub(crate) fn volume_evidence(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<St
             ))
         })
         .collect()
+}
+
+/// Returns whether other nodes are large enough for a pod, but none of them can use its volume. The
+/// scheduler does not say so if they are full, because it checks resources first.
+pub(super) fn excludes_large_nodes(context: &CheckContext<'_>, pod: &Occupant<'_>) -> bool {
+    let snapshot = context.snapshot;
+    let claims =
+        pod.spec.claim_names().filter_map(|name| snapshot.claims.find(pod.namespace, name));
+    let volumes = claims.filter_map(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
+    let affinities: Vec<_> =
+        volumes.filter_map(|volume| volume.spec.node_affinity.required.as_ref()).collect();
+    if affinities.is_empty() {
+        return false;
+    }
+
+    let drained = context.drained_nodes();
+    let is_large =
+        |node| scheduling::nodes_too_small(std::iter::once(node), pod.spec).next().is_none();
+    let others = snapshot
+        .nodes
+        .loaded()
+        .iter()
+        .filter(|node| !drained.contains(&node.metadata.name.as_str()));
+    let mut large = others.filter(|node| is_large(*node)).peekable();
+    large.peek().is_some()
+        && large.all(|node| {
+            affinities.iter().any(|required| {
+                !selectors::matches_node_labels(required, "", &node.metadata.labels)
+            })
+        })
 }
 
 /// Describes where a volume can be used, according to its labels and node affinity.

@@ -4,7 +4,7 @@
 //! `unreplaced` does both for pods that no controller replaces elsewhere. `severity` turns these
 //! rows into findings, with the remedies from `advice`. `services` and `control_plane` report what
 //! depends on the lost pods, and `emergency` lists the steps to take when the failure happens.
-//! `current` is about nodes that have failed already, and `outlook` serves `placement` and `verify`.
+//! `current` is about nodes that have failed already.
 
 mod advice;
 mod causes;
@@ -12,7 +12,6 @@ pub(crate) mod control_plane;
 pub(crate) mod current;
 mod dependencies;
 mod emergency;
-pub(crate) mod outlook;
 mod services;
 mod severity;
 mod unreplaced;

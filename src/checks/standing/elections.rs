@@ -292,7 +292,7 @@ mod tests {
             namespace: None,
             only: None,
         };
-        let doc = leases::assess(&cluster, Some(&install), &request);
+        let doc = leases::assess_with_other_checks(&cluster, Some(&install), &request);
         let codes = doc
             .findings
             .iter()

@@ -87,7 +87,7 @@ pub(crate) fn run_checks(topic: Topic, facts: &ClusterFacts<'_>) -> Vec<Finding>
 }
 
 /// Builds a certain finding about a workload.
-fn workload_finding(
+pub(super) fn workload_finding(
     workload: &WorkloadFacts<'_>,
     code: Code,
     severity: Severity,
@@ -110,7 +110,10 @@ fn at_risk_finding(workload: &WorkloadFacts<'_>, code: Code, message: String) ->
 
 /// Returns the severity of a problem that takes a second node to fix. It is only informational if
 /// the cluster has no second suitable node.
-fn redundancy_severity(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Severity {
+pub(super) fn redundancy_severity(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+) -> Severity {
     match facts.suitable_nodes(workload) {
         Ok(nodes) if nodes.len() < 2 => Severity::Info,
         _ => Severity::AtRisk,

@@ -195,7 +195,7 @@ pub(crate) fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Gives a finding about a workload with one replica the fixes that add another.
-pub(super) fn with_standby_fixes(
+pub(crate) fn with_standby_fixes(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
     finding: Finding,

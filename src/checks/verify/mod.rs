@@ -5,7 +5,6 @@ mod survival;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::failure::outlook;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::BudgetView;
 use crate::document::codes::Code;
@@ -72,6 +71,11 @@ const CHECKS: &[(&str, &[Code])] = &[
     ("tolerates its nodes' taints", &[Code::ToleratesEverything, Code::TaintNotTolerated]),
 ];
 
+const OUTAGE_CHECK: (&str, &[Code]) = (
+    "stays up if any one node fails",
+    &[Code::FailureOutage, Code::FailureStaysDown, Code::DependencyOutage, Code::QuorumLost],
+);
+
 /// The etcd check and the finding codes that fail it. The other cluster-wide checks follow.
 const ETCD_CHECK: (&str, &[Code]) = (
     "etcd survives the loss of a member",
@@ -94,9 +98,8 @@ struct Views {
 }
 
 impl Views {
-    fn assess(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Self {
+    fn assess(facts: &ClusterFacts<'_>, request: &ViewOptions, placement: PlacementStatus) -> Self {
         let (snapshot, install) = (facts.snapshot, facts.install);
-        let placement = placement::assess(snapshot, install, request);
         let budgets = pdb::assess(snapshot, install, request);
         let leases = leases::assess_with_other_checks(snapshot, install, request);
         let cluster_wide = cluster_findings(facts, request);
@@ -109,12 +112,13 @@ impl Views {
     }
 }
 
-fn scoped_request(install: Option<&Install<'_>>, request: &ViewOptions) -> ViewOptions {
+/// Returns the options with which `verify` asks the other views.
+pub(crate) fn scoped_request(install: Option<&Install<'_>>, request: &ViewOptions) -> ViewOptions {
     // A standalone worker that is used by a server elsewhere has no components to check.
     ViewOptions { whole_cluster: install.is_none(), ..request.clone() }
 }
 
-/// Returns only the findings of [`assess`].
+/// Returns the findings of [`assess`] that need no simulation.
 pub(crate) fn findings(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -122,22 +126,19 @@ pub(crate) fn findings(
 ) -> Vec<Finding> {
     let request = &scoped_request(install, request);
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
-    Views::assess(&facts, request).findings
+    Views::assess(&facts, request, placement::assess(snapshot, install, request)).findings
 }
 
-/// Checks the install, or every workload if there is none.
+/// Checks the install, or every workload if there is none. `placement` has the simulated outages.
 pub(crate) fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     request: &ViewOptions,
-    simulates_failures: bool,
+    placement: PlacementStatus,
 ) -> Verification {
     let request = &scoped_request(install, request);
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
-    let Views { mut placement, budgets, leases, findings } = Views::assess(&facts, request);
-    if simulates_failures {
-        outlook::add_outlooks(&mut placement.rows.components, snapshot, install, request);
-    }
+    let Views { placement, budgets, leases, findings } = Views::assess(&facts, request, placement);
     let gaps = [&placement.not_assessed, &budgets.not_assessed, &leases.not_assessed];
     let not_assessed: BTreeSet<_> = gaps.into_iter().flatten().cloned().collect();
     let is_fully_read = !not_assessed.iter().any(|gap| gap.affects_verdict);
@@ -155,6 +156,7 @@ pub(crate) fn assess(
         checks.extend(CHECKS.iter().filter_map(|(what, codes)| {
             evaluate_check(&facts, workload, what, codes, &related, is_fully_read)
         }));
+        checks.extend(outage_check(&facts, workload, &related));
     }
     if request.whole_cluster {
         checks = condense_checks(checks);
@@ -168,9 +170,16 @@ pub(crate) fn assess(
     let open =
         ConditionalResult::combine(parts.into_iter().filter_map(|header| header.provided.as_ref()));
     let provided = open.and_then(|open| ConditionalResult::new(open.what, &findings));
+    let verdict = Verdict::from_findings(&findings);
     Verification {
-        header: Header { provided, ..build_header("Verification", snapshot, install) },
-        verdict: Verdict::from_findings(&findings),
+        header: Header {
+            provided: provided.filter(|_| verdict == Verdict::Unknown),
+            assumed: placement.header.assumed.clone(),
+            ..build_header("Verification", snapshot, install)
+        },
+        verdict,
+        single_node: placement.single_node,
+        risks: Vec::new(),
         survives_any_node,
         survives,
         checks,
@@ -303,6 +312,29 @@ fn condense_checks(checks: Vec<VerifyCheck>) -> Vec<VerifyCheck> {
     condensed
 }
 
+fn component_name(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> String {
+    if facts.whole_cluster {
+        return format!("{}/{}", workload.key.namespace, workload.key.name);
+    }
+    workload.key.name.clone()
+}
+
+/// Returns a row for an outage after a node's failure, unless another row names its cause.
+fn outage_check(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    findings: &[&Finding],
+) -> Option<VerifyCheck> {
+    let fails = |codes: &[Code]| {
+        findings.iter().any(|finding| finding.affects_verdict() && codes.contains(&finding.code))
+    };
+    if !fails(OUTAGE_CHECK.1) || fails(&[Code::BelowHaReplicas, Code::ReplicasShareNode]) {
+        return None;
+    }
+    let component = component_name(facts, workload);
+    Some(build_checklist_row(component, OUTAGE_CHECK, Ok(String::new()), findings.iter().copied()))
+}
+
 /// Evaluates one check for a workload. Returns `None` if the check does not apply.
 fn evaluate_check(
     facts: &ClusterFacts<'_>,
@@ -335,10 +367,7 @@ fn evaluate_check(
         _ => true,
     };
 
-    let component = match facts.whole_cluster {
-        true => format!("{}/{}", workload.key.namespace, workload.key.name),
-        false => workload.key.name.clone(),
-    };
+    let component = component_name(facts, workload);
     let fallback = match is_fully_read {
         // A check with nothing to inspect is unknown, not passed.
         true if codes[0] == Code::ReplicasShareNode

@@ -83,6 +83,8 @@ pub(super) fn summarize_install(
         format!("is down in part: no pod of {} is Ready", join_names(&down))
     } else if let Some(node) = failure::control_plane::node_breaking_control_plane(facts.snapshot) {
         format!("does not survive the loss of {node}. The API server stops with that node")
+    } else if let Some((node, message)) = simulated_outage(placement) {
+        format!("does not survive the loss of {node}: {message}")
     } else {
         return (Some(true), "This installation survives the loss of any one node".to_owned());
     };
@@ -105,4 +107,12 @@ fn describe_worst_loss(losses: &[(&ComponentPlacement, &LossOfNode)]) -> Option<
         abbreviated_sentence_list(&names, 2),
         outage.unwrap_or_default()
     ))
+}
+
+/// Returns the node and the message of the worst outage that the replicas' nodes do not explain.
+fn simulated_outage(placement: &PlacementStatus) -> Option<(&str, &str)> {
+    let outage = placement.findings.iter().find(|finding| {
+        finding.affects_verdict() && super::OUTAGE_CHECK.1.contains(&finding.code)
+    })?;
+    Some((outage.node.as_deref()?, &outage.message))
 }

@@ -43,7 +43,7 @@ pub struct ConnectionFlags {
     #[arg(long, global = true, value_name = "NAME")]
     pub user: Option<String>,
 
-    /// Namespace of the installation (never taken from the context)
+    /// Namespace of the workloads that you name, or else the one to report on or to find GPUStack in
     #[arg(short, long, global = true, value_name = "NAME")]
     pub namespace: Option<String>,
 

@@ -174,6 +174,13 @@ fn read_with_limits(
             basis: AssumptionBasis::Unread,
         });
     }
+    if !complete && saved.is_none() && snapshot.pods.all().is_ok() {
+        snapshot.assumptions.push(Assumption {
+            what: "the files hold all pods of the cluster".to_owned(),
+            why: "nothing shows that some are missing".to_owned(),
+            basis: AssumptionBasis::Unread,
+        });
+    }
     let placeholder_nodes = match evidence.present_kinds.contains(&Kind::Node) || saved.is_some() {
         true => Vec::new(),
         false => captures::nodes_from_pods(&snapshot.objects),

@@ -609,7 +609,8 @@ fn pdbs_from_one_namespace_are_assumed_complete() {
     let budget =
         "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b, namespace: app}}";
     let assumptions = |text: &str| {
-        load(text).unwrap().assumptions.into_iter().map(|assumed| assumed.what).collect::<Vec<_>>()
+        let all = load(text).unwrap().assumptions.into_iter().map(|assumed| assumed.what);
+        all.filter(|what| what.contains("PDB")).collect::<Vec<_>>()
     };
     assert_eq!(
         assumptions(&kubectl_get_output(budget)),
@@ -1251,4 +1252,10 @@ fn multi_namespace_list_is_complete_despite_event_lists() {
     let events = "{apiVersion: v1, kind: EventList, items: []}";
     let pods = pod_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "m")]);
     assert_eq!(load(capture_with_pods(&[events, &pods])).unwrap().pods.all().unwrap().len(), 2);
+}
+
+#[test]
+fn reads_yaml_with_bare_carriage_returns() {
+    let text = format!("# two pods\n{POD}---\n{}", POD.replace("name: ", "name: other-"));
+    assert_eq!(load(text.replace('\n', "\r")).unwrap().pods.loaded().len(), 2);
 }

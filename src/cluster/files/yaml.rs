@@ -33,6 +33,10 @@ const NO_BREAK_SPACE: char = '\u{a0}';
 
 /// Feeds all documents in `text` to the sink.
 pub(super) fn read(text: &str, sink: &mut Sink<'_>) -> Result<(), InputError> {
+    // YAML allows a bare CR as a line break, but the search for documents knows only LF.
+    if !text.contains('\n') && text.contains('\r') {
+        return read(&text.replace('\r', "\n"), sink);
+    }
     let documents = split_documents(text, sink);
     let mut line = (0_u32, 0);
     for (index, range) in documents.iter().enumerate() {

@@ -196,8 +196,9 @@ impl DowntimeFlags {
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Every day")]
 pub struct RoutineFlags {
-    /// Show what is new and what is resolved since FILE, which is what the same command printed with -o
-    /// json, or a snapshot
+    /// Show what is new and what is resolved since FILE
+    ///
+    /// FILE is what the same command printed with -o json, or a snapshot.
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub since: Option<PathBuf>,
 
@@ -250,11 +251,6 @@ pub struct ViewFlags {
 }
 
 impl ViewFlags {
-    /// Returns whether node failures are simulated. A watch polls every second, which is too often to
-    /// read and simulate the whole cluster.
-    pub(crate) fn simulates_failures(&self) -> bool {
-        !self.watch
-    }
     /// Returns the flags that the read-only pipeline needs.
     pub fn common_flags(&self) -> CommonFlags<'_> {
         CommonFlags {

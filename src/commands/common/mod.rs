@@ -14,5 +14,6 @@ pub mod output;
 pub mod pipeline;
 pub(crate) mod rbac;
 pub(crate) mod since;
+pub(crate) mod view_failures;
 pub(crate) mod watch;
 pub(crate) mod with;

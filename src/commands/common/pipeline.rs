@@ -69,6 +69,9 @@ pub trait ReadOnlyCommand {
     /// pods. Other commands report both conditions instead.
     const PREDICTS_DRAIN: bool = false;
 
+    /// Whether the command simulates node failures, although it is a view.
+    const SIMULATES_FAILURES: bool = false;
+
     /// Whether the command uses the GPUStack installation, and so must pick one if there are
     /// several.
     const USES_INSTALL: bool = true;
@@ -346,7 +349,7 @@ pub fn assess_with_changes<C: ReadOnlyCommand>(
     if C::PREDICTS_DRAIN || !snapshot.has_forbidden_lists() {
         inference::infer_unread_kinds(&mut snapshot);
     }
-    if C::PREDICTS_DRAIN {
+    if C::PREDICTS_DRAIN || C::SIMULATES_FAILURES {
         inference::assume_unread_add_ons(&mut snapshot);
     }
     let mut evaluate =

@@ -56,7 +56,20 @@ pub(crate) async fn read_and_keep_reader(
     let nodes: Vec<String> =
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
     reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
-    super::add_ons::read(&reader, &mut snapshot).await?;
+    read_add_ons(&reader, &mut snapshot).await?;
+    print_request_stats(&reader);
+    Ok((reader, snapshot))
+}
+
+/// Reads the kinds of the add-ons that the cluster shows signs of, and records the others as empty.
+///
+/// # Errors
+/// Same as [`read`].
+pub(super) async fn read_add_ons(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+) -> Result<(), Failure> {
+    super::add_ons::read(reader, snapshot).await?;
     let add_ons = [
         Kind::NodeClaim,
         Kind::Machine,
@@ -72,8 +85,7 @@ pub(crate) async fn read_and_keep_reader(
             snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
         }
     }
-    print_request_stats(&reader);
-    Ok((reader, snapshot))
+    Ok(())
 }
 
 /// Lists the kinds that are forbidden cluster-wide in each namespace that was not tried yet.

@@ -110,8 +110,9 @@ pub(crate) fn from_incomplete_files(source: &SourceFlags) -> Result<Snapshot, Fa
             false => escape(&file.to_string_lossy(), false).into_owned(),
         })
         .collect();
-    let _progress = ProgressLine::new(format!("reading {}", names.join(", ")), Instant::now());
+    let progress = ProgressLine::new(format!("reading {}", names.join(", ")), Instant::now());
     let snapshot = files::read(&source.filename, source.complete)?;
+    drop(progress);
     for omission in snapshot.omissions.iter().take(MAX_NAMED_FILES) {
         crate::tell!("note: {}", escape(omission, false));
     }

@@ -3,14 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::checks::failure::outlook;
-use crate::cluster::config_maps::KUBEADM_CONFIG;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::rbac::Permissions;
+use crate::commands::common::view_failures::FailureCache;
 use crate::commands::reading::all_kinds;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::{self, Installations};
@@ -26,51 +25,39 @@ const ROLLOUT_LIMITS: [Kind; 4] =
 
 /// The objects that a status command needs.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ReadSpec {
+pub(crate) struct ReadSpec<'a> {
     /// Cluster-scoped kinds.
     pub cluster: &'static [Kind],
     /// Kinds to list in the installation's namespaces.
     pub namespaced: &'static [Kind],
     /// Whether to read other pods that may hold a host port that a component needs.
     pub ports: bool,
-    /// Whether the command simulates node failures, which needs nearly every kind.
-    pub failures: bool,
+    /// The last failures of a command that simulates them, which needs nearly every kind.
+    pub failures: Option<&'a FailureCache>,
     /// Whether to read all namespaces (`-A`).
     pub all_namespaces: bool,
     /// Whether to also read the cluster's control plane.
     pub include_control_plane: bool,
 }
 
-impl ReadSpec {
+impl ReadSpec<'_> {
     /// Returns the kinds to list for the workloads that are checked.
     fn all_workload_kinds(&self) -> impl Iterator<Item = Kind> {
         let limits = ROLLOUT_LIMITS.into_iter().filter(|_| self.ports);
         self.namespaced.iter().copied().chain(limits)
     }
 
-    /// Returns the kinds that the simulation of a node failure needs.
-    fn failure_kinds(&self) -> impl Iterator<Item = Kind> {
-        all_kinds::common_kinds().filter(|_| self.failures)
-    }
-
     /// Returns the RBAC permissions needed to read these objects.
     pub(crate) fn permissions(&self) -> Permissions {
+        if self.failures.is_some() {
+            return all_kinds::permissions();
+        }
         let kinds = self.cluster.iter().chain(self.namespaced).copied();
         Permissions {
-            kinds: kinds
-                .chain([Kind::Deployment])
-                .chain(self.all_workload_kinds())
-                .chain(
-                    self.include_control_plane
-                        .then_some([Kind::EndpointSlice, Kind::EtcdMember])
-                        .into_iter()
-                        .flatten(),
-                )
-                .chain(self.failure_kinds())
-                .collect(),
-            cluster_wide: if self.ports { &[Kind::Pod] } else { &[] },
+            kinds: kinds.chain([Kind::Deployment]).collect(),
+            cluster_wide: &[],
             secrets: false,
-            config_maps: if self.include_control_plane { &[KUBEADM_CONFIG] } else { &[] },
+            config_maps: &[],
             dry_runs: &[],
         }
     }
@@ -83,7 +70,7 @@ impl ReadSpec {
 pub(crate) async fn read(
     connection: &ConnectionFlags,
     release: Option<&str>,
-    spec: &ReadSpec,
+    spec: &ReadSpec<'_>,
 ) -> Result<Snapshot, Failure> {
     let mut first: Vec<(Kind, Scope)> =
         spec.cluster.iter().map(|kind| (*kind, Scope::Cluster)).collect();
@@ -153,20 +140,24 @@ pub(crate) async fn read(
     Ok(snapshot)
 }
 
-/// Reads the rest of a cluster that is small enough for the simulation of node failures. The answer
-/// only lacks recovery times if some of it is forbidden.
+/// Reads the rest of the cluster for the simulation of node failures. If some of it is forbidden, the
+/// answer states an assumption.
 async fn read_for_failures(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
-    spec: &ReadSpec,
+    spec: &ReadSpec<'_>,
 ) -> Result<(), Failure> {
-    if !outlook::is_small_enough_to_simulate(snapshot) {
+    if spec.failures.is_none_or(|cache| cache.is_current(snapshot)) {
         return Ok(());
     }
     let missing =
-        spec.failure_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
+        all_kinds::common_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
     let lists = Vec::from_iter(missing.map(|kind| (kind, Scope::Cluster)));
-    Ok(reader.read(&lists, snapshot).await?)
+    reader.read(&lists, snapshot).await?;
+    if !spec.include_control_plane {
+        control_plane::read_installer_data(reader, snapshot).await?;
+    }
+    all_kinds::read_add_ons(reader, snapshot).await
 }
 
 /// Returns the pod lists needed to detect host port conflicts: all pods if a rollout may surge onto

@@ -545,7 +545,7 @@ mod tests {
 
     #[test]
     fn batched_decisions_match_per_node_decisions() {
-        for seed in 0..500 {
+        for seed in 0..crate::kubernetes::testing::sweep_size(500) {
             let rng = &mut fastrand::Rng::with_seed(seed);
             let mut text = String::new();
             for index in 0..7 {

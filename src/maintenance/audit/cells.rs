@@ -14,6 +14,7 @@ use crate::document::audit::{AuditCell, EventKind, Problem, WorkloadAudit};
 use crate::document::coverage::{Coverage, Reason, Unsettled};
 use crate::document::finding::{ObjectRef, Severity};
 use crate::document::gap::{Gap, GapSubjects};
+use crate::fixes::owner;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::AuditScope;
@@ -256,7 +257,20 @@ impl<'a> CellTable<'a> {
                 snapshot.replica_sets.find(&namespace, &name).filter(|_| kind == "ReplicaSet");
             let title =
                 set.and_then(|it| it.metadata.controller()).map_or(&name, |it| &it.name).clone();
-            WorkloadAudit { title, kind, namespace, name, drain, rollout, node_failure, cells }
+            let release =
+                owner::helm_release(snapshot, &WorkloadKey::new(&kind, &namespace, &name))
+                    .map(str::to_owned);
+            WorkloadAudit {
+                title,
+                release,
+                kind,
+                namespace,
+                name,
+                drain,
+                rollout,
+                node_failure,
+                cells,
+            }
         });
         rows.collect()
     }

@@ -203,7 +203,8 @@ fn preflight_and_resulting_changes(
 fn incremental_baseline_matches_a_fresh_one() {
     let mut rng = Rng::with_seed(1);
     let mut advanced = 0;
-    for _ in 0..60 {
+    let cases = crate::kubernetes::testing::sweep_size(60);
+    for _ in 0..cases {
         let (cluster, nodes) = random_crowded_cluster(&mut rng);
         let clusters = Arena::new();
         let mut baseline = Baseline::new(&cluster);
@@ -221,5 +222,5 @@ fn incremental_baseline_matches_a_fresh_one() {
             advanced += 1;
         }
     }
-    assert!(advanced > 60, "{advanced}");
+    assert!(advanced > cases, "{advanced}");
 }

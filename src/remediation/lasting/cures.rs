@@ -142,7 +142,7 @@ fn cure_part<'h>(
         }
     }
     let mut cure = Cure::from_fixes(&distinct, &simulation.evaluator.options.kubectl);
-    if stage == Stage::NewNode {
+    if stage == Stage::NewNode || distinct.iter().any(|fix| fix.kind == FixKind::PreferredSpread) {
         cure.kind = CureKind::Manual;
     }
     if !inherited.is_empty() {
@@ -157,7 +157,7 @@ fn cure_part<'h>(
     let fixes = all.map(|(index, (hazard, fix))| ChosenFix {
         fix: fix.clone(),
         prevents: hazard.problems.clone(),
-        is_simulated: index < simulated.len(),
+        is_simulated: index < simulated.len() && fix.kind != FixKind::PreferredSpread,
     });
     Some((Part { fixes: fixes.collect(), ..Part::new(hazards, cure) }, after))
 }

@@ -26,7 +26,7 @@ pub(crate) enum Event {
     Rollout(WorkloadKey),
     /// These nodes fail together.
     Failure(Vec<String>),
-    /// The checks of a view run. Their findings are about the next failure of a node.
+    /// The checks of a view run.
     View,
 }
 
@@ -35,7 +35,8 @@ impl Event {
         match self {
             Self::Drain(_) => EventKind::Drain,
             Self::Rollout(_) => EventKind::Rollout,
-            Self::Failure(_) | Self::View => EventKind::NodeFailure,
+            Self::Failure(_) => EventKind::NodeFailure,
+            Self::View => EventKind::CurrentState,
         }
     }
 

@@ -8,14 +8,20 @@ pub(crate) mod events;
 pub(crate) mod fix_list;
 pub(crate) mod proof;
 
+use std::collections::BTreeSet;
+
 use crate::checks::results::ViewOptions;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::audit::Problem;
 use crate::document::finding::Finding;
 use crate::document::risk::Risk;
+use crate::document::view::View;
+use crate::fixes::FixContext;
 use crate::gpustack::install::Install;
 
-use super::risks::text::ONE_EVENT;
-use super::write_remedies;
+use super::risks::text::{MANY_EVENTS, ONE_EVENT};
+use super::risks::{causes, postpone_inevitable};
+use super::{proposed, write_remedies};
 use events::{Evaluator, Event, Outcomes, ViewChecks};
 use proof::Simulation;
 
@@ -38,16 +44,51 @@ pub(crate) fn advise_on_event(
     risks
 }
 
-/// Writes the remedies of a view's findings. `checks` returns them for a changed cluster.
+/// The problems of the failures that a view has simulated.
+#[derive(Debug, Default)]
+pub(crate) struct SimulatedProblems {
+    /// All problems of each failure.
+    pub outcomes: Outcomes,
+    /// Those that are among the view's findings.
+    pub covered: Vec<Problem>,
+}
+
+/// Returns the risks of a view, and writes the remedies of its findings. `checks` returns its own
+/// findings for a changed cluster. Without them, no cure is simulated.
 pub(crate) fn advise_on_view(
     findings: &mut [Finding],
+    simulated: SimulatedProblems,
     (snapshot, install): (&Snapshot, Option<&Install<'_>>),
     options: &ViewOptions,
-    checks: ViewChecks<'_>,
+    checks: Option<ViewChecks<'_>>,
+) -> Vec<Risk> {
+    let SimulatedProblems { mut outcomes, covered: mut problems } = simulated;
+    let keys: BTreeSet<_> = problems.iter().map(|problem| problem.finding.key()).collect();
+    let own = findings.iter().filter(|finding| !keys.contains(&finding.key()));
+    let standing = events::problems(snapshot, &Event::View, own.cloned().collect());
+    causes::blame_unready_replicas(&mut problems, &standing);
+    problems.extend(standing.iter().cloned());
+
+    let mut risks = if checks.is_some() && snapshot.pods.loaded().len() <= MAX_PODS_OF_VIEW {
+        outcomes.insert(Event::View, standing);
+        let evaluator = Evaluator { view: checks, ..Evaluator::new(options, install, None) };
+        let mut simulation = Simulation::new(&evaluator, snapshot, outcomes);
+        cures::find(&mut simulation, &Vec::from_iter(&problems), MANY_EVENTS, &|_| false).0
+    } else {
+        let context = FixContext::new(snapshot, install);
+        proposed::risks_of_table(context, &problems, MANY_EVENTS, &options.kubectl)
+    };
+    postpone_inevitable(&mut risks);
+    write_remedies(findings, &risks, &options.kubectl);
+    risks
+}
+
+/// Adds the risks to a view that simulates no failure and no cure.
+pub(crate) fn advise_without_simulation<T>(
+    view: &mut View<T>,
+    cluster: (&Snapshot, Option<&Install<'_>>),
+    options: &ViewOptions,
 ) {
-    if snapshot.pods.loaded().len() > MAX_PODS_OF_VIEW {
-        return write_remedies(findings, &[], &options.kubectl);
-    }
-    let evaluator = Evaluator { view: Some(checks), ..Evaluator::new(options, install, None) };
-    advise_on_event(&evaluator, snapshot, Event::View, findings);
+    view.risks =
+        advise_on_view(&mut view.findings, SimulatedProblems::default(), cluster, options, None);
 }

@@ -243,11 +243,15 @@ impl<'a> Simulation<'a> {
 
     /// Returns the events of the hazards, and those that stop a pod of a changed workload.
     fn affected_events(&self, attempts: &[Attempt<'_>], cluster: &Snapshot) -> BTreeSet<Event> {
-        if self.asked.contains(&Event::View) {
-            return self.asked.clone();
+        let mut problems = attempts.iter().flat_map(|attempt| &attempt.hazard.problems);
+        if problems.all(Problem::is_standing) {
+            return BTreeSet::from([Event::View]);
         }
-        let is_group = |it: &&Event| matches!(it, Event::Failure(nodes) if nodes.len() > 1);
-        let mut events = BTreeSet::from_iter(self.asked.iter().filter(is_group).cloned());
+        let is_about_all = |event: &&Event| match event {
+            Event::Failure(nodes) => nodes.len() > 1,
+            _ => **event == Event::View,
+        };
+        let mut events: BTreeSet<Event> = self.asked.iter().filter(is_about_all).cloned().collect();
         for Attempt { hazard, current, .. } in attempts {
             let mut nodes =
                 Vec::from_iter(hazard.problems.iter().filter_map(|it| it.node.as_deref()));

@@ -201,3 +201,14 @@ fn deadlocked_servers(snapshot: &Snapshot, problems: &[Problem]) -> Vec<Workload
     };
     gating(&gating(&stuck))
 }
+
+/// Gives the outage of a workload that lacks Ready replicas that cause, unless it has another one.
+pub(crate) fn blame_unready_replicas(outages: &mut [Problem], standing: &[Problem]) {
+    let unready = standing.iter().filter(|problem| problem.code == Code::ReplicasNotReady);
+    let unready: BTreeSet<&ObjectRef> = unready.map(|problem| &problem.subject).collect();
+    for outage in outages {
+        if outage.cause == Cause::Other(outage.code) && unready.contains(&outage.subject) {
+            outage.cause = Cause::Other(Code::ReplicasNotReady);
+        }
+    }
+}

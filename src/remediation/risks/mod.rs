@@ -121,7 +121,7 @@ fn sort_problems(problems: &mut [Problem]) {
             Cause::Other(code) => it.code == code,
             _ => false,
         };
-        Reverse((names_cause, it.rank(), it.code == Code::WebhookUnserved))
+        Reverse((names_cause, !it.is_standing(), it.rank(), it.code == Code::WebhookUnserved))
     });
 }
 
@@ -191,14 +191,14 @@ pub(crate) fn build(part: Part<'_>, occasion: Occasion<'_>) -> Option<Risk> {
 }
 
 /// Sorts risks by harm. What was not checked leads only if it decides the verdict, and what is by
-/// design only if nothing else counts.
+/// design only if nothing else is known to count.
 fn sort(risks: &mut Vec<Risk>) {
     let is_unsafe = risks.iter().any(|it| it.severity == Severity::Unsafe);
     risks.sort_by_cached_key(|risk| {
         let tier = match (risk.severity, risk.cure.kind) {
             (Severity::Info, _) => 0,
-            (_, CureKind::ByDesign) => 1,
-            (Severity::Unknown, _) if is_unsafe => 2,
+            (Severity::Unknown, _) if is_unsafe => 1,
+            (_, CureKind::ByDesign) => 2,
             (Severity::Unknown, _) => 4,
             _ => 3,
         };

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::catalog::operators;
-use crate::document::audit::EventKind;
+use crate::document::audit::{EventKind, Problem};
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, CureKind};
@@ -58,6 +58,9 @@ fn advised_step(hazard: &Hazard, kubectl: &CommandBuilder) -> Cure {
     let early = findings.clone().find(is_early);
     let cure = match early.or_else(|| findings.find(|finding| !finding.remedy.text.is_empty())) {
         Some(finding) => match &finding.fix {
+            Some(fix) if hazard.problems.iter().any(Problem::is_standing) => {
+                Cure::from_fixes(&[fix], kubectl)
+            }
             Some(fix) => Cure::from_remedy(finding, &remedies::from_fix(fix, kubectl)),
             None => Cure::from_remedy(finding, &finding.remedy),
         },
@@ -83,6 +86,7 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         it.event == EventKind::NodeFailure && (it.object == it.subject || it.object.kind == "Node")
     });
     let remedy = match first.cause {
+        _ if first.lead().is_standing() => return step_without_fix(first, kubectl),
         Cause::NeedsFencing => return fencing_step(context, first, kubectl),
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
             Ok(_) => Remedy::new(format!(
@@ -100,6 +104,15 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         _ => return advised_step(first, kubectl),
     };
     Cure { is_inevitable: remedy.timing == RemedyTiming::Never, ..Cure::in_words(remedy.text) }
+}
+
+/// Returns what a view's check advises if its lasting fix does not work.
+fn step_without_fix(hazard: &Hazard, kubectl: &CommandBuilder) -> Cure {
+    let finding = &hazard.lead().finding;
+    if finding.lasting_fix().is_some() && !finding.remedy.text.is_empty() {
+        return Cure::from_remedy(finding, &finding.remedy);
+    }
+    advised_step(hazard, kubectl)
 }
 
 /// Returns the step for a pod that waits for a dead node, with the command that releases it.

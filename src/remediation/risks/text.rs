@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::audit::{EventKind, Problem};
+use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::finding::Certainty;
 use crate::document::phrasing::{abbreviated_sentence_list, pluralize, singular_or_plural};
@@ -15,24 +15,16 @@ pub(crate) type Occasion<'a> = &'a dyn Fn(&Problem) -> Option<String>;
 
 pub(crate) const ONE_EVENT: Occasion<'static> = &|_| None;
 
-pub(crate) const MANY_EVENTS: Occasion<'static> = &|problem| Some(describe_event(problem));
-
-pub(crate) fn describe_event(problem: &Problem) -> String {
-    let node = problem.node.as_deref().unwrap_or("a node");
-    match problem.event {
-        EventKind::Drain => format!("if {node} is drained"),
-        EventKind::NodeFailure => format!("if {node} fails"),
-        EventKind::Rollout => "in a rollout".to_owned(),
-    }
-}
+pub(crate) const MANY_EVENTS: Occasion<'static> = &Problem::describe_event;
 
 /// Returns the words before the message of a problem, such as `if n1 fails, `.
 pub(crate) fn describe_occasion(problem: &Problem, occasion: Occasion<'_>) -> String {
-    // The messages of these codes name their event.
-    if matches!(problem.code, Code::RolloutStalls | Code::RolloutBreaksSpread | Code::NotAssessed) {
-        return String::new();
+    match (problem.code, occasion(problem)) {
+        // The messages of these codes name their event.
+        (Code::RolloutStalls | Code::NotAssessed, _) | (_, None) => String::new(),
+        (Code::RolloutBreaksSpread, Some(_)) => "after a rollout, ".to_owned(),
+        (_, Some(event)) => format!("{event}, "),
     }
-    occasion(problem).map(|event| format!("{event}, ")).unwrap_or_default()
 }
 
 /// The length above which the reason of a risk gets a sentence of its own.
@@ -64,7 +56,13 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> String {
         others if others == 0 || lead.code == Code::NotAssessed => format!("{start}{effect}"),
         others => {
             let has = singular_or_plural(others, "has", "have");
-            format!("{start}{effect}. {} {has} the same risk", pluralize(others, "more workload"))
+            let is_workload = !lead.is_standing() || lead.subject.is_workload();
+            let more = if is_workload {
+                pluralize(others, "more workload")
+            } else {
+                format!("{others} more")
+            };
+            format!("{start}{effect}. {more} {has} the same risk")
         }
     }
 }

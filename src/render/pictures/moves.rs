@@ -190,7 +190,8 @@ fn group_by_workload(doc: &DrainPreflight, rows: &[&EvictionRow]) -> Vec<LaneWor
             namespace: row.namespace.clone(),
             name: name.to_owned(),
             pods: 0,
-            downtime: down.and_then(|(_, loss)| loss.downtime_seconds),
+            downtime: down
+                .and_then(|(_, loss)| loss.downtime_seconds.filter(|_| !loss.serves_much_later())),
             down: down.map(|(_, loss)| match loss.always_down {
                 true => Certainty::Certain,
                 false => Certainty::Possible,

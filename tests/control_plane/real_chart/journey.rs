@@ -35,15 +35,38 @@ pub fn run(user: &User<'_>) -> Step {
     user.wait_until_settled();
     user.succeed(&format!("kubectl gpustack-ha rollout-preflight --with '{UPGRADE}'"))?;
 
+    check_views_of_defaults(user)?;
     drain_the_worker(user)?;
     run_drain_plan(user)?;
     paste_values(user)?;
 
     user.upgrade_as_predicted(DOCUMENTED_VALUES)?;
     verify(user)?;
+    check_views_of_replicas(user)?;
 
     run_drain_plan(user)?;
     user.upgrade_as_predicted("worker: {replicas: 4}")
+}
+
+/// With one replica of each component, the views agree with the audit on what to do first.
+fn check_views_of_defaults(user: &User<'_>) -> Step {
+    let audit = user.document(&format!("kubectl gpustack-ha audit -n {NAMESPACE}"))?;
+    for view in ["placement", "verify"] {
+        let document = user.document(&format!("kubectl gpustack-ha {view}"))?;
+        let (own, wanted) = (&document["headline"]["todo"], &audit["headline"]["todo"]);
+        ensure(
+            document["verdict"] == "unsafe" && own == wanted,
+            &format!("{view} says {own}, and not {wanted}"),
+        )?;
+    }
+    user.expect_opening("leases", "AT-RISK", "has a standby")?;
+    user.expect_opening("pdb", "SAFE", "No PDB blocks a drain")
+}
+
+fn check_views_of_replicas(user: &User<'_>) -> Step {
+    user.expect_opening("placement", "SAFE", "node")?;
+    user.expect_opening("leases", "SAFE", "Every leader has a standby")?;
+    user.expect_opening("pdb", "SAFE", "Every PDB allows an eviction")
 }
 
 fn drain_the_worker(user: &User<'_>) -> Step {
@@ -200,6 +223,16 @@ impl<'a> User<'a> {
     fn succeed(&self, line: &str) -> Result<String, String> {
         let Answer { exit, page } = self.run(line);
         ensure(exit == Some(0), &format!("`{line}` exits {exit:?}")).map(|()| page)
+    }
+
+    fn expect_opening(&self, view: &str, verdict: &str, words: &str) -> Step {
+        let page = self.succeed(&format!("kubectl gpustack-ha {view}"))?;
+        let opening =
+            Vec::from_iter(page.lines().take(5).flat_map(str::split_whitespace)).join(" ");
+        ensure(
+            opening.starts_with(verdict) && opening.contains(words),
+            &format!("{view} opens with: {opening}"),
+        )
     }
 
     fn wait_until_settled(&self) {

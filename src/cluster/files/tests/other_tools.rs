@@ -105,7 +105,10 @@ fn pods_without_a_status_are_ready() {
     let pod = |more: &str| format!("{POD}spec: {{nodeName: n}}\n{more}");
     let ready = |text: String| {
         let snapshot = load(text).unwrap();
-        (snapshot.pods.loaded()[0].is_ready(), snapshot.assumptions.len())
+        (
+            snapshot.pods.loaded()[0].is_ready(),
+            snapshot.assumptions.iter().filter(|assumed| assumed.what.contains("Ready")).count(),
+        )
     };
     assert_eq!(ready(pod("")), (true, 1));
     assert_eq!(ready(pod("status: {phase: Running}\n")), (false, 0));

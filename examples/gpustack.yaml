@@ -1,0 +1,786 @@
+# A whole cluster: three control-plane nodes with GPUStack's operator. Kueue has one replica, as in the chart's
+# defaults, and every new pod must pass its webhook.
+#
+#   kubectl gpustack-ha placement -f examples/gpustack.yaml --complete
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: cp-1
+  labels:
+    kubernetes.io/hostname: cp-1
+    kubernetes.io/os: linux
+    topology.kubernetes.io/zone: a
+    node-role.kubernetes.io/control-plane: ""
+spec:
+  taints:
+    - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+status:
+  allocatable: {cpu: "8", memory: 32Gi, pods: "110"}
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: cp-2
+  labels:
+    kubernetes.io/hostname: cp-2
+    kubernetes.io/os: linux
+    topology.kubernetes.io/zone: b
+    node-role.kubernetes.io/control-plane: ""
+spec:
+  taints:
+    - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+status:
+  allocatable: {cpu: "8", memory: 32Gi, pods: "110"}
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: cp-3
+  labels:
+    kubernetes.io/hostname: cp-3
+    kubernetes.io/os: linux
+    topology.kubernetes.io/zone: c
+    node-role.kubernetes.io/control-plane: ""
+spec:
+  taints:
+    - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+status:
+  allocatable: {cpu: "8", memory: 32Gi, pods: "110"}
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: system-cluster-critical
+value: 2000000000
+---
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: system-node-critical
+value: 2000001000
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: kube-system
+  labels: {kubernetes.io/metadata.name: kube-system}
+status: {phase: Active}
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: gpustack-system
+  labels: {kubernetes.io/metadata.name: gpustack-system}
+status: {phase: Active}
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: team-a
+  labels: {kubernetes.io/metadata.name: team-a}
+status: {phase: Active}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: gpustack-operator-worker
+  namespace: gpustack-system
+  uid: deployment-gpustack-operator-worker
+  generation: 1
+  labels:
+    app.kubernetes.io/part-of: gpustack-operator
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/name: gpustack-operator-worker
+    app.kubernetes.io/instance: gpustack-operator
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: gpustack-operator-0.9.2
+spec:
+  replicas: 3
+  strategy: {type: Recreate}
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: gpustack-operator
+      app.kubernetes.io/component: operator
+      app.kubernetes.io/name: gpustack-operator-worker
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/part-of: gpustack-operator
+        app.kubernetes.io/component: operator
+        app.kubernetes.io/name: gpustack-operator-worker
+    spec:
+      containers:
+        - name: main
+          image: docker.io/gpustack/gpustack-operator:v0.9.2
+          args: [gpustack-operator, worker, --secure-port=31443, "--disable-applications=*"]
+          ports:
+            - {name: https, containerPort: 31443}
+          readinessProbe:
+            httpGet: {scheme: HTTPS, path: /readyz, port: https}
+          resources: {requests: {cpu: 100m, memory: 128Mi}}
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+        - {key: CriticalAddonsOnly, operator: Exists}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/part-of: gpustack-operator
+              app.kubernetes.io/component: operator
+              app.kubernetes.io/name: gpustack-operator-worker
+status: {observedGeneration: 1, replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: gpustack-operator-worker-645ff7d7c5
+  namespace: gpustack-system
+  uid: replicaset-gpustack-operator-worker
+  generation: 1
+  labels:
+    app.kubernetes.io/part-of: gpustack-operator
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/name: gpustack-operator-worker
+    pod-template-hash: 645ff7d7c5
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: Deployment, name: gpustack-operator-worker, uid: deployment-gpustack-operator-worker, controller: true}
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: gpustack-operator
+      app.kubernetes.io/component: operator
+      app.kubernetes.io/name: gpustack-operator-worker
+      pod-template-hash: 645ff7d7c5
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/part-of: gpustack-operator
+        app.kubernetes.io/component: operator
+        app.kubernetes.io/name: gpustack-operator-worker
+        pod-template-hash: 645ff7d7c5
+    spec:
+      containers:
+        - name: main
+          image: docker.io/gpustack/gpustack-operator:v0.9.2
+          args: [gpustack-operator, worker, --secure-port=31443, "--disable-applications=*"]
+          ports:
+            - {name: https, containerPort: 31443}
+          readinessProbe:
+            httpGet: {scheme: HTTPS, path: /readyz, port: https}
+          resources: {requests: {cpu: 100m, memory: 128Mi}}
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+        - {key: CriticalAddonsOnly, operator: Exists}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/part-of: gpustack-operator
+              app.kubernetes.io/component: operator
+              app.kubernetes.io/name: gpustack-operator-worker
+status: {observedGeneration: 1, replicas: 3, readyReplicas: 3, availableReplicas: 3}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: gpustack-operator-worker-645ff7d7c5-dv2rt
+  namespace: gpustack-system
+  uid: pod-gpustack-operator-worker-645ff7d7c5-dv2rt
+  labels:
+    app.kubernetes.io/part-of: gpustack-operator
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/name: gpustack-operator-worker
+    pod-template-hash: 645ff7d7c5
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: ReplicaSet, name: gpustack-operator-worker-645ff7d7c5, uid: replicaset-gpustack-operator-worker, controller: true}
+spec:
+  nodeName: cp-1
+  containers:
+    - name: main
+      image: docker.io/gpustack/gpustack-operator:v0.9.2
+      args: [gpustack-operator, worker, --secure-port=31443, "--disable-applications=*"]
+      ports:
+        - {name: https, containerPort: 31443}
+      readinessProbe:
+        httpGet: {scheme: HTTPS, path: /readyz, port: https}
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+    - {key: CriticalAddonsOnly, operator: Exists}
+  topologySpreadConstraints:
+    - maxSkew: 1
+      topologyKey: kubernetes.io/hostname
+      whenUnsatisfiable: DoNotSchedule
+      labelSelector:
+        matchLabels:
+          app.kubernetes.io/part-of: gpustack-operator
+          app.kubernetes.io/component: operator
+          app.kubernetes.io/name: gpustack-operator-worker
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+  containerStatuses:
+    - {name: main, ready: true, started: true, state: {running: {}}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: gpustack-operator-worker-645ff7d7c5-8m4zk
+  namespace: gpustack-system
+  uid: pod-gpustack-operator-worker-645ff7d7c5-8m4zk
+  labels:
+    app.kubernetes.io/part-of: gpustack-operator
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/name: gpustack-operator-worker
+    pod-template-hash: 645ff7d7c5
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: ReplicaSet, name: gpustack-operator-worker-645ff7d7c5, uid: replicaset-gpustack-operator-worker, controller: true}
+spec:
+  nodeName: cp-2
+  containers:
+    - name: main
+      image: docker.io/gpustack/gpustack-operator:v0.9.2
+      args: [gpustack-operator, worker, --secure-port=31443, "--disable-applications=*"]
+      ports:
+        - {name: https, containerPort: 31443}
+      readinessProbe:
+        httpGet: {scheme: HTTPS, path: /readyz, port: https}
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+    - {key: CriticalAddonsOnly, operator: Exists}
+  topologySpreadConstraints:
+    - maxSkew: 1
+      topologyKey: kubernetes.io/hostname
+      whenUnsatisfiable: DoNotSchedule
+      labelSelector:
+        matchLabels:
+          app.kubernetes.io/part-of: gpustack-operator
+          app.kubernetes.io/component: operator
+          app.kubernetes.io/name: gpustack-operator-worker
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+  containerStatuses:
+    - {name: main, ready: true, started: true, state: {running: {}}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: gpustack-operator-worker-645ff7d7c5-wq9sj
+  namespace: gpustack-system
+  uid: pod-gpustack-operator-worker-645ff7d7c5-wq9sj
+  labels:
+    app.kubernetes.io/part-of: gpustack-operator
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/name: gpustack-operator-worker
+    pod-template-hash: 645ff7d7c5
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: ReplicaSet, name: gpustack-operator-worker-645ff7d7c5, uid: replicaset-gpustack-operator-worker, controller: true}
+spec:
+  nodeName: cp-3
+  containers:
+    - name: main
+      image: docker.io/gpustack/gpustack-operator:v0.9.2
+      args: [gpustack-operator, worker, --secure-port=31443, "--disable-applications=*"]
+      ports:
+        - {name: https, containerPort: 31443}
+      readinessProbe:
+        httpGet: {scheme: HTTPS, path: /readyz, port: https}
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+    - {key: CriticalAddonsOnly, operator: Exists}
+  topologySpreadConstraints:
+    - maxSkew: 1
+      topologyKey: kubernetes.io/hostname
+      whenUnsatisfiable: DoNotSchedule
+      labelSelector:
+        matchLabels:
+          app.kubernetes.io/part-of: gpustack-operator
+          app.kubernetes.io/component: operator
+          app.kubernetes.io/name: gpustack-operator-worker
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+  containerStatuses:
+    - {name: main, ready: true, started: true, state: {running: {}}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: gpustack-operator-worker
+  namespace: gpustack-system
+  generation: 1
+spec:
+  minAvailable: 2
+  selector:
+    matchLabels:
+      app.kubernetes.io/part-of: gpustack-operator
+      app.kubernetes.io/component: operator
+      app.kubernetes.io/name: gpustack-operator-worker
+status: {observedGeneration: 1, currentHealthy: 3, desiredHealthy: 2, expectedPods: 3, disruptionsAllowed: 1}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: kueue-controller-manager
+  namespace: gpustack-system
+  uid: deployment-kueue-controller-manager
+  generation: 1
+  labels:
+    app.kubernetes.io/name: kueue
+    app.kubernetes.io/instance: gpustack-operator
+    control-plane: controller-manager
+    app.kubernetes.io/managed-by: Helm
+spec:
+  replicas: 1
+  strategy: {type: RollingUpdate}
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: kueue
+      app.kubernetes.io/instance: gpustack-operator
+      control-plane: controller-manager
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: kueue
+        app.kubernetes.io/instance: gpustack-operator
+        control-plane: controller-manager
+    spec:
+      terminationGracePeriodSeconds: 10
+      containers:
+        - name: manager
+          image: docker.io/gpustack/mirrored-kueue:v0.18.9
+          ports:
+            - {name: visibility, containerPort: 8082}
+            - {name: webhook-server, containerPort: 9443}
+          readinessProbe:
+            httpGet: {path: /readyz, port: 8081}
+          resources: {requests: {cpu: 100m, memory: 128Mi}}
+      volumes:
+        - name: visibility
+          emptyDir: {}
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+        - {key: CriticalAddonsOnly, operator: Exists}
+status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: kueue-controller-manager-74f7d7bd55
+  namespace: gpustack-system
+  uid: replicaset-kueue-controller-manager
+  generation: 1
+  labels:
+    app.kubernetes.io/name: kueue
+    app.kubernetes.io/instance: gpustack-operator
+    control-plane: controller-manager
+    pod-template-hash: 74f7d7bd55
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: Deployment, name: kueue-controller-manager, uid: deployment-kueue-controller-manager, controller: true}
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: kueue
+      app.kubernetes.io/instance: gpustack-operator
+      control-plane: controller-manager
+      pod-template-hash: 74f7d7bd55
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: kueue
+        app.kubernetes.io/instance: gpustack-operator
+        control-plane: controller-manager
+        pod-template-hash: 74f7d7bd55
+    spec:
+      terminationGracePeriodSeconds: 10
+      containers:
+        - name: manager
+          image: docker.io/gpustack/mirrored-kueue:v0.18.9
+          ports:
+            - {name: visibility, containerPort: 8082}
+            - {name: webhook-server, containerPort: 9443}
+          readinessProbe:
+            httpGet: {path: /readyz, port: 8081}
+          resources: {requests: {cpu: 100m, memory: 128Mi}}
+      volumes:
+        - name: visibility
+          emptyDir: {}
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+        - {key: CriticalAddonsOnly, operator: Exists}
+status: {observedGeneration: 1, replicas: 1, readyReplicas: 1, availableReplicas: 1}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kueue-controller-manager-74f7d7bd55-2hbbm
+  namespace: gpustack-system
+  uid: pod-kueue-controller-manager-74f7d7bd55-2hbbm
+  labels:
+    app.kubernetes.io/name: kueue
+    app.kubernetes.io/instance: gpustack-operator
+    control-plane: controller-manager
+    pod-template-hash: 74f7d7bd55
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: ReplicaSet, name: kueue-controller-manager-74f7d7bd55, uid: replicaset-kueue-controller-manager, controller: true}
+spec:
+  nodeName: cp-2
+  terminationGracePeriodSeconds: 10
+  containers:
+    - name: manager
+      image: docker.io/gpustack/mirrored-kueue:v0.18.9
+      ports:
+        - {name: visibility, containerPort: 8082}
+        - {name: webhook-server, containerPort: 9443}
+      readinessProbe:
+        httpGet: {path: /readyz, port: 8081}
+      resources: {requests: {cpu: 100m, memory: 128Mi}}
+  volumes:
+    - name: visibility
+      emptyDir: {}
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+    - {key: CriticalAddonsOnly, operator: Exists}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+  containerStatuses:
+    - {name: manager, ready: true, started: true, state: {running: {}}}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: kueue-webhook-service
+  namespace: gpustack-system
+spec:
+  selector:
+    app.kubernetes.io/name: kueue
+    app.kubernetes.io/instance: gpustack-operator
+    control-plane: controller-manager
+  ports:
+    - {name: https, port: 443, protocol: TCP, targetPort: 9443}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: kueue-visibility-server
+  namespace: gpustack-system
+spec:
+  selector:
+    app.kubernetes.io/name: kueue
+    app.kubernetes.io/instance: gpustack-operator
+    control-plane: controller-manager
+  ports:
+    - {name: https, port: 443, protocol: TCP, targetPort: 8082}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: gpustack-operator-worker
+  namespace: gpustack-system
+spec:
+  selector:
+    app.kubernetes.io/part-of: gpustack-operator
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/name: gpustack-operator-worker
+  ports:
+    - {name: https, port: 443, protocol: TCP, targetPort: https}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata:
+  name: kueue-mutating-webhook-configuration
+webhooks:
+  - name: mpod.kb.io
+    clientConfig:
+      service: {namespace: gpustack-system, name: kueue-webhook-service, path: /mutate--v1-pod, port: 443}
+    failurePolicy: Fail
+    timeoutSeconds: 10
+    sideEffects: None
+    admissionReviewVersions: [v1]
+    rules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
+    namespaceSelector:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system, gpustack-system]}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: kueue-validating-webhook-configuration
+webhooks:
+  - name: vpod.kb.io
+    clientConfig:
+      service: {namespace: gpustack-system, name: kueue-webhook-service, path: /validate--v1-pod, port: 443}
+    failurePolicy: Fail
+    timeoutSeconds: 10
+    sideEffects: None
+    admissionReviewVersions: [v1]
+    rules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE, UPDATE]}
+    namespaceSelector:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system, gpustack-system]}
+  - name: vworkload.kb.io
+    clientConfig:
+      service:
+        namespace: gpustack-system
+        name: kueue-webhook-service
+        path: /validate-kueue-x-k8s-io-v1beta2-workload
+        port: 443
+    failurePolicy: Fail
+    timeoutSeconds: 10
+    sideEffects: None
+    admissionReviewVersions: [v1]
+    rules:
+      - {apiGroups: ["kueue.x-k8s.io"], apiVersions: [v1beta2], resources: [workloads, workloads/status], operations: [CREATE, UPDATE]}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata:
+  name: gpustack-worker-mutation
+webhooks:
+  - name: mutate.gpustack-worker.core.v1.pod
+    clientConfig:
+      service: {namespace: gpustack-system, name: gpustack-operator-worker, path: /mutate-core-v1-pod, port: 443}
+    failurePolicy: Fail
+    timeoutSeconds: 10
+    sideEffects: None
+    admissionReviewVersions: [v1]
+    rules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
+    objectSelector:
+      matchExpressions:
+        - {key: kueue.x-k8s.io/queue-name, operator: Exists}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: gpustack-worker-validation
+webhooks:
+  - name: validate.gpustack-worker.core.v1.pod
+    clientConfig:
+      service: {namespace: gpustack-system, name: gpustack-operator-worker, path: /validate-core-v1-pod, port: 443}
+    failurePolicy: Fail
+    timeoutSeconds: 10
+    sideEffects: None
+    admissionReviewVersions: [v1]
+    rules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
+    objectSelector:
+      matchExpressions:
+        - {key: kueue.x-k8s.io/queue-name, operator: Exists}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata:
+  name: v1beta2.visibility.kueue.x-k8s.io
+spec:
+  group: visibility.kueue.x-k8s.io
+  version: v1beta2
+  groupPriorityMinimum: 100
+  versionPriority: 100
+  insecureSkipTLSVerify: true
+  service: {namespace: gpustack-system, name: kueue-visibility-server, port: 443}
+status:
+  conditions:
+    - {type: Available, status: "True"}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata:
+  name: v1.worker.gpustack.ai
+spec:
+  group: worker.gpustack.ai
+  version: v1
+  groupPriorityMinimum: 100
+  versionPriority: 100
+  insecureSkipTLSVerify: true
+  service: {namespace: gpustack-system, name: gpustack-operator-worker, port: 443}
+status:
+  conditions:
+    - {type: Available, status: "True"}
+---
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata:
+  name: worker.gpustack.ai
+  namespace: gpustack-system
+spec:
+  holderIdentity: gpustack-operator-worker-645ff7d7c5-dv2rt_7f0f3a52-9b0e-4c2c-8f0e-1f4c2f6a9a11
+  leaseDurationSeconds: 15
+  renewTime: "2026-01-01T00:00:00.000000Z"
+---
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata:
+  name: c1f6bfd2.kueue.x-k8s.io
+  namespace: gpustack-system
+spec:
+  holderIdentity: kueue-controller-manager-74f7d7bd55-2hbbm_3f7be2d4-6f0b-45ab-9e0f-5a4f6f0f8c22
+  leaseDurationSeconds: 15
+  renewTime: "2026-01-01T00:00:00.000000Z"
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-cp-1
+  namespace: kube-system
+  uid: pod-etcd-cp-1
+  labels: {component: etcd, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: mirror}
+  ownerReferences:
+    - {apiVersion: v1, kind: Node, name: cp-1, uid: node-cp-1, controller: true}
+spec:
+  nodeName: cp-1
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  containers:
+    - {name: etcd, image: registry.k8s.io/etcd:3.6.6-0}
+  tolerations:
+    - {operator: Exists, effect: NoExecute}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver-cp-1
+  namespace: kube-system
+  uid: pod-kube-apiserver-cp-1
+  labels: {component: kube-apiserver, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: mirror}
+  ownerReferences:
+    - {apiVersion: v1, kind: Node, name: cp-1, uid: node-cp-1, controller: true}
+spec:
+  nodeName: cp-1
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  containers:
+    - {name: kube-apiserver, image: registry.k8s.io/kube-apiserver:v1.36.0}
+  tolerations:
+    - {operator: Exists, effect: NoExecute}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-cp-2
+  namespace: kube-system
+  uid: pod-etcd-cp-2
+  labels: {component: etcd, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: mirror}
+  ownerReferences:
+    - {apiVersion: v1, kind: Node, name: cp-2, uid: node-cp-2, controller: true}
+spec:
+  nodeName: cp-2
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  containers:
+    - {name: etcd, image: registry.k8s.io/etcd:3.6.6-0}
+  tolerations:
+    - {operator: Exists, effect: NoExecute}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver-cp-2
+  namespace: kube-system
+  uid: pod-kube-apiserver-cp-2
+  labels: {component: kube-apiserver, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: mirror}
+  ownerReferences:
+    - {apiVersion: v1, kind: Node, name: cp-2, uid: node-cp-2, controller: true}
+spec:
+  nodeName: cp-2
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  containers:
+    - {name: kube-apiserver, image: registry.k8s.io/kube-apiserver:v1.36.0}
+  tolerations:
+    - {operator: Exists, effect: NoExecute}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: etcd-cp-3
+  namespace: kube-system
+  uid: pod-etcd-cp-3
+  labels: {component: etcd, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: mirror}
+  ownerReferences:
+    - {apiVersion: v1, kind: Node, name: cp-3, uid: node-cp-3, controller: true}
+spec:
+  nodeName: cp-3
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  containers:
+    - {name: etcd, image: registry.k8s.io/etcd:3.6.6-0}
+  tolerations:
+    - {operator: Exists, effect: NoExecute}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-apiserver-cp-3
+  namespace: kube-system
+  uid: pod-kube-apiserver-cp-3
+  labels: {component: kube-apiserver, tier: control-plane}
+  annotations: {kubernetes.io/config.mirror: mirror}
+  ownerReferences:
+    - {apiVersion: v1, kind: Node, name: cp-3, uid: node-cp-3, controller: true}
+spec:
+  nodeName: cp-3
+  hostNetwork: true
+  priority: 2000001000
+  priorityClassName: system-node-critical
+  containers:
+    - {name: kube-apiserver, image: registry.k8s.io/kube-apiserver:v1.36.0}
+  tolerations:
+    - {operator: Exists, effect: NoExecute}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}

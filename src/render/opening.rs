@@ -1,0 +1,151 @@
+//! Builds the opening of an answer from its first risk: what happens, why the verdict is what it is,
+//! and what to do.
+
+use std::collections::BTreeSet;
+
+use crate::document::accepted::BY_DESIGN;
+use crate::document::audit::{EventKind, Problem};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::header::Header;
+use crate::document::phrasing::{capitalize_clause, join_sentences};
+use crate::document::risk::{Cause, Risk};
+use crate::render::accepted::accepted_reminder;
+use crate::render::page::Block;
+use crate::render::page::Headline;
+use crate::text::shell::shell_quote;
+
+/// The parts of a document that its opening follows from.
+#[derive(Clone, Copy)]
+pub(super) struct Answer<'a> {
+    pub header: &'a Header,
+    pub verdict: Verdict,
+    pub findings: &'a [Finding],
+    /// Worst first.
+    pub risks: &'a [Risk],
+}
+
+/// The first clauses of an opening, and the findings that they state.
+#[derive(Default)]
+pub(super) struct Lead<'a> {
+    pub clauses: Vec<String>,
+    pub stated: Vec<&'a Finding>,
+}
+
+impl<'a> Lead<'a> {
+    pub(super) fn of_risk(risk: &'a Risk) -> Self {
+        Self { clauses: vec![risk.text.clone()], stated: Vec::from_iter(risk.lead()) }
+    }
+
+    /// Creates a lead that states no finding.
+    pub(super) fn plain(text: impl Into<String>) -> Self {
+        Self { clauses: vec![text.into()], stated: Vec::new() }
+    }
+
+    /// Puts sentences in front.
+    pub(super) fn after(mut self, clauses: impl IntoIterator<Item = String>) -> Self {
+        self.clauses.splice(0..0, clauses);
+        self
+    }
+
+    /// Puts the start of its first sentence in front, such as `If n1 fails, `.
+    pub(super) fn starting_with(mut self, start: &str) -> Self {
+        if let Some(first) = self.clauses.first_mut() {
+            first.insert_str(0, start);
+        }
+        self
+    }
+}
+
+impl<'a> Answer<'a> {
+    /// Returns the risks that count against the verdict.
+    pub(super) fn counted_risks(self) -> impl Iterator<Item = &'a Risk> {
+        self.risks.iter().take_while(|risk| risk.severity > Severity::Info)
+    }
+
+    pub(super) fn first_risk(self) -> Option<&'a Risk> {
+        self.counted_risks().next()
+    }
+
+    /// Returns the worst risk that a change removes, with its position.
+    pub(super) fn first_curable(self) -> Option<(usize, &'a Risk)> {
+        self.counted_risks().enumerate().find(|(_, risk)| !risk.cure.is_inevitable)
+    }
+
+    /// Returns the flags that accept exactly the risks that no change removes.
+    pub(super) fn accept_flags(self) -> Option<Block> {
+        let mut rules = BTreeSet::new();
+        for risk in self.counted_risks().filter(|risk| risk.cure.is_inevitable) {
+            for Problem { code, object, finding, .. } in &risk.problems {
+                rules.insert(match &object.namespace {
+                    _ if finding.cause == Some(Cause::WorkerRollout) => BY_DESIGN.to_owned(),
+                    Some(namespace) => format!("{}={namespace}/{}", code.as_str(), object.name),
+                    None => format!("{}={}", code.as_str(), object.name),
+                });
+            }
+        }
+        let flags: Vec<String> =
+            rules.iter().map(|rule| shell_quote(&format!("--accept={rule}"))).collect();
+        let label = "To accept what no change removes, add".to_owned();
+        (!flags.is_empty()).then(|| Block::Command { label, command: flags.join(" ") })
+    }
+
+    /// Builds the opening. If `lead` does not explain the verdict, one more sentence does.
+    pub(super) fn opening(self, lead: Lead<'_>, wide: bool) -> Headline {
+        let Lead { mut clauses, stated } = lead;
+        if let Some(first) = clauses.first_mut() {
+            *first = capitalize_clause(first);
+        }
+        clauses.extend(self.explain_verdict(&stated));
+        let to_do = self.first_risk().map(|risk| risk.cure.sentence());
+        let headline = Headline::new(self.verdict, self.findings, join_sentences(&clauses));
+        Headline { stated: stated.iter().map(|finding| finding.key()).collect(), ..headline }
+            .with_to_do(to_do.or_else(|| accepted_reminder(self.findings)))
+            .with_source(self.header, wide)
+    }
+
+    /// Names the problem that makes the verdict `unsafe`, if the lead is about a milder one. For
+    /// example, lost data is only `at-risk`, while a pause of a webhook can be `unsafe`.
+    fn explain_verdict(self, stated: &[&Finding]) -> Option<String> {
+        if stated.is_empty() || stated.iter().any(|finding| finding.severity == Severity::Unsafe) {
+            return None;
+        }
+        let mut problems = self.risks.iter().flat_map(|risk| &risk.problems).peekable();
+        let first = *problems.peek()?;
+        let problem = problems.find(|problem| problem.finding.severity == Severity::Unsafe)?;
+
+        // The webhooks of a deadlock are down, so that sentence would add nothing.
+        if first.cause == Cause::WebhookDeadlock && problem.cause == first.cause {
+            return None;
+        }
+
+        let is_same_event = (problem.event, &problem.node) == (first.event, &first.node);
+        let event = problem.describe_event().filter(|_| !is_same_event);
+        let name = &problem.subject.name;
+        let is_certain = problem.finding.certainty == Certainty::Certain;
+        let why = match (extensions_of(problem), event) {
+            (Some(what), _) if problem.event == EventKind::Rollout => {
+                let takes = if is_certain { "takes" } else { "may take" };
+                format!(" a rollout of {name} {takes} its {what} down")
+            }
+            (Some(what), event) => {
+                let are = if is_certain { "are" } else { "may be" };
+                let event = event.map(|event| format!(" {event}")).unwrap_or_default();
+                format!(" the {what} of {name} {are} down{event}")
+            }
+            (None, Some(event)) => format!(", {event}, {}", problem.message),
+            (None, None) => format!(" {}", problem.message),
+        };
+        Some(format!("it is unsafe because{why}"))
+    }
+}
+
+/// Names what a workload serves for the API server, if a problem is its outage.
+fn extensions_of(problem: &Problem) -> Option<&'static str> {
+    match problem.code {
+        _ if !problem.subject.is_workload() => None,
+        Code::WebhookUnserved | Code::ConversionWebhookUnserved => Some("webhooks"),
+        Code::ApiServiceUnserved => Some("APIs"),
+        _ => None,
+    }
+}
