@@ -298,8 +298,12 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all_namespaces: bool) -> BTreeSet<Gap>
         |it: &WorkloadFacts<'_>| it.pods.iter().any(|pod| pod.spec.claim_names().next().is_some());
     for workload in &facts.workloads {
         let namespace = &workload.key.namespace;
-        let storage =
-            snapshot.claims.in_namespace(namespace).err().or_else(|| snapshot.volumes.all().err());
+        let storage = snapshot
+            .claims
+            .in_namespace(namespace)
+            .err()
+            .or_else(|| snapshot.volumes.all().err())
+            .or_else(|| snapshot.csi_nodes.all().err());
         let limits = [
             ("quotas", snapshot.quotas.in_namespace(namespace).err()),
             ("volumes", storage.filter(|_| has_claim(workload))),

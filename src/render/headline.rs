@@ -43,7 +43,7 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     notes.extend(OtherDrainer::notes(&doc.other_drainers));
     Headline { plan: changed.map(|it| plans::summarize(doc, it)), ..headline }
         .with_notes(notes)
-        .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc)))
+        .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc, wide)))
 }
 
 /// Returns the finding that stops the drain, or else the one that decides the verdict.
@@ -158,9 +158,9 @@ fn reboot_warning_prefix(doc: &DrainPreflight) -> String {
     lost.map(|lost| format!("{}. If you do not reboot, ", lost.remedy.text)).unwrap_or_default()
 }
 
-fn to_do_text(doc: &DrainPreflight) -> String {
+fn to_do_text(doc: &DrainPreflight, wide: bool) -> String {
     if let Some(plan) = doc.ways.first() {
-        return plans::to_do_text(doc, plan);
+        return plans::to_do_text(doc, plan, wide);
     }
     if let Some(finding) = finding_to_fix(doc) {
         return finding.remedy.sentence_above_command();

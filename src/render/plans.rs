@@ -26,7 +26,7 @@ const PLAN_LABEL: &str = "Plan";
 pub(super) const WITH_PLAN_LABEL: &str = "With the plan";
 
 /// Returns the "To do" text for a plan.
-pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
+pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan, wide: bool) -> String {
     let open = doc.findings.iter().filter(|finding| finding.affects_verdict());
     let findings = doc.deciding_finding().into_iter().chain(open);
     let repair = repair_prefix(findings.clone());
@@ -49,8 +49,8 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
                 lead.code == Code::ReplicaNeverReady && lead.remedy.timing == RemedyTiming::After
             })
     });
-    let is_listed = plan.command_count_through_drain() <= MAX_LISTED_COMMANDS;
-    let the_plan = if is_listed { "the plan below" } else { "the plan (-o sh)" };
+    let is_listed = wide || plan.command_count_through_drain() <= MAX_LISTED_COMMANDS;
+    let the_plan = if is_listed { "the plan below" } else { "the plan from -o sh" };
     let steps = match cure.map(|risk| &risk.cure) {
         None => describe_steps(plan),
         Some(cure) if plan.is_unchanged_drain => {

@@ -3,9 +3,13 @@
 use serde::Serialize;
 
 use crate::document::accepted::accepted_findings;
+use crate::document::finding::Remedy;
 use crate::document::finding::{Finding, Verdict};
+use crate::document::fix::Cost;
+use crate::document::phrasing::with_period;
 use crate::document::view::View;
 use crate::render::opening::{Answer, Lead};
+use crate::render::page::{CURE_HEADING, Prose};
 use crate::render::page::{Headline, NOTHING_CHECKED, Page, Report};
 
 /// The command-specific content of a view, shown between its headline and its findings.
@@ -57,7 +61,11 @@ impl<T: ViewContent> Report for View<T> {
         let note = T::note_to_fix(self).filter(|_| headline.to_do.is_none());
         if let Some(note) = note {
             headline.stated.push(note.key());
-            headline = headline.with_to_do(note.remedy.sentence_above_command());
+            // The costs follow the command.
+            let text =
+                note.fix.as_ref().map_or_else(|| note.remedy.text.clone(), |fix| fix.describe());
+            headline = headline
+                .with_to_do(Remedy { text, ..note.remedy.clone() }.sentence_above_command());
         }
 
         let mut page = Page::new(T::TITLE);
@@ -69,7 +77,14 @@ impl<T: ViewContent> Report for View<T> {
         match (answer.first_risk(), note) {
             _ if wide => {}
             (Some(risk), _) => page.add_cure(risk, &self.findings),
-            (None, Some(note)) => page.add_fix(&note.remedy),
+            (None, Some(note)) => {
+                page.add_fix(&note.remedy);
+                let costs = Cost::describe_all(note.fix.iter().flat_map(|fix| &fix.costs));
+                page.add_section(
+                    CURE_HEADING,
+                    costs.iter().map(|cost| Prose::text(with_period(cost)).into()),
+                );
+            }
             (None, None) => {}
         }
         page.add_not_assessed(&self.not_assessed, wide);

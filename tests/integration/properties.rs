@@ -375,8 +375,14 @@ proptest! {
     ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
         for (full, document) in view_documents(objects, &[]).iter().zip(view_documents(objects, &withheld)) {
+            // Views do not need volumes and quotas. Without them, they say that a rollout could stall.
+            let has = |list: &Value, field: &str, text: &str| {
+                list.as_array().unwrap().iter().any(|entry| entry[field].as_str().unwrap().contains(text))
+            };
+            let is_stated = has(&full["findings"], "code", "rollout-stalls")
+                && has(&document["notAssessed"], "what", "let rollouts finish");
             prop_assert!(
-                document["verdict"] == full["verdict"] || document["verdict"] == "unknown",
+                document["verdict"] == full["verdict"] || document["verdict"] == "unknown" || is_stated,
                 "{}: {} instead of {} without {:?}: {}", document["kind"], document["verdict"], full["verdict"], withheld, full["findings"]
             );
         }

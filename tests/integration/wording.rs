@@ -89,8 +89,8 @@ fn suggested_commands(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
 fn following_verify_advice_causes_no_new_advice() {
     let (mut wrong, mut tried) = (Vec::new(), 0);
     for file in recording_paths() {
-        if !sample::is_swept(file.rsplit('/').next().unwrap(), 6) {
-            continue;
+        if tried == 2 && !sample::runs_whole_sweeps() {
+            break;
         }
         let first = suggested_commands(&file, &BTreeSet::new());
         if first.is_empty() {

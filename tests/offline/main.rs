@@ -33,6 +33,7 @@ mod style;
 mod withheld;
 mod wording;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -58,6 +59,9 @@ const SWEEPS: [(&str, u32); 8] = [
     ("wording/", 12),
 ];
 
+/// The same for the hand-written states, each with all its cases.
+const STATES_RATIO: u32 = 3;
+
 fn main() {
     let mut trials = recordings::trials();
     trials.extend(captures::trials());
@@ -73,14 +77,26 @@ fn main() {
     }
     let arguments = Arguments::from_args();
     if arguments.filter.is_none() {
-        trials.retain(|trial| is_in_sample(trial.name()));
+        trials = ignore_outside_sample(trials);
     }
     libtest_mimic::run(&arguments, trials).exit();
 }
 
-fn is_in_sample(name: &str) -> bool {
-    let sweep = SWEEPS.iter().find(|(prefix, _)| name.starts_with(prefix) && !name.contains(": "));
-    sweep.is_none_or(|(_, ratio)| sample::is_swept(name, *ratio))
+/// Marks the trials as ignored that only the slow suite runs. Each sweep keeps at least its first.
+fn ignore_outside_sample(trials: Vec<Trial>) -> Vec<Trial> {
+    let mut started = BTreeSet::new();
+    let mut is_in_sample = |name: &str| {
+        if let Some((state, _)) = name.split_once(": ") {
+            return sample::is_swept(state, STATES_RATIO);
+        }
+        let sweep = SWEEPS.iter().find(|(prefix, _)| name.starts_with(prefix));
+        sweep.is_none_or(|(prefix, ratio)| started.insert(prefix) || sample::is_swept(name, *ratio))
+    };
+    let mark = |trial: Trial| {
+        let is_ignored = !is_in_sample(trial.name());
+        trial.with_ignored_flag(is_ignored)
+    };
+    trials.into_iter().map(mark).collect()
 }
 
 fn yaml_files(folder: &str) -> Vec<PathBuf> {
