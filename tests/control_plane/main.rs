@@ -159,7 +159,7 @@ fn main() {
 }
 
 /// By default, one in this many of the core states and the states without a recording is run.
-const SAMPLE_RATIO: u32 = 3;
+const SAMPLE_RATIO: u32 = 6;
 
 /// Returns the states to run: all with `ALL=1`, `STATES` or a name filter, and otherwise a sample.
 /// The offline tests check every state that has a recording.

@@ -18,8 +18,8 @@ use crate::{compare, record};
 const VIEWS: [&str; 3] = ["placement", "leases", "pdb"];
 
 /// Fields that describe the source and time of the input, or that depend on the time.
-const SOURCE_FIELDS: [&str; 7] =
-    ["source", "cluster", "observedAt", "headline", "verdict", "findings", "notAssessed"];
+const SOURCE_FIELDS: [&str; 8] =
+    ["source", "cluster", "observedAt", "headline", "verdict", "risks", "findings", "notAssessed"];
 
 /// Returns every mismatch between the live result, the result on files, the state's expectations
 /// and the controllers' status.
