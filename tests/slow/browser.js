@@ -40,7 +40,8 @@ function* problems(frame) {
   if (/Fix: nothing/.test(page.body.textContent)) yield "has a fix that is none";
   const picture = page.querySelector("figure");
   if ("picture" in frame.dataset && !picture) yield "has no picture";
-  if (desktop && picture?.getBoundingClientRect().top > view.innerHeight / 2) yield "the picture starts too low";
+  const first = page.querySelector(".risks .finding") ?? picture;
+  if (desktop && first?.getBoundingClientRect().top > view.innerHeight / 2) yield "the first risk or the picture starts too low";
   for (const selector of [".verdict", ".reason", "small", ".legend", "pre", "td", ".status.good", ".status.risk", ".status.bad"]) {
     const sample = page.querySelector(selector);
     if (sample && contrast(sample, view) < 4.5) yield `low contrast: ${selector}`;

@@ -212,7 +212,10 @@ fn each_finding_has_a_fix_for_its_own_workload() {
     assert!(findings.len() > 100);
     for finding in findings.iter().filter(|finding| finding["object"]["kind"] == "Deployment") {
         let name = finding["object"]["name"].as_str().unwrap();
-        assert!(finding["remedy"]["command"].to_string().contains(name), "{finding:#}");
+        // No command adds a pod to a workload that may have to run alone.
+        let remedy = &finding["remedy"];
+        let fix = remedy["command"].as_str().or(remedy["text"].as_str()).unwrap();
+        assert!(fix.contains(name), "{finding:#}");
     }
 }
 

@@ -392,6 +392,7 @@ fn explain_rbac_matches_the_listed_resources() {
         ("karpenter.sh", "nodeclaims"),
         ("karpenter.sh", "nodepools"),
         ("longhorn.io", "replicas"),
+        ("longhorn.io", "settings"),
         ("cluster.x-k8s.io", "machines"),
         ("networking.k8s.io", "ingresses"),
         ("gateway.networking.k8s.io", "httproutes"),
