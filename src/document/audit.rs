@@ -42,7 +42,7 @@ pub struct Audit {
     pub is_blocked: bool,
 }
 
-/// What happens to a workload.
+/// The kind of event that a problem belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]

@@ -222,7 +222,7 @@ impl Remedy {
     }
 }
 
-/// What a check advises: the two fields of the same names in a [`Finding`].
+/// The fix and the remedy that a check gives a [`Finding`].
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Advice {
     pub remedy: Remedy,

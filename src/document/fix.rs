@@ -21,7 +21,7 @@ pub enum Applicability {
     IfSupported,
 }
 
-/// What the next apply of an object's unchanged manifest does after a fix.
+/// The outcome of applying an object's unchanged manifest after a fix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum NextApply {
     Keeps,

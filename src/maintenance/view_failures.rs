@@ -41,7 +41,7 @@ const LAYOUT_CODES: [Code; 2] = [Code::BelowHaReplicas, Code::ReplicasShareNode]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ControlPlaneScope {
     All,
-    /// Those of the nodes that run a covered workload.
+    /// Only the failures of nodes that run a covered workload.
     NodesOfWorkloads,
 }
 

@@ -59,7 +59,7 @@ const SWEEPS: [(&str, u32); 8] = [
     ("wording/", 12),
 ];
 
-/// The same for the hand-written states, each with all its cases.
+/// Plain `cargo test` runs one in this many hand-written states, each with all its cases.
 const STATES_RATIO: u32 = 3;
 
 fn main() {

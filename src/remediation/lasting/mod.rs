@@ -49,7 +49,7 @@ pub(crate) fn advise_on_event(
 pub(crate) struct SimulatedProblems {
     /// All problems of each failure.
     pub outcomes: Outcomes,
-    /// Those that are among the view's findings.
+    /// The problems that are among the view's findings.
     pub covered: Vec<Problem>,
 }
 
