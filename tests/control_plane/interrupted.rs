@@ -11,7 +11,6 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use libtest_mimic::Trial;
@@ -19,9 +18,9 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
+use crate::election::Election;
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
-use crate::maintenance::simulate_election;
 use crate::terminal::{ExitResult, Interruption, RunningCommand};
 
 /// The environment variable that passes the state file to the namespaced child process.
@@ -56,9 +55,10 @@ pub fn trial() -> Trial {
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
     Harness::run(file, components, |harness| {
         let Harness { cluster, .. } = harness;
-        let (stop, gap) = (AtomicBool::new(false), AtomicU64::new(0));
+        let election = Election::default();
+        election.set_gap(0);
         std::thread::scope(|scope| {
-            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &stop, &gap));
+            scope.spawn(|| election.run(&Api::new(&cluster.kubeconfig)));
             // The drain and the plan run in parallel on separate nodes. The drill runs afterwards,
             // because it requires that no node is cordoned.
             let drains = scope
@@ -72,7 +72,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
             problems.extend(
                 InterruptTrial::new(cluster, components, "refusals", "").test_rejected_cordons(),
             );
-            stop.store(true, Ordering::Relaxed);
+            election.stop();
             problems
         })
     })

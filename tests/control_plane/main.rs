@@ -14,6 +14,7 @@ mod connection;
 mod drainers;
 mod dry_runs;
 mod durations;
+mod election;
 mod gpustack;
 mod harness;
 mod in_cluster;

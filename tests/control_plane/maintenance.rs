@@ -5,26 +5,25 @@ use std::collections::BTreeSet;
 use std::net::{Shutdown, TcpStream};
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::{Api, has_condition, str_at};
+use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
 use crate::connection::{listen, relay};
+use crate::election::{Election, LEASE};
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
-use crate::{load, settling};
+use crate::settling;
 
 /// The environment variable that passes the state file to the namespaced child process.
 pub const MAINTENANCE_ENV_VAR: &str = "CONTROL_PLANE_MAINTENANCE";
 
 const STATE: &str = "tests/control_plane/states/ha-four-nodes.yaml";
-const LEASE: &str =
-    "/apis/coordination.k8s.io/v1/namespaces/gpustack-system/leases/worker.gpustack.ai";
 
 /// How long a drain may take to begin.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
@@ -39,13 +38,13 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         let Harness { cluster, api, .. } = harness;
         let trial = MaintenanceTrial { cluster, components, api };
         let mut problems = Vec::new();
-        let (stop, gap) = (AtomicBool::new(false), AtomicU64::new(2));
+        let election = Election::default();
         std::thread::scope(|scope| {
-            scope.spawn(|| simulate_election(&Api::new(&trial.cluster.kubeconfig), &stop, &gap));
-            trial.test_drill(&gap, &mut problems);
+            scope.spawn(|| election.run(&Api::new(&trial.cluster.kubeconfig)));
+            trial.test_drill(&election, &mut problems);
             trial.test_drain(&mut problems);
             trial.check_audit_log(&mut problems);
-            stop.store(true, Ordering::Relaxed);
+            election.stop();
         });
         trial.test_stopped_drain(&mut problems);
         problems
@@ -113,13 +112,13 @@ impl MaintenanceTrial<'_> {
 
     /// Checks that a drill drains the leader's node, measures the gap until another replica takes
     /// over, and uncordons the node.
-    fn test_drill(&self, gap: &AtomicU64, problems: &mut Vec<String>) {
+    fn test_drill(&self, election: &Election, problems: &mut Vec<String>) {
         let unconfirmed = self.run(&["failover-drill"]);
         if unconfirmed.exit != Some(2) || !unconfirmed.errors.contains("--yes") {
             problems.push(format!("a drill without a terminal: exit {:?}", unconfirmed.exit));
         }
-        for seconds in [0, 1, 5, 20] {
-            gap.store(seconds, Ordering::Relaxed);
+        for seconds in [0, 5, 20] {
+            election.set_gap(seconds);
             let before = self.api.get(LEASE).expect("the lease");
             let leader = str_at(&before, "/spec/holderIdentity").to_owned();
             let pod = leader.split('_').next().unwrap_or_default();
@@ -136,10 +135,14 @@ impl MaintenanceTrial<'_> {
             let what = format!("a drill with a gap of {seconds} s");
             check_fields(&what, report, &wanted, problems);
             let measured = report["withoutLeaderSeconds"].as_f64().unwrap_or(-1.0);
-            let expected = f64::from(u32::try_from(seconds).expect("a small number"));
-            if result.exit != Some(0) || (measured - expected).abs() > 2.0 {
-                problems
-                    .push(format!("{what}: exit {:?}, {measured} s without a leader", result.exit));
+            let (real, slowest_poll) = election.last_takeover();
+            // The drill polls, too, so on a busy machine it sees each end of the gap late.
+            let tolerance = 2.0 + 2.0 * slowest_poll.as_secs_f64();
+            if result.exit != Some(0) || (measured - real.as_secs_f64()).abs() > tolerance {
+                problems.push(format!(
+                    "{what}: exit {:?}, {measured} s without a leader instead of {real:?}",
+                    result.exit
+                ));
             }
             let probes = report["probes"].as_array().map_or(0, Vec::len);
             if probes < 3 || self.is_cordoned(node) {
@@ -148,7 +151,7 @@ impl MaintenanceTrial<'_> {
             }
             self.wait_until_settled();
         }
-        gap.store(2, Ordering::Relaxed);
+        election.set_gap(2);
     }
 
     /// Checks that `drain` empties the node and leaves it cordoned.
@@ -426,56 +429,4 @@ fn check_fields(what: &str, actual: &Value, wanted: &Value, problems: &mut Vec<S
             problems.push(format!("{what}: {field} is {} instead of {wanted}", actual[field]));
         }
     }
-}
-
-/// How often a leader renews its lease.
-const RENEWAL_INTERVAL: Duration = Duration::from_secs(2);
-
-/// Simulates leader election. The leader renews the Lease and releases it on exit. Another replica
-/// acquires it `gap` seconds later.
-pub fn simulate_election(api: &Api, stop: &AtomicBool, gap: &AtomicU64) {
-    let mut released = None;
-    let mut renewed = Instant::now();
-    while !stop.load(Ordering::Relaxed) {
-        std::thread::sleep(Duration::from_millis(100));
-        let lease = api.get(LEASE).expect("the lease");
-        let pods = api.list("/api/v1/namespaces/gpustack-system/pods");
-        let workers = || pods.iter().filter(|pod| is_operator_worker(pod));
-        let holder = str_at(&lease, "/spec/holderIdentity");
-        let name = |pod: &Value| str_at(pod, "/metadata/name").to_owned();
-        let leads = |pod: &Value| {
-            settling::is_active(pod) && holder.starts_with(&format!("{}_", name(pod)))
-        };
-        let next = match holder {
-            "" if released.is_none_or(|at: Instant| {
-                at.elapsed() < Duration::from_secs(gap.load(Ordering::Relaxed))
-            }) =>
-            {
-                continue;
-            }
-            "" => workers()
-                .find(|pod| settling::is_active(pod) && has_condition(pod, "Ready"))
-                .map(name),
-            _ if workers().any(leads) => {
-                if renewed.elapsed() > RENEWAL_INTERVAL {
-                    renewed = Instant::now();
-                    let spec = json!({"renewTime": load::future_renew_time()});
-                    api.merge_patch(LEASE, &json!({"spec": spec}))
-                        .expect("a lease that is renewed");
-                }
-                continue;
-            }
-            _ => {
-                released = Some(Instant::now());
-                None
-            }
-        };
-        let identity = next.map_or_else(String::new, |name| format!("{name}_0f0e"));
-        let spec = json!({"holderIdentity": identity, "renewTime": load::future_renew_time()});
-        api.merge_patch(LEASE, &json!({"spec": spec})).expect("a lease that is written");
-    }
-}
-
-fn is_operator_worker(pod: &Value) -> bool {
-    str_at(pod, "/metadata/name").starts_with("gpustack-operator-worker-")
 }

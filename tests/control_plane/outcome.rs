@@ -58,11 +58,11 @@ impl Problems {
     }
 }
 
-/// Builds a trial's failure. Its problems come first, because a CI log may cut a long output.
+/// Builds a trial's failure. Its problems come first and last, because a CI log may cut either end.
 pub fn failure(output: &str) -> Failed {
-    let start = ["HARNESS: ", "WRONG: "].iter().filter_map(|it| output.find(it)).min();
-    let (log, problems) = output.split_at(start.unwrap_or(0));
-    Failed::from(format!("{problems}\n{log}"))
+    let start = ["HARNESS: ", "WRONG: "].iter().filter_map(|mark| output.find(mark)).min();
+    let problems = &output[start.unwrap_or(output.len())..];
+    Failed::from(format!("{problems}\n{output}"))
 }
 
 /// Ends the trial because of the plugin. A panic would count as a harness failure.

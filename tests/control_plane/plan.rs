@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use libtest_mimic::Trial;
@@ -13,9 +13,9 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
+use crate::election::Election;
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
-use crate::maintenance::simulate_election;
 use crate::settling;
 
 /// The environment variable that passes the state file to the namespaced child process.
@@ -42,13 +42,15 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
             let booted = json!({"status": {"nodeInfo": {"bootID": "first"}}});
             api.merge_patch(&path, &booted).expect("a node's status");
         }
-        let (stop, gap) = (AtomicBool::new(false), AtomicU64::new(1));
+        let (stop, election) = (AtomicBool::new(false), Election::default());
+        election.set_gap(1);
         let mut problems = Vec::new();
         std::thread::scope(|scope| {
-            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &stop, &gap));
+            scope.spawn(|| election.run(&Api::new(&cluster.kubeconfig)));
             let watch = scope.spawn(|| watch_for_outages(&Api::new(&cluster.kubeconfig), &stop));
             run_plan_script(cluster, components, api, &mut problems);
             stop.store(true, Ordering::Relaxed);
+            election.stop();
             let unserved = watch.join().expect("the watch");
             if !unserved.is_empty() {
                 problems.push(format!("unserved meanwhile: {unserved:?}"));
