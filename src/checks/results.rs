@@ -78,6 +78,8 @@ pub struct GapGroup {
     gap: Gap,
     /// The group's entry in the document.
     entry: NotAssessed,
+    /// The checks that lack it.
+    checks: Vec<String>,
 }
 
 impl GapGroup {
@@ -122,7 +124,7 @@ impl GapGroup {
             affects_verdict: all_decisive || group.iter().any(|gap| gap.decisive),
             missing_right: gap.missing.as_ref().and_then(missing_permission),
         };
-        Some(Self { gap, entry })
+        Some(Self { gap, entry, checks: what })
     }
 
     fn is_about_files(&self) -> bool {
@@ -298,8 +300,8 @@ fn incomplete_capture_finding(
     let absent: Vec<&NotAssessed> = groups.iter().map(|group| &group.entry).collect();
     // One check can lack several lists, so name each check only once.
     let mut seen = BTreeSet::new();
-    let what =
-        Vec::from_iter(absent.iter().map(|it| &it.what).filter(|it| seen.insert(*it)).cloned());
+    let checks = groups.iter().flat_map(|group| &group.checks);
+    let what: Vec<String> = checks.filter(|check| seen.insert(*check)).cloned().collect();
     let mut finding = new_finding(
         Code::NotAssessed,
         Severity::Unknown,
@@ -343,7 +345,7 @@ fn kinds_that_may_not_exist(groups: &[&GapGroup]) -> Option<String> {
 
 /// Builds the finding for a gap that is not caused by incomplete input files.
 fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> Finding {
-    let GapGroup { gap, entry } = group;
+    let GapGroup { gap, entry, .. } = group;
     let mut finding = new_finding(
         Code::NotAssessed,
         Severity::Unknown,

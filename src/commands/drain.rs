@@ -29,10 +29,12 @@ use crate::document::kubectl;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{capitalize_clause, singular_or_plural, with_period};
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
+use crate::fixes::FixContext;
 use crate::gpustack::install;
 use crate::inference;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::remediation;
 use crate::text::shell::escape_command;
 
 use crate::commands::common::rbac;
@@ -258,7 +260,10 @@ pub(crate) fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> Drain
     inference::assume_unread_add_ons(&mut assumed);
     let installations =
         install::find(&assumed, request.release.as_deref(), request.namespace.as_deref());
-    preflight::assess(&assumed, &installations, request)
+    let mut document = preflight::assess(&assumed, &installations, request);
+    let context = FixContext::new(&assumed, installations.single());
+    remediation::attach_risks(&mut document, context, &request.kubectl);
+    document
 }
 
 /// A fresh snapshot and its preflight result.

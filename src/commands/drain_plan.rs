@@ -17,10 +17,11 @@ use crate::document::drain_plan::DrainPlan;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::finding::{Finding, Verdict};
+use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::maintenance::drain_plan;
 use crate::maintenance::drainer_run::{self, RunOptions};
-use crate::remediation;
+use crate::remediation::{self, proposed};
 use crate::render::page::{Page, Report};
 
 use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
@@ -227,6 +228,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
             namespace: options.namespace.clone(),
         };
         let _progress = ProgressLine::new("planning the drains", Instant::now());
+        let context = FixContext::new(snapshot, installations.single());
         if let Some(drainer) = drainer_flag::unless_kubectl(self.by) {
             let run_options = RunOptions {
                 drainer,
@@ -235,7 +237,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
                 skip_plan_search: false,
             };
             let mut document = drainer_run::assess(snapshot, installations, &run_options);
-            remediation::write_remedies(&mut document.findings, &[], &request.kubectl);
+            proposed::advise_on_run(context, &mut document, &request.kubectl);
             let verdict = document.verdict;
             return Ok((DrainPlanOutput::Run(Box::new(document)), verdict));
         }
@@ -244,6 +246,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
         let mut document = drain_plan::assess(snapshot, &request, max_unavailable);
         if self.output.output.shows_plans() {
             remediation::attach_to_drain_plan(&mut document, snapshot, installations, &request);
+            proposed::advise_on_plan(context, &mut document, &request.kubectl);
         }
         document.other_drainers =
             drainer_flag::predict_other_drainers(snapshot, installations, &request, self.by);

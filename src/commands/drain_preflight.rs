@@ -342,16 +342,11 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             concurrency: None,
             skip_plan_search: false,
         });
-        let risks_of = |findings: &mut [Finding]| match self.output.output.shows_plans() {
-            true => {
-                let context = FixContext::new(snapshot, installations.single());
-                proposed::advise_on_drains(context, findings, &request.kubectl)
-            }
-            false => Vec::new(),
-        };
+        let context = FixContext::new(snapshot, installations.single());
+        let shows_plans = self.output.output.shows_plans();
         Ok(if let Some(run_options) = run_options.filter(|_| !self.each) {
             let mut document = drainer_run::assess(snapshot, installations, &run_options);
-            document.risks = risks_of(&mut document.findings);
+            proposed::advise_on_run(context, &mut document, &request.kubectl);
             let verdict = document.verdict;
             (PreflightOutput::Run(Box::new(document)), verdict)
         } else if self.each {
@@ -369,7 +364,10 @@ impl ReadOnlyCommand for DrainPreflightArgs {
                     ..each::assess(snapshot, installations, &request)
                 },
             };
-            document.risks = risks_of(&mut document.findings);
+            if shows_plans {
+                document.risks =
+                    proposed::advise_on_drains(context, &mut document.findings, &request.kubectl);
+            }
             for row in &mut document.nodes {
                 row.zone = snapshot.nodes.find("", &row.node).and_then(zone).map(str::to_owned);
             }
@@ -377,7 +375,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             (PreflightOutput::Each(Box::new(document)), verdict)
         } else {
             let mut document = preflight::assess(snapshot, installations, &request);
-            if self.output.output.shows_plans() {
+            if shows_plans {
                 remediation::attach_plans(&mut document, snapshot, installations, &request);
             }
             document.other_drainers =

@@ -106,7 +106,7 @@ impl ReadOnlyCommand for PlacementArgs {
             let scope = ControlPlaneScope::NodesOfWorkloads;
             Failures::simulate(snapshot, install, request, &document.components, scope)
         });
-        let simulated = failures.add_to(&mut document);
+        let simulated = failures.add_to(&mut document, request);
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {
             placement::assess(changed, install, request).findings
         };

@@ -134,7 +134,7 @@ impl ReadOnlyCommand for VerifyArgs {
                 ControlPlaneScope::All,
             )
         });
-        let simulated = failures.add_to(&mut placement);
+        let simulated = failures.add_to(&mut placement, request);
         let mut document = verify::assess(snapshot, install, request, placement);
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {
             verify::findings(changed, install, request)

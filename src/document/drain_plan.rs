@@ -11,6 +11,7 @@ use crate::document::finding::{Finding, NotAssessed, ObjectRef, Remedy, Verdict}
 use crate::document::header::Header;
 use crate::document::plan::Plan;
 use crate::document::preflight::CountRange;
+use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
 
 /// The order in which to drain nodes, and which of them to drain together.
@@ -42,6 +43,8 @@ pub struct DrainPlan {
     pub pod_moves: MoveBounds,
     /// The state of the nodes when they were read, used to detect progress later.
     pub baseline: Vec<NodeBaseline>,
+    /// The findings by cause, worst first.
+    pub risks: Vec<Risk>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.

@@ -229,13 +229,7 @@ impl DrainerRun {
             Some(time) if time > 0 && begins => format!(" after {}", format_minutes(time)),
             _ => String::new(),
         };
-        // If only part of the pool was checked, its other nodes can still block the run.
-        let finishes = match self.whole_pool {
-            Some(_) => {
-                format!("gets past {}", crate::document::phrasing::describe_nodes(&self.nodes))
-            }
-            None => "finishes".to_owned(),
-        };
+        let finishes = self.finishes();
         if let Some(provided) = &self.header.provided {
             let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
             let verb = match (outcome, provided.certainty) {
@@ -303,6 +297,17 @@ impl DrainerRun {
                 }
             }
             _ => format!("{subject} {finishes}, but {why}"),
+        }
+    }
+
+    /// Returns the predicate for a run that finishes.
+    pub(crate) fn finishes(&self) -> String {
+        // If only part of the pool was checked, its other nodes can still block the run.
+        match self.whole_pool {
+            Some(_) => {
+                format!("gets past {}", crate::document::phrasing::describe_nodes(&self.nodes))
+            }
+            None => "finishes".to_owned(),
         }
     }
 }

@@ -13,6 +13,7 @@ use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::FindingKey;
+use crate::document::finding::Remedy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::harm::HarmClass;
 use crate::document::harm::{Harm, Importance};
@@ -45,6 +46,11 @@ pub struct DrainResult {
 }
 
 impl DrainResult {
+    /// Returns the finding that is the reason for the outcome, if it counts.
+    pub(crate) fn reason<'a>(&self, findings: &'a [Finding]) -> Option<&'a Finding> {
+        findings.iter().find(|finding| finding.affects_verdict() && self.is_caused_by(finding))
+    }
+
     /// Returns whether the finding is the reason for the outcome.
     pub(crate) fn is_caused_by(&self, finding: &Finding) -> bool {
         let cause = self.cause.as_ref();
@@ -642,5 +648,21 @@ impl DrainPreflight {
     /// Returns the finding that decides the verdict.
     pub(crate) fn deciding_finding(&self) -> Option<&Finding> {
         Finding::most_severe(&self.findings)
+    }
+
+    /// Says what stops working, if a finding is an outage of GPUStack's platform.
+    pub(crate) fn what_stops_with(&self, finding: &Finding) -> Option<&'static str> {
+        if finding.harm.class != HarmClass::Platform {
+            return None;
+        }
+        self.losses.iter().find(|loss| loss.is_down() && loss.matches_finding(finding))?.stops
+    }
+
+    /// Returns the remedy for the first risk, if there is no plan.
+    pub(crate) fn remedy_without_plan(&self) -> Option<&Remedy> {
+        if !self.ways.is_empty() {
+            return None;
+        }
+        Some(&self.risks.first()?.advised_finding(&self.findings)?.remedy)
     }
 }

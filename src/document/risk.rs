@@ -272,6 +272,13 @@ impl Risk {
         self.problems.first().map(|it| &*it.finding)
     }
 
+    /// Returns the finding whose remedy the cure repeats, or else its worst one. `findings` have their
+    /// final remedies.
+    pub(crate) fn advised_finding<'a>(&self, findings: &'a [Finding]) -> Option<&'a Finding> {
+        let key = self.cure.advised_by.clone().or_else(|| self.lead().map(Finding::key))?;
+        findings.iter().find(|finding| finding.affects_verdict() && finding.key() == key)
+    }
+
     pub(crate) fn contains(&self, finding: &Finding) -> bool {
         self.problems.iter().any(|it| it.code == finding.code && it.object == finding.object)
     }

@@ -141,6 +141,7 @@ pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usi
             .collect(),
         estimate: window::estimate_total_duration(steps.iter().map(|step| step.estimate)),
         steps,
+        risks: Vec::new(),
         findings: collector.take_findings(),
         not_assessed: collector.not_assessed(),
         other_drainers: Vec::new(),

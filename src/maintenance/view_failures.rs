@@ -6,22 +6,24 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::object_ref;
-use crate::checks::results::{ViewOptions, sort_findings};
+use crate::checks::results::{GapGroup, ViewOptions, finalize_findings, sort_findings};
+use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
-use crate::document::coverage::Unsettled;
 use crate::document::finding::{ObjectRef, Severity, Verdict};
-use crate::document::gap::GapSubjects;
+use crate::document::gap::{Gap, GapSubjects};
 use crate::document::node_failure::{NodeFailure, Recovery};
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list};
 use crate::document::placement::{ComponentPlacement, OutageOutlook, PlacementStatus};
 use crate::document::requests;
 use crate::document::risk::Cause;
+use crate::fixes::lasting;
 use crate::gpustack::install::Install;
 use crate::remediation::lasting::SimulatedProblems;
 use crate::remediation::lasting::events::{self, Event, Outcomes};
+use crate::remediation::risks::causes;
 use crate::simulation::eviction::model::Effort;
 use crate::simulation::independent::evaluate_each;
 
@@ -54,8 +56,10 @@ pub(crate) struct Failures {
     outages: Vec<Problem>,
     /// How the outage ends of each workload that runs on only one node.
     outlooks: BTreeMap<ObjectRef, OutageOutlook>,
-    /// The reasons why some failures could be worse than they were simulated.
-    gaps: BTreeSet<String>,
+    /// The gaps with which some failures could be worse than they were simulated.
+    gaps: BTreeSet<Gap>,
+    /// The unread claims and volumes that decide whether a covered workload returns.
+    unread_volumes: BTreeSet<Gap>,
 }
 
 fn reference(component: &ComponentPlacement) -> ObjectRef {
@@ -91,6 +95,7 @@ impl Failures {
             all.outcomes.append(&mut result.outcomes);
             all.outlooks.extend(result.outlooks);
             all.gaps.extend(result.gaps);
+            all.unread_volumes.extend(result.unread_volumes);
         }
         all.outages = covered_outages(&all.outcomes, components, control_plane);
         all
@@ -98,10 +103,27 @@ impl Failures {
 
     /// Keeps what a view needs of one failure. `alone` has the workloads that run only there.
     fn of_node(snapshot: &Snapshot, failure: NodeFailure, alone: &[ObjectRef]) -> Self {
-        let decisive = failure.not_assessed.iter().filter(|gap| gap.affects_verdict);
-        let gaps: BTreeSet<String> = decisive.map(|gap| gap.why.clone()).collect();
+        let mut gaps = failure.unsettled.gaps.clone();
+        if !failure.not_assessed.iter().any(|gap| gap.affects_verdict) {
+            gaps.clear();
+        }
+        gaps.retain(|gap| gap.decisive || failure.unsettled.differ);
+        let mounts_claim = |workload: &ObjectRef| {
+            let key = causes::workload_key(workload);
+            lasting::pods_of(snapshot, &key).any(|pod| pod.spec.claim_names().next().is_some())
+        };
+        let mut unread_volumes = BTreeSet::new();
+        if gaps.iter().any(is_unread_volume)
+            && let Some(workload) = alone.iter().find(|workload| mounts_claim(workload))
+        {
+            let what = format!("where the volumes of {} can be used", workload.name);
+            let unread = gaps.extract_if(.., is_unread_volume);
+            unread_volumes = unread.map(|gap| Gap { what: what.clone(), ..gap }).collect();
+        }
+
         let mut outlooks = BTreeMap::new();
-        if gaps.is_empty() || !concerns_lost_pods(&failure.unsettled) {
+        if unread_volumes.is_empty() && !gaps.iter().any(|gap| gap.subjects == GapSubjects::Stopped)
+        {
             for workload in alone {
                 outlooks.extend(outlook(&failure, workload).map(|found| (workload.clone(), found)));
             }
@@ -118,11 +140,16 @@ impl Failures {
         }
         let event = Event::Failure(failure.nodes);
         let problems = events::problems(snapshot, &event, findings);
-        Self { outcomes: Outcomes::from([(event, problems)]), outages: Vec::new(), outlooks, gaps }
+        let outcomes = Outcomes::from([(event, problems)]);
+        Self { outcomes, outages: Vec::new(), outlooks, gaps, unread_volumes }
     }
 
     /// Adds the outages to a view's rows and findings, and returns them for the search for cures.
-    pub(crate) fn add_to(self, view: &mut PlacementStatus) -> SimulatedProblems {
+    pub(crate) fn add_to(
+        self,
+        view: &mut PlacementStatus,
+        options: &ViewOptions,
+    ) -> SimulatedProblems {
         for component in &mut view.rows.components {
             let outlook = self.outlooks.get(&reference(component)).copied();
             for loss in component.loss_of_node.iter_mut().filter(|loss| loss.left == 0) {
@@ -147,6 +174,14 @@ impl Failures {
             }
         }
         view.findings.extend(outages.iter().map(|problem| (*problem.finding).clone()));
+        if !self.unread_volumes.is_empty() && !view.single_node && view.verdict != Verdict::Unknown
+        {
+            let gaps = self.unread_volumes.into_iter().map(Gap::decisive).collect();
+            let about = object_ref("Cluster", "", "cluster");
+            let unknown = finalize_findings(Vec::new(), &gaps, &about, options);
+            view.findings.extend(unknown.findings);
+            view.not_assessed.extend(unknown.not_assessed);
+        }
         sort_findings(&mut view.findings);
         view.verdict = Verdict::from_findings(&view.findings);
         let conditions = view.header.provided.take().filter(|_| view.verdict == Verdict::Unknown);
@@ -155,9 +190,17 @@ impl Failures {
 
         // The roles of these views need not allow a full simulation, so its gaps are no `unknown`.
         if !self.gaps.is_empty() && view.verdict != Verdict::Unknown {
+            let groups = GapGroup::group_by_cause(&self.gaps, true);
+            let conditions = GapGroup::conditions(&groups, "its pods");
+            let reasons: BTreeSet<String> =
+                GapGroup::entries(&groups).into_iter().map(|entry| entry.why).collect();
+            let reasons: Vec<String> = reasons.into_iter().collect();
             view.header.assumed.push(Assumption {
-                what: "nothing else makes the failure of a node worse".to_owned(),
-                why: abbreviated_list(&Vec::from_iter(self.gaps), 3 * MAX_LISTED_NAMES),
+                what: format!(
+                    "if a node fails, {}",
+                    abbreviated_sentence_list(&conditions, MAX_LISTED_NAMES)
+                ),
+                why: abbreviated_list(&reasons, 3 * MAX_LISTED_NAMES),
                 basis: AssumptionBasis::Unread,
             });
         }
@@ -192,10 +235,10 @@ fn covered_outages(
     outages.into_iter().cloned().collect()
 }
 
-/// Returns whether a gap could change how the outage of a lost pod ends.
-fn concerns_lost_pods(unsettled: &Unsettled) -> bool {
-    let mut gaps = unsettled.gaps.iter();
-    gaps.any(|gap| gap.subjects == GapSubjects::Stopped && (gap.decisive || unsettled.differ))
+/// Returns whether a gap is an unread list of claims or volumes. Every role of these views has those.
+fn is_unread_volume(gap: &Gap) -> bool {
+    let kind = gap.missing.as_ref().map(|missing| missing.kind);
+    matches!(kind, Some(Kind::PersistentVolumeClaim | Kind::PersistentVolume))
 }
 
 fn outlook(failure: &NodeFailure, workload: &ObjectRef) -> Option<OutageOutlook> {

@@ -15,7 +15,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::capitalize_clause;
 use crate::document::plan::{self, Plan};
 use crate::document::preflight::DrainPreflight;
-use crate::document::risk::{Cure, CureKind, Risk, describe_fixes};
+use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
 use crate::fixes::{Fix, FixContext};
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::text::ONE_EVENT;
@@ -165,7 +165,20 @@ pub(super) fn risks(
     document: &DrainPreflight,
 ) -> Vec<Risk> {
     let problems = problems(context.snapshot, document);
-    risks::advise(&problems, ONE_EVENT, &mut PlanParts { context, kubectl, document })
+    let mut risks =
+        risks::advise(&problems, ONE_EVENT, &mut PlanParts { context, kubectl, document });
+
+    // GPUStack serves again only long after its pod is Ready, so the pod's outage would mislead.
+    for risk in &mut risks {
+        if let Some(lead) = risk.problems.first()
+            && let Some(stops) = document.what_stops_with(&lead.finding)
+        {
+            let cause =
+                if risk.cause == Cause::OneReplica { "has one replica" } else { "goes down" };
+            risk.text = format!("{}. {} {cause}", lead.finding.qualify(stops), lead.subject.name);
+        }
+    }
+    risks
 }
 
 impl PlanParts<'_> {

@@ -38,6 +38,7 @@ mod summary;
 mod tolerations;
 
 pub(crate) use plans::{
-    attach_plans, attach_plans_for_run, attach_to_drain_plan, drain_downtime, drop_extra_pod_fixes,
+    attach_plans, attach_plans_for_run, attach_risks, attach_to_drain_plan, drain_downtime,
+    drop_extra_pod_fixes,
 };
 pub use remedies::write_remedies;

@@ -27,6 +27,7 @@ use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, OutageKind};
 use crate::document::drain_plan::{BlockedNode, DrainPlan};
 use crate::document::finding::{Certainty, Finding, Remedy, RemedyTiming, Severity, Verdict};
+use crate::document::kubectl::CommandBuilder;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::distinct_names;
@@ -67,14 +68,22 @@ pub(crate) fn attach_plans(
     request: &DrainRequest,
 ) -> Option<DrainRequest> {
     let drain = search_and_attach_plans(document, snapshot, installations, request, true);
-    let context = FixContext::new(snapshot, installations.single());
-    let event = EventInfo::new(EventKind::Drain, &document.nodes);
-    document.risks = Risks {
-        counted: cures::risks(context, &request.kubectl, document),
-        notes: notes::risks(snapshot, event, &document.findings),
-    };
+    attach_risks(document, FixContext::new(snapshot, installations.single()), &request.kubectl);
     write_remedies(&mut document.findings, &document.risks, &request.kubectl);
     drain
+}
+
+/// Adds the risks to a drain's result, which its headline needs. The cures come from its first plan.
+pub(crate) fn attach_risks(
+    document: &mut DrainPreflight,
+    context: FixContext<'_>,
+    kubectl: &CommandBuilder,
+) {
+    let event = EventInfo::new(EventKind::Drain, &document.nodes);
+    document.risks = Risks {
+        counted: cures::risks(context, kubectl, document),
+        notes: notes::risks(context.snapshot, event, &document.findings),
+    };
 }
 
 /// Like [`attach_plans`], for one node of a run that goes on to drain other nodes.

@@ -2,8 +2,11 @@
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
+use crate::document::drain_plan::DrainPlan;
+use crate::document::drainer_run::DrainerRun;
 use crate::document::finding::Finding;
 use crate::document::kubectl::CommandBuilder;
+use crate::document::outcome::DrainOutcome;
 use crate::document::risk::{Cure, Risk, Risks, describe_fixes};
 use crate::document::rollout::RolloutPreflight;
 use crate::fixes::{Fix, FixContext};
@@ -92,6 +95,38 @@ pub(crate) fn advise_on_drains(
     let problems = causes::problems_by_node(context.snapshot, EventKind::Drain, findings);
     write_remedies(findings, &[], kubectl);
     risks_of_table(context, &problems, MANY_EVENTS, kubectl)
+}
+
+/// Adds the risks and the remedies to a drainer's run.
+pub(crate) fn advise_on_run(
+    context: FixContext<'_>,
+    document: &mut DrainerRun,
+    kubectl: &CommandBuilder,
+) {
+    let mut problems =
+        causes::problems_by_node(context.snapshot, EventKind::Drain, &document.findings);
+    for problem in &mut problems {
+        problem.stops_asked_drain = document.drain.outcome != DrainOutcome::Finishes
+            && document.drain.is_caused_by(&problem.finding);
+    }
+    write_remedies(&mut document.findings, &[], kubectl);
+    let occasion = if document.nodes.len() == 1 { ONE_EVENT } else { MANY_EVENTS };
+    document.risks = risks_of_table(context, &problems, occasion, kubectl);
+}
+
+/// Adds the risks that remain with the preparations of a plan's steps.
+pub(crate) fn advise_on_plan(
+    context: FixContext<'_>,
+    plan: &mut DrainPlan,
+    kubectl: &CommandBuilder,
+) {
+    let problems = causes::problems_by_node(context.snapshot, EventKind::Drain, &plan.findings);
+    let in_step = |problem: &Problem| {
+        let node = problem.node.as_ref()?;
+        let step = plan.steps.iter().find(|step| step.nodes.contains(node))?;
+        (plan.steps.len() > 1).then(|| format!("in step {} ({node})", step.number))
+    };
+    plan.risks = risks_of_table(context, &problems, &in_step, kubectl);
 }
 
 /// Returns the risks of a table of events, with cures in words.

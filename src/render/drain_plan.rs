@@ -6,13 +6,15 @@ use crate::document::codes::Code;
 use crate::document::downtime::sorted_by_harm;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Verdict};
+use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Severity, Verdict};
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_counts, join_sentences,
-    pluralize, singular_or_plural, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_counts, pluralize,
+    singular_or_plural, with_period,
 };
 use crate::document::plan::Plan;
+use crate::document::risk::Risk;
 use crate::render::accepted::verdict_label;
+use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, Headline, Page, Prose, RESULT_LABEL, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
@@ -68,17 +70,16 @@ impl Report for DrainPlan {
         let count = (!shows_conflicts).then(|| Prose::text(count).into());
         page.add_section("Not together", conflicts.chain(count));
         let listed = |finding: &&Finding| wide || !concerns_blocked_node(self, finding);
-        let mut findings = Vec::from_iter(self.findings.iter().filter(listed).cloned());
-        // Each step already ends with an uncordon, so show the alternative remedy instead.
-        for remedy in findings.iter_mut().map(|finding| &mut finding.remedy) {
-            if remedy.timing == RemedyTiming::After
-                && remedy.command.is_some()
-                && let Some(instead) = remedy.alternative.take()
+        page.add_findings_or_table(self.findings.iter().filter(listed), wide);
+        // Each step already ends with an uncordon, so show the alternative instead.
+        for item in page.finding_items_mut() {
+            if item.remedy.timing == RemedyTiming::After
+                && item.remedy.command.is_some()
+                && let Some(instead) = item.remedy.alternative.take()
             {
-                *remedy = Remedy::new(instead);
+                item.remedy = Remedy::new(instead);
             }
         }
-        page.add_findings_or_table(&findings, wide);
         let unread =
             Finding::most_severe(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
         if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
@@ -223,36 +224,39 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
     let blocked: Vec<String> = doc.blocked.iter().map(|node| node.node.clone()).collect();
     let steps = pluralize(doc.steps.len(), "step");
     let drain = singular_or_plural(planned, "drains", "drain");
-    let mut sentences = vec![match blocked.as_slice() {
+    let summary = match blocked.as_slice() {
         [] => format!("{} {drain} in {steps}", pluralize(all, "node")),
         _ if planned == 0 => "No node can be drained now".to_owned(),
         some => format!(
             "{} cannot be drained now. {planned} of {all} nodes {drain} in {steps}",
             abbreviated_sentence_list(some, MAX_LISTED_NAMES)
         ),
-    }];
+    };
     // These totals must match the table's columns.
     let evictions: usize = doc.steps.iter().map(|step| step.evictions).sum();
     let leaders: usize = doc.steps.iter().map(|step| step.leaders.len()).sum();
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
     let totals =
         join_counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
-    let worst = worst_finding(doc).filter(|_| blocked.is_empty());
-    sentences.extend(match &doc.header.provided {
-        Some(provided) => vec![format!("This holds {}", provided.describe())],
-        None => worst.map_or_else(Vec::new, |worst| {
-            [format!("But {}", worst.message)]
-                .into_iter()
-                .chain(describe_step_of(doc, worst))
-                .collect()
-        }),
-    });
+    let answer = Answer {
+        header: &doc.header,
+        verdict: doc.verdict,
+        findings: &doc.findings,
+        risks: &doc.risks,
+    };
+    let lead = match (&doc.header.provided, answer.first_risk()) {
+        (Some(provided), _) => Lead::plain(format!("This holds {}", provided.describe())),
+        (None, Some(risk)) if blocked.is_empty() => Lead::of_risk(risk).starting_with("But "),
+        _ => Lead::default(),
+    };
     let result = doc.blocked.first().and_then(|node| node.ways.first()).map(plans::describe_result);
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
     let todo = match doc.blocked.first() {
         Some(node) => node.remedy.sentence_above_command(),
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
-            let remedy = worst.map(|it| &it.remedy).filter(|it| it.timing != RemedyTiming::Never);
+            let worst = answer.counted_risks().find(|risk| risk.severity == Severity::Unsafe);
+            let remedy = worst.and_then(Risk::lead).map(|finding| &finding.remedy);
+            let remedy = remedy.filter(|remedy| remedy.timing != RemedyTiming::Never);
             let fix = remedy.map(|it| it.alternative.as_deref().unwrap_or(&it.text));
             let fix = fix.filter(|it| !it.is_empty()).unwrap_or("fix the unsafe steps first");
             format!("{fix}. The script from -o sh stops before an unsafe step")
@@ -272,35 +276,17 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
     let conflict = doc.steps.iter().find_map(|step| step.plan.as_ref()?.helm_conflict.as_ref());
     let conflict = conflict.map(|text| Prose::labelled("Without the script", with_period(text)));
     let notes = result.iter().map(|it| Prose::labelled(RESULT_LABEL, it)).chain(totals);
+    let notes: Vec<Prose> = notes
+        .chain(duration_note(doc))
+        .chain(conflict)
+        .chain(OtherDrainer::notes(&doc.other_drainers))
+        .collect();
     Headline {
-        stated: Vec::from_iter(worst.filter(|_| doc.header.provided.is_none()).map(Finding::key)),
-        notes: notes
-            .chain(duration_note(doc))
-            .chain(conflict)
-            .chain(OtherDrainer::notes(&doc.other_drainers))
-            .collect(),
-        plan: result.map(|it| format!("{RESULT_LABEL}: {it}")),
-        ..Headline::new(doc.verdict, &doc.findings, join_sentences(&sentences))
+        plan: result.map(|result| format!("{RESULT_LABEL}: {result}")),
+        ..answer.opening(lead.after([summary]), wide)
     }
+    .with_notes(notes)
     .with_to_do(with_period(&todo))
-    .with_source(&doc.header, wide)
-}
-
-/// Returns the most harmful of the findings that decide the verdict.
-fn worst_finding(doc: &DrainPlan) -> Option<&Finding> {
-    let severity = Finding::most_severe(&doc.findings)?.severity;
-    let deciding = doc
-        .findings
-        .iter()
-        .filter(|finding| finding.affects_verdict() && finding.severity == severity);
-    deciding.rev().max_by_key(|finding| finding.harm.class)
-}
-
-/// Returns the sentence that names the step of a finding, if the plan has several.
-fn describe_step_of(doc: &DrainPlan, finding: &Finding) -> Option<String> {
-    let node = finding.node.as_ref().filter(|_| doc.steps.len() > 1)?;
-    let step = doc.steps.iter().find(|step| step.nodes.contains(node))?;
-    Some(format!("That is in step {} ({node})", step.number))
 }
 
 /// Returns the note with the plan's estimated duration.

@@ -10,6 +10,7 @@ use crate::document::phrasing::{
 };
 use crate::document::preflight::CountRange;
 use crate::render::accepted::accepted_reminder;
+use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, RESULT_LABEL, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::style::Tint;
@@ -26,18 +27,16 @@ impl Report for DrainerRun {
         ));
         page.add_section("", [headline.into()]);
         page.add_section("Nodes", [step_table(self, wide).into()]);
-        let mut findings = self.findings.clone();
-        if (!self.ways.is_empty() || data_loss_finding(self).is_some()) && !wide {
+        if !wide {
+            page.add_findings_or_table(&self.findings, wide);
+        }
+        if !wide && (!self.ways.is_empty() || data_loss_finding(self).is_some()) {
             // The plan replaces the findings' own remedies. If data would be lost, they are dropped
             // too, because a PDB that protects those replicas must not be loosened.
-            let others = findings.iter_mut().filter(|it| it.code != Code::LocalData);
-            others.for_each(|it| it.remedy = Remedy::default());
+            page.hide_remedies(|item| item.code != Code::LocalData);
         }
-        if !wide {
-            page.add_findings_or_table(&findings, wide);
-        }
-        if let Some(finding) = finding_to_fix(self).filter(|_| self.ways.is_empty() && !wide) {
-            page.add_fix(&finding.remedy);
+        if !wide && let Some(remedy) = remedy_without_plan(self) {
+            page.add_fix(remedy);
         }
         let result = self.ways.first().map(plans::describe_result);
         let result = result.map(|it| Prose::labelled(plans::WITH_PLAN_LABEL, it).into());
@@ -45,7 +44,9 @@ impl Report for DrainerRun {
         page.add_section(CURE_HEADING, plan_blocks(self, wide));
         page.add_section("Settings", setting_blocks(self));
         page.add_section("Afterwards", note_blocks(self));
-        page.add_findings(findings.iter().filter(|_| wide), wide);
+        if wide {
+            page.add_findings(&self.findings, wide);
+        }
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed, wide);
         page.add_section("", [Prose::text(describe_drainer(self)).into()]);
@@ -63,7 +64,28 @@ impl Report for DrainerRun {
 }
 
 fn headline(doc: &DrainerRun, wide: bool) -> Headline {
-    let mut text = with_period(&doc.summary());
+    let answer = Answer {
+        header: &doc.header,
+        verdict: doc.verdict,
+        findings: &doc.findings,
+        risks: &doc.risks,
+    };
+    let only_harms = doc.drain.outcome == DrainOutcome::Finishes
+        && doc.drain.certainty == Certainty::Certain
+        && doc.header.provided.is_none()
+        && doc.forced.is_empty()
+        && !doc.steps.is_empty();
+    let mut lead = match answer.first_risk() {
+        Some(risk) if only_harms => {
+            let outcome = format!("{} {}", doc.by.subject, doc.finishes());
+            Lead::of_risk(risk).starting_with("But ").after([outcome])
+        }
+        _ => {
+            let stated = doc.drain.reason(&doc.findings).into_iter().collect();
+            Lead { stated, ..Lead::plain(doc.summary()) }
+        }
+    };
+
     let all = doc.nodes.len();
     let stops = matches!(doc.drain.outcome, DrainOutcome::Fails | DrainOutcome::Hangs);
     if stops && doc.header.provided.is_none() && all > 1 && doc.by.end != "skips" {
@@ -73,13 +95,14 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
             _ => ("nodes", "done"),
         };
         let is = if done == "1" { "is" } else { "are" };
-        text.push_str(&format!(" {done} of the {all} {old} {is} {done_with} by then."));
+        lead.clauses.push(format!("{done} of the {all} {old} {is} {done_with} by then"));
     }
     if data_loss_finding(doc)
-        .is_some_and(|lost| doc.lost_data.len() > 1 || !doc.drain.is_caused_by(lost))
+        .is_some_and(|lost| doc.lost_data.len() > 1 || !lead.stated.contains(&lost))
     {
         let claims = pluralize(doc.lost_data.len(), "claim");
-        text.push_str(&format!(" In all, the old disks hold the data of {claims}, which is lost."));
+        lead.clauses
+            .push(format!("In all, the old disks hold the data of {claims}, which is lost"));
     }
     let plan = doc.ways.first().filter(|_| accepted_reminder(&doc.findings).is_none());
     let to_do = match plan {
@@ -94,8 +117,9 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
             Some(format!("{first}{steps} ({commands} below)."))
         }
         None => accepted_reminder(&doc.findings).or_else(|| {
-            let remedy = finding_to_fix(doc).map(|it| &it.remedy);
-            remedy.filter(|it| !it.text.is_empty()).map(Remedy::sentence_above_command)
+            remedy_without_plan(doc)
+                .filter(|remedy| !remedy.text.is_empty())
+                .map(Remedy::sentence_above_command)
         }),
     };
     let mut notes = Vec::new();
@@ -107,13 +131,11 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         notes.push(Prose::text(text));
     }
     Headline {
-        stated: Vec::from_iter(doc.drain.cause.clone()),
         plan: plan.map(|it| format!("{RESULT_LABEL}: {}", plans::describe_result(it))),
-        notes,
-        ..Headline::new(doc.verdict, &doc.findings, text)
+        ..answer.opening(lead, wide)
     }
+    .with_notes(notes)
     .with_to_do(to_do)
-    .with_source(&doc.header, wide)
 }
 
 fn describe_drainer(doc: &DrainerRun) -> String {
@@ -123,17 +145,13 @@ fn describe_drainer(doc: &DrainerRun) -> String {
     format!("Predicted for {}{batch}. For your own drain, use --by kubectl.", doc.by.title)
 }
 
-/// Returns the finding whose remedy becomes the "To do" text: data loss if any, otherwise the one
-/// that the first line names.
-fn finding_to_fix(doc: &DrainerRun) -> Option<&Finding> {
-    let named = doc
-        .findings
-        .iter()
-        .find(|finding| finding.affects_verdict() && doc.drain.is_caused_by(finding));
-    let worst = Finding::most_severe(&doc.findings)?;
-    data_loss_finding(doc)
-        .or(named.filter(|named| named.severity == worst.severity))
-        .or(Some(worst))
+/// Returns the remedy for lost data, or else for the first risk, if there is no plan.
+fn remedy_without_plan(doc: &DrainerRun) -> Option<&Remedy> {
+    if !doc.ways.is_empty() {
+        return None;
+    }
+    let first = || doc.risks.first()?.advised_finding(&doc.findings);
+    Some(&data_loss_finding(doc).or_else(first)?.remedy)
 }
 
 /// Returns the finding about data loss, which takes priority over all other advice.

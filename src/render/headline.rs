@@ -46,26 +46,6 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
         .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc, wide)))
 }
 
-/// Returns the finding that stops the drain, or else the one that decides the verdict.
-fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
-    let stops = |finding: &&Finding| finding.affects_verdict() && doc.drain.is_caused_by(finding);
-    doc.findings.iter().find(stops).filter(|_| doc.header.provided.is_none()).or_else(|| {
-        // Of the findings that decide the verdict, prefer one of the worst risk.
-        let deciding = doc.deciding_finding()?;
-        let first = doc.risks.first().filter(|risk| !risk.contains(deciding));
-        let first = first.and_then(Risk::lead).filter(|it| it.severity == deciding.severity);
-        first.or(Some(deciding))
-    })
-}
-
-/// Returns the finding whose remedy becomes the "To do" text. Returns `None` if there is a plan.
-pub(super) fn finding_to_fix(doc: &DrainPreflight) -> Option<&Finding> {
-    let lead = lead_finding(doc).filter(|_| doc.ways.is_empty())?;
-    let advised = doc.risks.first().and_then(|risk| risk.cure.advised_by.as_ref());
-    let advised = doc.findings.iter().find(|it| advised == Some(&it.key()) && it.affects_verdict());
-    advised.or(Some(lead))
-}
-
 /// Returns the clauses of the first lines, and the findings that they state.
 fn opening(doc: &DrainPreflight) -> (Vec<String>, Vec<&Finding>) {
     if let Some(provided) = &doc.header.provided {
@@ -78,22 +58,24 @@ fn opening(doc: &DrainPreflight) -> (Vec<String>, Vec<&Finding>) {
         doc.drain.outcome == DrainOutcome::Finishes && doc.drain.certainty == Certainty::Certain;
     let worst = doc.risks.first().and_then(|risk| Some((risk, risk.problems.first()?)));
     let why = &doc.drain.why;
-    match (worst, lead_finding(doc)) {
-        (Some((risk, problem)), _) if finishes => {
+    match worst {
+        Some((risk, problem)) if finishes => {
             let mut clauses = describe_risk(doc, risk, problem);
             clauses[0] = format!("{start}, but {}", clauses[0]);
             (clauses, vec![&*problem.finding])
         }
-        (_, Some(lead)) if finishes => (vec![format!("{start}, but {}", lead.message)], vec![lead]),
-        (_, Some(lead)) => {
-            let worse = worst.filter(|(risk, _)| !risk.contains(lead)).map(|it| &*it.1.finding);
-            let first = format!("{start}: {}", lead.qualify(why));
-            let clauses =
-                [first].into_iter().chain(worse.map(|it| format!("Worse, {}", it.message)));
-            let cause = Some(lead).filter(|it| doc.drain.is_caused_by(it));
-            (clauses.collect(), cause.into_iter().chain(worse).collect())
+        Some((risk, problem)) => {
+            let reason = doc.drain.reason(&doc.findings);
+            let why = reason.unwrap_or(&problem.finding).qualify(why);
+            let mut clauses = vec![format!("{start}: {why}")];
+            let mut stated: Vec<&Finding> = reason.into_iter().collect();
+            if reason.is_some_and(|reason| !risk.contains(reason)) {
+                clauses.push(format!("Worse, {}", problem.message));
+                stated.push(&problem.finding);
+            }
+            (clauses, stated)
         }
-        (_, None) => {
+        None => {
             let mut clauses = vec![format!("{start}: {why}")];
             let stays_up = !doc.losses.iter().any(WorkloadLoss::is_down);
             if finishes && stays_up && doc.removed_pods().count() > 0 {
@@ -106,21 +88,17 @@ fn opening(doc: &DrainPreflight) -> (Vec<String>, Vec<&Finding>) {
 
 /// Describes the worst problem of a risk: its effect, its cause, and how many others go down.
 fn describe_risk(doc: &DrainPreflight, risk: &Risk, problem: &Problem) -> Vec<String> {
-    if risk.cause == Cause::WebhookDeadlock && risk.workloads.len() > 1 {
+    let finding = &*problem.finding;
+    let is_deadlock = risk.cause == Cause::WebhookDeadlock && risk.workloads.len() > 1;
+    if is_deadlock || doc.what_stops_with(finding).is_some() {
         return vec![risk.text.clone()];
     }
-    let finding = &*problem.finding;
+
     let loss = doc.losses.iter().find(|it| it.is_down() && it.matches_finding(finding));
     let has_a_length = |it: &&WorkloadLoss| {
         finding.code == Code::SingleReplica
             && (it.downtime_seconds.is_some() || it.impact.ready_precondition.is_some())
     };
-    // GPUStack serves again only long after its pod is Ready, so the pod's outage would mislead.
-    let stops = loss.and_then(|it| it.stops).filter(|_| finding.harm.class == HarmClass::Platform);
-    if let Some(stops) = stops {
-        let cause = if risk.cause == Cause::OneReplica { "has one replica" } else { "goes down" };
-        return vec![finding.qualify(stops), format!("{} {cause}", problem.subject.name)];
-    }
     let effect = match loss.filter(has_a_length) {
         Some(loss) => {
             phrasing::join_clauses(&downtime::describe_grouped_outages([&Downtime::from_loss(
@@ -162,8 +140,8 @@ fn to_do_text(doc: &DrainPreflight, wide: bool) -> String {
     if let Some(plan) = doc.ways.first() {
         return plans::to_do_text(doc, plan, wide);
     }
-    if let Some(finding) = finding_to_fix(doc) {
-        return finding.remedy.sentence_above_command();
+    if let Some(remedy) = doc.remedy_without_plan() {
+        return remedy.sentence_above_command();
     }
     accepted_reminder(&doc.findings).unwrap_or_else(|| {
         let given = doc.header.assumed.iter().any(|assumed| assumed.is_given());
@@ -194,7 +172,7 @@ fn also_note(doc: &DrainPreflight, stated: &[&Finding]) -> Option<Prose> {
         |name: &str| doc.risks.iter().flat_map(|it| &it.workloads).any(|it| it.name == name);
     let fewer = doc.ways.iter().take(1).flat_map(|plan| &plan.fewer_replicas);
     clauses.extend(plans::describe_fewer_replicas(fewer.filter(|it| !has_row(&it.name))));
-    match lead_finding(doc).map(|lead| lead.code) {
+    match doc.risks.first().and_then(Risk::lead).map(|lead| lead.code) {
         None => clauses.extend(safe_drain_side_effects(doc)),
         Some(Code::ReplacementPending | Code::GpuCapacityShort | Code::ReplacementNotCreated) => {
             let cordoned =

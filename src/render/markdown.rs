@@ -361,7 +361,7 @@ mod tests {
     #[test]
     fn honors_ascii() {
         let mut doc = documents::at_risk_drain();
-        doc.findings[0].message = "größer".to_owned();
+        doc.nodes = vec!["größer".to_owned()];
         assert!(!render(&doc.page(false), false).is_ascii());
         assert!(render(&doc.page(false), true).is_ascii());
     }

@@ -11,6 +11,7 @@ use crate::document::node_failure::{
 use crate::document::phrasing::{
     self, MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
 };
+use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
 use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, EMERGENCY_HEADING, Headline, Page, Prose, Report};
@@ -115,6 +116,11 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
         let text =
             format!("make sure that {nodes} {is} off, then taint {them} out-of-service (below).");
         headline.notes.insert(0, Prose::labelled("If it happens", text));
+    }
+    if doc.risks.iter().any(|risk| risk.cause == Cause::WebhookDeadlock) {
+        let text = "set the failurePolicy of those webhooks to Ignore until their pods are Ready. \
+            Until then, new pods skip their checks.";
+        headline.notes.insert(0, Prose::labelled("To end a deadlock", text));
     }
     headline
 }

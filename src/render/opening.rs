@@ -34,7 +34,7 @@ pub(super) struct Lead<'a> {
 
 impl<'a> Lead<'a> {
     pub(super) fn of_risk(risk: &'a Risk) -> Self {
-        Self { clauses: vec![risk.text.clone()], stated: Vec::from_iter(risk.lead()) }
+        Self { clauses: vec![risk.text.clone()], stated: risk.lead().into_iter().collect() }
     }
 
     /// Creates a lead that states no finding.
@@ -92,9 +92,13 @@ impl<'a> Answer<'a> {
 
     /// Builds the opening. If `lead` does not explain the verdict, one more sentence does.
     pub(super) fn opening(self, lead: Lead<'_>, wide: bool) -> Headline {
-        let Lead { mut clauses, stated } = lead;
+        let Lead { mut clauses, mut stated } = lead;
         if let Some(first) = clauses.first_mut() {
             *first = capitalize_clause(first);
+        }
+        if let Some(risk) = self.risk_behind_gap(&stated) {
+            clauses.push(format!("As far as is known, {}", risk.text));
+            stated.extend(risk.lead());
         }
         clauses.extend(self.explain_verdict(&stated));
         let to_do = self.first_risk().map(|risk| risk.cure.sentence());
@@ -102,6 +106,15 @@ impl<'a> Answer<'a> {
         Headline { stated: stated.iter().map(|finding| finding.key()).collect(), ..headline }
             .with_to_do(to_do.or_else(|| accepted_reminder(self.findings)))
             .with_source(self.header, wide)
+    }
+
+    /// Returns the worst known risk, if the lead is only about missing data.
+    fn risk_behind_gap(self, stated: &[&Finding]) -> Option<&'a Risk> {
+        let is_gap = |finding: &&Finding| finding.code == Code::NotAssessed;
+        if stated.is_empty() || !stated.iter().all(is_gap) {
+            return None;
+        }
+        self.counted_risks().find(|risk| risk.severity != Severity::Unknown)
     }
 
     /// Names the problem that makes the verdict `unsafe`, if the lead is about a milder one. For
@@ -115,12 +128,16 @@ impl<'a> Answer<'a> {
         let problem = problems.find(|problem| problem.finding.severity == Severity::Unsafe)?;
 
         // The webhooks of a deadlock are down, so that sentence would add nothing.
-        if first.cause == Cause::WebhookDeadlock && problem.cause == first.cause {
+        let is_culprit = first.culprits.iter().any(|key| {
+            key.name == problem.subject.name
+                && Some(&key.namespace) == problem.subject.namespace.as_ref()
+        });
+        if first.cause == Cause::WebhookDeadlock && (problem.cause == first.cause || is_culprit) {
             return None;
         }
 
         let is_same_event = (problem.event, &problem.node) == (first.event, &first.node);
-        let event = problem.describe_event().filter(|_| !is_same_event);
+        let event = if is_same_event { None } else { problem.describe_event() };
         let name = &problem.subject.name;
         let is_certain = problem.finding.certainty == Certainty::Certain;
         let why = match (extensions_of(problem), event) {
@@ -147,5 +164,58 @@ fn extensions_of(problem: &Problem) -> Option<&'static str> {
         Code::WebhookUnserved | Code::ConversionWebhookUnserved => Some("webhooks"),
         Code::ApiServiceUnserved => Some("APIs"),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    use crate::checks::results::build_header;
+    use crate::checks::{new_finding, object_ref};
+    use crate::cluster::snapshot::Snapshot;
+    use crate::document::risk::Cure;
+    use crate::remediation::risks::causes::{self, EventInfo};
+    use crate::render::page::Prose;
+
+    fn risk(name: &str, code: Code, severity: Severity) -> Risk {
+        let (object, text) =
+            (object_ref("Deployment", "app", name), format!("the pod of {name} stops"));
+        let finding = new_finding(code, severity, Certainty::Certain, object, text.clone());
+        let event = EventInfo::new(EventKind::Drain, &[]);
+        Risk {
+            cause: Cause::Other(code),
+            severity,
+            text,
+            workloads: Vec::new(),
+            cure: Cure::in_words(format!("move {name}")),
+            problems: vec![causes::problem(&Snapshot::default(), event, finding)],
+            fixes: Vec::new(),
+        }
+    }
+
+    #[test]
+    fn states_the_first_risk_and_explains_a_worse_verdict() {
+        let header = build_header("Audit", &Snapshot::default(), None);
+        let open = |risks: &[Risk]| {
+            let answer = Answer { header: &header, verdict: Verdict::Unsafe, findings: &[], risks };
+            answer.opening(Lead::of_risk(&risks[0]), false)
+        };
+        let data = risk("db", Code::LocalData, Severity::AtRisk);
+        let webhook = risk("hook", Code::WebhookUnserved, Severity::Unsafe);
+
+        let headline = open(&[data, webhook.clone()]);
+        assert_eq!(
+            headline.text,
+            "The pod of db stops. It is unsafe because the webhooks of hook are down."
+        );
+        assert_eq!(headline.to_do, Some(Prose::labelled("To do", "move db.")));
+        assert_eq!(open(std::slice::from_ref(&webhook)).text, "The pod of hook stops.");
+
+        let gap = risk("web", Code::NotAssessed, Severity::Unknown);
+        assert_eq!(
+            open(&[gap, webhook]).text,
+            "The pod of web stops. As far as is known, the pod of hook stops."
+        );
     }
 }

@@ -414,24 +414,30 @@ impl Page {
     /// Adds the commands or the values of the to-do, and removes that fix from the findings above.
     pub(crate) fn add_cure(&mut self, risk: &Risk, findings: &[Finding]) {
         for finding in findings.iter().filter(|finding| risk.contains(finding)) {
-            self.remove_from_findings(&finding.remedy);
+            self.hide_remedies(|item| findings::same_fix(&item.remedy, &finding.remedy));
         }
         self.add_section(CURE_HEADING, cures::blocks(&risk.cure, false));
     }
 
-    fn remove_from_findings(&mut self, remedy: &Remedy) {
+    /// Returns the findings that the page lists so far.
+    pub(crate) fn finding_items_mut(&mut self) -> impl Iterator<Item = &mut FindingItem> {
         let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
-        for block in blocks {
-            let Block::Findings(items) = block else { continue };
-            for item in items.iter_mut().filter(|item| findings::same_fix(&item.remedy, remedy)) {
-                item.remedy = Remedy::default();
-            }
+        blocks.flat_map(|block| match block {
+            Block::Findings(items) => items.as_mut_slice(),
+            _ => &mut [],
+        })
+    }
+
+    /// Hides the remedies of some listed findings, because the page has that advice elsewhere.
+    pub(crate) fn hide_remedies(&mut self, is_hidden: impl Fn(&FindingItem) -> bool) {
+        for item in self.finding_items_mut().filter(|item| is_hidden(item)) {
+            item.remedy = Remedy::default();
         }
     }
 
     /// Adds the commands of the to-do, and removes that fix from the findings above.
     pub(crate) fn add_fix(&mut self, remedy: &Remedy) {
-        self.remove_from_findings(remedy);
+        self.hide_remedies(|item| findings::same_fix(&item.remedy, remedy));
         let label = if remedy.is_read_only() { "Details" } else { "" }.to_owned();
 
         let command =
@@ -579,5 +585,24 @@ fn describe_missing_permission(permission: &MissingPermission) -> String {
     match &permission.namespace {
         Some(namespace) => format!("{} {resource} in namespace {namespace}", permission.verb),
         None => format!("{} {resource} in the whole cluster", permission.verb),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gaps_with_one_reason_share_a_line_unless_the_page_is_wide() {
+        let gap = |what: &str, why: &str| NotAssessed {
+            what: what.to_owned(),
+            why: why.to_owned(),
+            affects_verdict: true,
+            missing_right: None,
+        };
+        let gaps = [gap("a", "no PDBs"), gap("b", "no nodes"), gap("c", "no PDBs")];
+        let merged = merge_by_reason(gaps.iter().collect(), false);
+        assert_eq!(merged, [gap("a, c", "no PDBs"), gap("b", "no nodes")]);
+        assert_eq!(merge_by_reason(gaps.iter().collect(), true), gaps);
     }
 }

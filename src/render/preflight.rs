@@ -71,7 +71,7 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
     }
     page.add_section(CURE_HEADING, plans::introduction(doc, has_table).map(Block::from));
     page.add_section(CURE_HEADING, plans::blocks(doc, wide));
-    let fix = headline::finding_to_fix(doc).map(|finding| &finding.remedy);
+    let fix = doc.remedy_without_plan();
     if let Some(fix) = fix.filter(|_| !wide) {
         page.add_fix(fix);
     }
@@ -397,6 +397,7 @@ mod tests {
             first(&doc).starts_with("UNSAFE   Draining cp-1 finishes, but kueue-manager-pdb wants")
         );
         doc.findings.clear();
+        doc.risks.counted.clear();
         doc.verdict = Verdict::Safe;
         doc.nodes = (1..=4).map(|index| format!("cp-{index}")).collect();
         assert!(first(&doc).starts_with("SAFE     Draining 4 nodes finishes: "));

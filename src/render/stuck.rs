@@ -12,6 +12,7 @@ use crate::document::stuck::RemainingPod;
 use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
 use crate::render::accepted::accepted_reminder;
 use crate::render::node_failure::emergency_blocks;
+use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::prometheus::{self, Gauge};
@@ -134,20 +135,20 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         let others = Vec::from_iter(down.map(|finding| finding.object.name.clone()));
         push_node_sentence(&mut sentences, &others, "is down, too", "are down, too");
     }
-    let text = match sentences.as_slice() {
-        [] if doc.nodes.is_empty() => "No node is cordoned, or being drained or deleted".to_owned(),
-        [] => format!(
-            "No drain is stuck. {} in progress",
-            match doc.nodes.len() {
-                1 => "One is".to_owned(),
-                several => format!("{several} are"),
-            }
-        ),
-        sentences => sentences.join(". "),
-    };
-    Headline::new(doc.verdict, &doc.findings, with_period(&text))
+    if sentences.is_empty() {
+        sentences.push(match doc.nodes.len() {
+            0 => "No node is cordoned, or being drained or deleted".to_owned(),
+            1 => "No drain is stuck. One is in progress".to_owned(),
+            several => format!("No drain is stuck. {several} are in progress"),
+        });
+    }
+
+    // Its subjects are nodes, in the order of their states, so it has no risks.
+    let answer =
+        Answer { header: &doc.header, verdict: doc.verdict, findings: &doc.findings, risks: &[] };
+    answer
+        .opening(Lead::plain(sentences.join(". ")), wide)
         .with_to_do(accepted_reminder(&doc.findings).or(to_do_text(doc)))
-        .with_source(&doc.header, wide)
 }
 
 /// Appends a sentence about the nodes, with the singular or plural form of its predicate. Appends

@@ -16,9 +16,10 @@ cases:
   placement says that it did not check the volumes:
     ask: [placement, -A]
     partial: true
-    verdict: at-risk
-    exit: 0
-    findings: [failure-outage: at-risk]
+    verdict: unknown
+    exit: 3
+    findings: [failure-outage: at-risk, not-assessed: unknown]
+    shows: [where the volumes of wiki can be used]
     document: {/notAssessed/0/what: whether volumes let rollouts finish}
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: app}}

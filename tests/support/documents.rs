@@ -4,6 +4,7 @@
 //! file.
 
 use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::*;
 use crate::document::harm::Harm;
@@ -12,6 +13,7 @@ use crate::document::helm_values::HelmSetting;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::*;
+use crate::document::risk::{Cause, Cure, Risk};
 use crate::document::script::Script;
 
 fn strings(items: &[&str]) -> Vec<String> {
@@ -219,6 +221,35 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
     }
 }
 
+/// Adds a risk for each finding that counts, as the commands do.
+fn with_risks(mut doc: DrainPreflight) -> DrainPreflight {
+    for finding in doc.findings.iter().filter(|finding| finding.affects_verdict()) {
+        let problem = Problem {
+            event: EventKind::Drain,
+            node: finding.node.clone(),
+            code: finding.code,
+            object: finding.object.clone(),
+            message: finding.message.clone(),
+            subject: finding.object.clone(),
+            cause: Cause::Other(finding.code),
+            blocks: false,
+            stops_asked_drain: false,
+            culprits: Vec::new(),
+            finding: Box::new(finding.clone()),
+        };
+        doc.risks.counted.push(Risk {
+            cause: problem.cause,
+            severity: finding.severity,
+            text: finding.message.clone(),
+            workloads: vec![finding.object.clone()],
+            cure: Cure { text: finding.remedy.text.clone(), ..Cure::default() },
+            problems: vec![problem],
+            fixes: Vec::new(),
+        });
+    }
+    doc
+}
+
 fn leader_row(lease: &str, holder: &str, successors: &[&str], gap_seconds: [u32; 2]) -> LeaderRow {
     LeaderRow {
         lease: lease.into(),
@@ -303,7 +334,7 @@ pub fn hanging_drain() -> DrainPreflight {
             uncordon moves nothing back"
             .into(),
     };
-    doc
+    with_risks(doc)
 }
 
 /// Builds a safe drain that leaves a Pending replica: three nodes with the values from the
@@ -379,7 +410,7 @@ pub fn safe_drain() -> DrainPreflight {
             moves nothing back"
             .into(),
     };
-    doc
+    with_risks(doc)
 }
 
 /// Builds an `unknown` result: the user may not list PDBs.
@@ -440,7 +471,7 @@ pub fn unknown_drain() -> DrainPreflight {
     });
     doc.after.next_node_may_follow = false;
     doc.after.why = "not known, as the budgets were not readable".into();
-    doc
+    with_risks(doc)
 }
 
 /// Builds a drain of single-replica workloads, which finishes but causes short outages.
@@ -520,7 +551,7 @@ pub fn at_risk_drain() -> DrainPreflight {
         pod_creation_outage: None,
     });
     doc.after.why = "every evicted workload has its replicas back".into();
-    doc
+    with_risks(doc)
 }
 
 /// Builds a document whose names and messages contain terminal escape sequences and markup.
@@ -580,7 +611,7 @@ pub fn hostile_drain() -> DrainPreflight {
         }),
     });
     doc.drain_command = format!("kubectl drain '{evil}'");
-    doc
+    with_risks(doc)
 }
 
 /// Returns all sample documents with their names.

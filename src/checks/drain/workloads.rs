@@ -294,9 +294,12 @@ fn issue_to_finding(
     {
         finding.cause = Some(Cause::WebhookDown);
     }
-    let pending = matches!(issue.code, Code::ReplacementPending | Code::GpuCapacityShort);
+    let lacks_replica = matches!(
+        issue.code,
+        Code::ReplacementPending | Code::GpuCapacityShort | Code::ReplacementNotCreated
+    );
     let mut ends = context.trace.final_states.iter();
-    finding.stays_up = pending && ends.all(|end| end.workload_lows[index].possible > 0);
+    finding.stays_up = lacks_replica && ends.all(|end| end.workload_lows[index].possible > 0);
     if let Some(part) = serving::identify_component(context.snapshot, &entry.key)
         && issue.code == Code::SingleReplica
     {

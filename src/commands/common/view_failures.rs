@@ -3,6 +3,7 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
 
 use crate::cluster::snapshot::Snapshot;
 use crate::maintenance::view_failures::Failures;
@@ -11,21 +12,18 @@ use crate::maintenance::view_failures::Failures;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FailureCache(Arc<Mutex<State>>);
 
+/// How long a watch reads only the view's own namespaces while nothing changes in them.
+const REREAD_INTERVAL: Duration = Duration::from_secs(30);
+
 #[derive(Debug, Default)]
 struct State {
-    fingerprint: u64,
+    /// The fingerprint of the objects that a view reads for itself.
+    own_fingerprint: u64,
+    /// The fingerprint of the whole cluster, and when it was read.
+    cluster: Option<(u64, Instant)>,
     failures: Option<Failures>,
-    /// Whether this poll has compared the fingerprint already, before it read the whole cluster.
-    is_compared: bool,
-}
-
-impl State {
-    fn compare(&mut self, snapshot: &Snapshot) {
-        let fingerprint = fingerprint(snapshot);
-        if std::mem::replace(&mut self.fingerprint, fingerprint) != fingerprint {
-            self.failures = None;
-        }
-    }
+    /// Whether this poll has read only the view's own objects.
+    is_partial: bool,
 }
 
 impl FailureCache {
@@ -33,13 +31,15 @@ impl FailureCache {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns whether the failures need no new simulation, given the objects that a view reads for
-    /// itself. The rest of the cluster then need not be read.
-    pub(crate) fn is_current(&self, snapshot: &Snapshot) -> bool {
+    /// Returns whether the rest of the cluster need not be read, given the objects that a view reads
+    /// for itself.
+    pub(crate) fn is_current(&self, snapshot: &Snapshot, now: Instant) -> bool {
         let mut state = self.lock();
-        state.compare(snapshot);
-        state.is_compared = true;
-        state.failures.is_some()
+        let own = fingerprint(snapshot);
+        let is_recent = state.cluster.is_some_and(|(_, read)| now < read + REREAD_INTERVAL);
+        state.is_partial = is_recent && state.own_fingerprint == own;
+        state.own_fingerprint = own;
+        state.is_partial
     }
 
     pub(crate) fn get_or_simulate(
@@ -48,10 +48,14 @@ impl FailureCache {
         simulate: impl FnOnce() -> Failures,
     ) -> Failures {
         let mut state = self.lock();
-        if !std::mem::take(&mut state.is_compared) {
-            state.compare(snapshot);
+        if !std::mem::take(&mut state.is_partial) {
+            let whole = fingerprint(snapshot);
+            if state.cluster.is_none_or(|(before, _)| before != whole) {
+                state.failures = Some(simulate());
+            }
+            state.cluster = Some((whole, Instant::now()));
         }
-        state.failures.get_or_insert_with(simulate).clone()
+        state.failures.clone().unwrap_or_default()
     }
 }
 
@@ -97,8 +101,12 @@ mod tests {
         };
         assert_eq!(poll(cluster("n1", 15)), 1);
         assert_eq!(poll(cluster("n1", 30)), 1);
-        assert!(cache.is_current(&cluster("n1", 45)));
+        assert!(!cache.is_current(&cluster("n1", 45), Instant::now()));
+        assert!(cache.is_current(&cluster("n1", 45), Instant::now()));
         assert_eq!(poll(cluster("n1", 45)), 1);
+
+        // A pod of another namespace may have changed.
+        assert!(!cache.is_current(&cluster("n1", 45), Instant::now() + REREAD_INTERVAL));
         assert_eq!(poll(cluster("n2", 45)), 2);
     }
 }

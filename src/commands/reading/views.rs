@@ -2,6 +2,7 @@
 //! installation's namespaces.
 
 use std::collections::BTreeSet;
+use std::time::Instant;
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -147,12 +148,12 @@ async fn read_for_failures(
     snapshot: &mut Snapshot,
     spec: &ReadSpec<'_>,
 ) -> Result<(), Failure> {
-    if spec.failures.is_none_or(|cache| cache.is_current(snapshot)) {
+    if spec.failures.is_none_or(|cache| cache.is_current(snapshot, Instant::now())) {
         return Ok(());
     }
     let missing =
         all_kinds::common_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
-    let lists = Vec::from_iter(missing.map(|kind| (kind, Scope::Cluster)));
+    let lists: Vec<_> = missing.map(|kind| (kind, Scope::Cluster)).collect();
     reader.read(&lists, snapshot).await?;
     if !spec.include_control_plane {
         control_plane::read_installer_data(reader, snapshot).await?;

@@ -11,7 +11,7 @@ use crate::remediation::risks::text::Occasion;
 use crate::remediation::risks::{self, Hazard, Part, Prover, steps};
 
 use super::events::Outcomes;
-use super::proof::{Attempt, Candidate, Simulation, is_still_reported};
+use super::proof::{Attempt, Candidate, Simulation, TOLERATED_CODES, is_still_reported};
 
 /// The number of hazards of a group whose fixes are simulated, in a small and in a large cluster.
 const SAMPLE_SIZES: (usize, usize) = (30, 3);
@@ -201,11 +201,14 @@ fn absorb(groups: &mut [Vec<Hazard>], fix: &Fix, after: &Outcomes) -> Vec<Proble
     let Some(subject) = fix.workload.as_ref().map(workload_ref) else {
         return Vec::new();
     };
+    let left: Vec<&Problem> =
+        after.values().flatten().filter(|left| left.subject == subject).collect();
     let is_ended = |hazard: &mut Hazard| {
-        hazard.subject == subject
-            && !after.values().flatten().any(|it| {
-                it.subject == subject && hazard.problems.iter().any(|own| own.event == it.event)
-            })
+        let is_replaced = left.iter().any(|left| {
+            !TOLERATED_CODES.contains(&left.code)
+                && hazard.problems.iter().any(|own| own.event == left.event)
+        });
+        hazard.subject == subject && hazard.is_cured(left.iter().copied()) && !is_replaced
     };
     let ended = groups.iter_mut().flat_map(|group| Vec::from_iter(group.extract_if(.., is_ended)));
     ended.flat_map(|it| it.problems).collect()

@@ -10,6 +10,7 @@ use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{ObjectRef, Severity};
+use crate::document::risk::Cause;
 use crate::fixes::{Cost, Fix, lasting};
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::remediation::risks::Hazard;
@@ -75,7 +76,7 @@ impl<'h> Attempt<'h> {
 
 /// New findings of a view that do not disqualify a fix. They come with a scale-up and are fixed by
 /// its values, or they clear up on their own.
-const TOLERATED_CODES: [Code; 5] = [
+pub(super) const TOLERATED_CODES: [Code; 5] = [
     Code::PdbMissing,
     Code::StrategyRecreate,
     Code::LeaderElectionDisabled,
@@ -346,9 +347,42 @@ pub(crate) fn harmed_objects<'o>(
         *known = grade(problem).max(*known);
     }
     let open = after.values().flatten().filter(|problem| {
-        problem.finding.affects_verdict() && !TOLERATED_CODES.contains(&problem.code)
+        // A spare replica that waits for a webhook is a risk of that webhook.
+        let waits_for_webhook = problem.finding.stays_up
+            && matches!(problem.cause, Cause::WebhookDown | Cause::WebhookDeadlock);
+        problem.finding.affects_verdict()
+            && !TOLERATED_CODES.contains(&problem.code)
+            && !waits_for_webhook
     });
     let worse = open
         .filter(|it| worst.get(&(&it.subject, it.event)).is_none_or(|known| grade(it) > *known));
     worse.map(|it| &it.subject).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    use crate::checks::{new_finding, object_ref};
+    use crate::document::finding::Certainty;
+    use crate::remediation::lasting::events::problems;
+
+    #[test]
+    fn a_spare_replica_that_waits_for_a_webhook_is_no_harm() {
+        let harmed = |stays_up| {
+            let object = object_ref("Deployment", "app", "web");
+            let mut finding = new_finding(
+                Code::ReplacementNotCreated,
+                Severity::AtRisk,
+                Certainty::Possible,
+                object,
+                String::new(),
+            );
+            (finding.cause, finding.stays_up) = (Some(Cause::WebhookDown), stays_up);
+            let event = Event::Drain("n1".to_owned());
+            let found = problems(&Snapshot::default(), &event, vec![finding]);
+            harmed_objects(&Outcomes::new(), &Outcomes::from([(event, found)])).len()
+        };
+        assert_eq!((harmed(true), harmed(false)), (0, 1));
+    }
 }

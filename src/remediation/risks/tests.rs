@@ -94,3 +94,16 @@ fn an_inevitable_risk_follows_those_of_its_severity_that_have_commands() {
     let order = Vec::from_iter(all.iter().map(|risk| risk.workloads[0].name.as_str()));
     assert_eq!(order, ["hook", "vault", "web"]);
 }
+
+#[test]
+fn a_fault_that_exists_now_ranks_above_a_missing_safeguard() {
+    let standing = |code| {
+        let mut problem = problem("web", Cause::Other(code), Severity::AtRisk, HarmClass::Outage);
+        (problem.event, problem.finding.code) = (EventKind::CurrentState, code);
+        problem.rank().0
+    };
+    assert_eq!(standing(Code::ReplicasNotReady), HarmClass::NeedsAction);
+    assert_eq!(standing(Code::WebhookSingleEndpoint), HarmClass::Extension);
+    assert_eq!(standing(Code::BelowHaReplicas), HarmClass::Outage);
+    assert_eq!(standing(Code::PdbMissing), HarmClass::Degraded);
+}

@@ -8,6 +8,9 @@ use crate::render::style::Tint;
 use crate::render::terminal::severity_tint;
 use crate::render::{cures, html};
 
+/// In a longer list, an open cure would push the next risks off the first screen.
+const MAX_RISKS_WITH_OPEN_CURE: usize = 2;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RiskList(Vec<RiskItem>);
 
@@ -25,13 +28,8 @@ struct RiskItem {
 impl RiskList {
     /// Builds the list. Only a wide page becomes HTML, so it is empty otherwise.
     pub(in crate::render) fn new(risks: &[Risk], wide: bool) -> Self {
-        Self(
-            risks
-                .iter()
-                .filter(|_| wide)
-                .map(|risk| item(risk, cures::blocks(&risk.cure, true)))
-                .collect(),
-        )
+        let shown = if wide { risks } else { &[] };
+        Self(shown.iter().map(|risk| item(risk, cures::blocks(&risk.cure, true))).collect())
     }
 
     /// Builds the list for a drain, whose commands are in its plan.
@@ -40,11 +38,12 @@ impl RiskList {
             let lasting = risk.cure.lasting.as_ref();
             let lasting =
                 lasting.map(|text| Prose::labelled("For the next time", with_period(text)).into());
-            let mut item = item(risk, Vec::from_iter(lasting));
+            let mut item = item(risk, lasting.into_iter().collect());
             item.cure[0] = Prose::labelled("Cure", with_period(&risk.cure.text)).into();
             RiskItem { label: String::new(), ..item }
         };
-        Self(risks.iter().filter(|_| wide).map(item).collect())
+        let shown = if wide { risks } else { &[] };
+        Self(shown.iter().map(item).collect())
     }
 
     pub(in crate::render) fn is_empty(&self) -> bool {
@@ -59,7 +58,7 @@ impl RiskList {
                 "<details class=\"finding {}\"{}>\n<summary>{} <span>{}</span> \
                     <small>{}</small></summary>\n{}</details>\n",
                 css_class(risk.tint),
-                if index == 0 { " open" } else { "" },
+                if index == 0 && self.0.len() <= MAX_RISKS_WITH_OPEN_CURE { " open" } else { "" },
                 markup.status(risk.severity, Some(risk.tint)),
                 markup.prose(&risk.text),
                 markup.escape(&risk.label),
