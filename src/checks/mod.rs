@@ -1,7 +1,7 @@
 //! Checks that turn a cluster snapshot, or the result of a simulation, into findings.
 //!
 //! `drain`, `rollout` and `failure` check what a drain, a rollout and a node failure would do, with
-//! the grades of `impact`. `standing` checks the cluster as it is. `placement`, `pdb` and `leases` each build a command's
+//! the grades of `impact`. `change` accounts for the changed fields of a change. `standing` checks the cluster as it is. `placement`, `pdb` and `leases` each build a command's
 //! document from the standing checks of one topic. `control_plane` and `accelerators` have checks
 //! of their own, and `verify` merges the results into one checklist. `results`, `budgets` and this
 //! file hold the shared helpers.
@@ -9,6 +9,7 @@
 pub(crate) mod accelerators;
 pub(crate) mod acceptance;
 pub(crate) mod budgets;
+pub mod change;
 pub(crate) mod control_plane;
 pub mod drain;
 pub(crate) mod failure;

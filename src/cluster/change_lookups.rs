@@ -1,7 +1,7 @@
 //! Responses of Helm and the API server to the changes of `--with`. They are fetched after the
 //! snapshot, so that the simulation needs no connection. They are never saved.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
@@ -16,8 +16,21 @@ pub struct ChangeLookups {
     pub(crate) answers: BTreeMap<ObjectId, ServerAnswer>,
     /// The live state of the objects that a release drops, and of the ConfigMaps that it needs.
     pub(crate) presence: BTreeMap<ObjectId, Presence>,
-    /// The whole pods of each namespace in which a release drops a Secret or a ConfigMap.
+    /// The whole pods of each namespace in which a release drops a ConfigMap, or drops or changes a Secret.
     pub(crate) pods: BTreeMap<String, Vec<Value>>,
+    /// The objects that the changes name, as the files of `-f` have them.
+    pub(crate) whole_objects: BTreeMap<ObjectId, Value>,
+}
+
+/// The names of some objects, by kind.
+pub type NamesByKind = BTreeMap<String, BTreeSet<String>>;
+
+impl ChangeLookups {
+    /// Finds an object of the files. A cluster-scoped one may be asked for with a default namespace.
+    pub(crate) fn whole_object(&self, id: &ObjectId) -> Option<&Value> {
+        let without_namespace = || ObjectId { namespace: String::new(), ..id.clone() };
+        self.whole_objects.get(id).or_else(|| self.whole_objects.get(&without_namespace()))
+    }
 }
 
 /// Identifies an object of any kind, in any version of its API.
@@ -92,6 +105,8 @@ pub(crate) struct HelmUpgrade {
     pub is_install: bool,
     /// The manifest that the upgrade replaces. It is empty for an installation.
     pub previous_manifest: String,
+    /// The values that the user gave the revision that it replaces.
+    pub previous_values: Value,
     /// The files in the chart's `crds` directories, if Helm installs them.
     pub definitions: String,
     pub options: HelmOptions,

@@ -147,8 +147,11 @@ codes! {
         operator is down.";
     ChangeDeletes "change-deletes": "A change deletes a workload, a claim or another object that \
         is in use.";
-    ChangeNotSimulated "change-not-simulated": "A changed custom resource runs pods, and its \
-        operator is not simulated.";
+    ChangeNotSimulated "change-not-simulated": "A changed field or custom resource may do harm, and \
+        is not simulated.";
+    ClientsCutOff "clients-cut-off": "A Service or a route no longer serves some of its clients.";
+    SecretChanges "secret-changes": "A Secret gets a new value, and a reader keeps the old one.";
+    AccessLost "access-lost": "A workload keeps its image, and loses permissions or network peers.";
     ReplicasLowered "replicas-lowered": "A change lowers the replicas to zero, by omitting them, or \
         below those of an autoscaler.";
     ServiceLosesEndpoints "service-loses-endpoints": "A change leaves a Service without endpoints, \

@@ -59,6 +59,9 @@ pub struct ChangeSummary {
     /// The objects of any kind that the change deletes; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub deletions: Vec<ObjectRef>,
+    /// The keys of the release's values that a Helm upgrade no longer sets; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub dropped_values: Vec<String>,
     /// Objects that the API server accepted or rejected in a dry run.
     pub validated: usize,
     /// Why it gave no answer for others.

@@ -35,6 +35,7 @@ pub(crate) mod node_plugins;
 pub(crate) mod pdb_analysis;
 pub(crate) mod pod_admission;
 pub(crate) mod preemption;
+pub(crate) mod probes;
 pub mod quantity;
 pub(crate) mod readiness;
 pub(crate) mod routes;

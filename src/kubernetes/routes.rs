@@ -2,8 +2,9 @@
 //! `apis/v1/object_reference_types.go` in kubernetes-sigs/gateway-api).
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{BackendRef, Meta};
+use crate::cluster::objects::{GatewayRoute, Ingress, PortRef};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// Returns the route kinds that the cluster serves.
 pub(crate) fn served_kinds(snapshot: &Snapshot) -> impl Iterator<Item = Kind> {
@@ -13,24 +14,55 @@ pub(crate) fn served_kinds(snapshot: &Snapshot) -> impl Iterator<Item = Kind> {
     std::iter::once(Kind::Ingress).chain(gateway_kinds)
 }
 
-/// Returns the namespace and name of each Service that a route leads to.
-pub(crate) fn backends(snapshot: &Snapshot) -> impl Iterator<Item = (&str, &str)> {
-    let of_ingresses = snapshot.ingresses.loaded().iter().flat_map(|ingress| {
-        let paths = ingress.spec.rules.iter().flat_map(|rule| &rule.http.paths);
-        let backends = paths.map(|path| &path.backend).chain([&ingress.spec.default_backend]);
-        backends.filter_map(|backend| service_of(&ingress.metadata, backend.service.as_ref()?))
-    });
-    let routes = snapshot.http_routes.loaded().iter().chain(snapshot.grpc_routes.loaded());
-    of_ingresses.chain(routes.flat_map(|route| {
-        let backends = route.spec.rules.iter().flat_map(|rule| &rule.backend_refs);
-        backends.filter_map(|backend| service_of(&route.metadata, backend))
-    }))
+/// A Service that a route leads to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RouteBackend {
+    pub route: WorkloadKey,
+    pub namespace: String,
+    pub name: String,
+    /// `None` if it was not recorded.
+    pub port: Option<PortRef>,
 }
 
-fn service_of<'a>(route: &'a Meta, backend: &'a BackendRef) -> Option<(&'a str, &'a str)> {
-    let namespace = match backend.namespace.as_str() {
-        "" => route.namespace.as_str(),
-        other => other,
-    };
-    matches!(backend.kind.as_str(), "" | "Service").then_some((namespace, &backend.name))
+pub(crate) fn all_backends(snapshot: &Snapshot) -> Vec<RouteBackend> {
+    let mut all: Vec<_> = snapshot.ingresses.loaded().iter().flat_map(of_ingress).collect();
+    for (kind, routes) in
+        [("HTTPRoute", &snapshot.http_routes), ("GRPCRoute", &snapshot.grpc_routes)]
+    {
+        all.extend(routes.loaded().iter().flat_map(|route| of_gateway_route(kind, route)));
+    }
+    all
+}
+
+pub(crate) fn of_ingress(ingress: &Ingress) -> Vec<RouteBackend> {
+    let (meta, spec) = (&ingress.metadata, &ingress.spec);
+    let paths = spec.rules.iter().flat_map(|rule| &rule.http.paths);
+    let backends = paths.map(|path| &path.backend).chain([&spec.default_backend]);
+    let services = backends.flat_map(|backend| &backend.service).map(|service| {
+        let name = service.port.name.clone().map(PortRef::Name);
+        RouteBackend {
+            route: WorkloadKey::new("Ingress", &meta.namespace, &meta.name),
+            namespace: meta.namespace.to_string(),
+            name: service.name.clone(),
+            port: service.port.number.map(PortRef::Number).or(name),
+        }
+    });
+    services.collect()
+}
+
+pub(crate) fn of_gateway_route(kind: &str, route: &GatewayRoute) -> Vec<RouteBackend> {
+    let meta = &route.metadata;
+    let backends = route.spec.rules.iter().flat_map(|rule| &rule.backend_refs);
+    let services = backends.filter(|backend| matches!(backend.kind.as_str(), "" | "Service"));
+    let services = services.map(|service| RouteBackend {
+        route: WorkloadKey::new(kind, &meta.namespace, &meta.name),
+        namespace: if service.namespace.is_empty() {
+            meta.namespace.to_string()
+        } else {
+            service.namespace.clone()
+        },
+        name: service.name.clone(),
+        port: service.port.map(PortRef::Number),
+    });
+    services.collect()
 }

@@ -7,8 +7,9 @@
 //! than the probes allow. A pod that is merely slower than its peers still counts, because it may
 //! have started with a cold cache, as its replacement will.
 
-use crate::cluster::objects::{Container, Hook, Pod, PodSpec, Probe, UnixSeconds};
+use crate::cluster::objects::{Container, Hook, Pod, PodSpec, UnixSeconds};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::probes;
 
 /// The longest believable time from scheduling to the start of the containers. It covers image
 /// pulls and init containers that download a model.
@@ -65,6 +66,22 @@ pub(crate) fn estimate_with_delay<'a>(
     })
 }
 
+/// Returns the shortest time that the containers of some pods took from their start to Ready.
+pub(crate) fn fastest_warm_up<'a>(
+    snapshot: &Snapshot,
+    pods: impl IntoIterator<Item = &'a Pod>,
+) -> Option<u32> {
+    let believable = pods
+        .into_iter()
+        .filter(|pod| first_start(pod, 0).is_some() && !shows_kubelet_restart(snapshot, pod));
+    let warm_ups = believable.filter_map(|pod| {
+        let times = pod.status.times;
+        let started = times.containers_started.or(times.scheduled)?;
+        Some(times.containers_ready.or(times.ready)?.get().saturating_sub(started.get()))
+    });
+    warm_ups.min()
+}
+
 /// Returns the seconds for which the initial delays of its probes keep a new pod unready
 /// (`pkg/kubelet/prober/worker.go`, doProbe).
 pub(crate) fn initial_delay(spec: &PodSpec) -> u32 {
@@ -96,12 +113,8 @@ pub(crate) fn has_raised_grace_period(spec: &PodSpec) -> bool {
     grace_seconds(spec) > DEFAULT_GRACE
 }
 
-fn grace_seconds(spec: &PodSpec) -> u32 {
+pub(crate) fn grace_seconds(spec: &PodSpec) -> u32 {
     spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, clamp_seconds)
-}
-
-pub(crate) fn has_pre_stop_hook(spec: &PodSpec) -> bool {
-    pre_stop_hooks(spec).next().is_some()
 }
 
 fn pre_stop_hooks(spec: &PodSpec) -> impl Iterator<Item = &Hook> {
@@ -192,16 +205,8 @@ pub(crate) fn is_ready_once_started(spec: &PodSpec) -> bool {
 fn max_warm_up(container: &Container) -> u32 {
     let delays = container.readiness_probe.iter().chain(container.liveness_probe.iter());
     let delay = delays.map(|probe| clamp_seconds(probe.initial_delay_seconds)).max().unwrap_or(0);
-    let start = (*container.startup_probe).as_ref().map(startup_probe_deadline);
+    let start = (*container.startup_probe).as_ref().map(probes::deadline);
     start.map_or(MAX_WARM_UP, |start| start.saturating_add(MAX_SETTLING)).saturating_add(delay)
-}
-
-/// Returns the time after which the kubelet restarts a container whose startup probe still fails.
-fn startup_probe_deadline(probe: &Probe) -> u32 {
-    let or_default = |value, default| if value > 0 { clamp_seconds(value) } else { default };
-    or_default(probe.period_seconds, 10)
-        .saturating_mul(or_default(probe.failure_threshold, 3))
-        .saturating_add(clamp_seconds(probe.initial_delay_seconds))
 }
 
 fn clamp_seconds(value: i64) -> u32 {

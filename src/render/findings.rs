@@ -175,7 +175,12 @@ fn merge_by_fix(all: Vec<FindingItem>) -> Vec<FindingItem> {
         // Findings with a file location stay separate, because each needs its own edit.
         let shares = !item.remedy.text.is_empty() && item.location.is_none();
         let same = |other: &&mut FindingItem| {
-            shares && other.accepted == item.accepted && same_fix(&other.remedy, &item.remedy)
+            // A step in words, such as "keep it", is about each object of a code separately.
+            let is_own = other.code == item.code && item.remedy.command.is_none();
+            shares
+                && !is_own
+                && other.accepted == item.accepted
+                && same_fix(&other.remedy, &item.remedy)
         };
         if let Some(first) = items.iter_mut().find(same) {
             if !item.message.is_empty() && item.sentence != first.sentence {

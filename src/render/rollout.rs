@@ -140,14 +140,28 @@ impl RolloutPreflight {
                 .flat_map(|change| describe_change(change, is_rejected, wide))
                 .map(Prose::text),
         );
-        let stated = Vec::from_iter(worst.into_iter().chain(known));
+        let stated = worst.into_iter().chain(known).collect();
+        let mut clauses = vec![text];
+        let dropped = self.change.as_ref().map_or(&[][..], |change| &change.dropped_values);
+        if !dropped.is_empty() {
+            let keys =
+                abbreviated_list(dropped, if wide { dropped.len() } else { MAX_LISTED_NAMES });
+            let drops = format!("The upgrade drops the release's values for {keys}");
+            let keep = "To keep them, add its values file or --reset-then-reuse-values.";
+            if known.is_some() {
+                clauses.push(drops);
+                notes.insert(0, Prose::text(keep));
+            } else {
+                notes.insert(0, Prose::text(format!("{drops}. {keep}")));
+            }
+        }
         let answer = Answer {
             header: &self.header,
             verdict: self.verdict,
             findings: &self.findings,
             risks: &self.risks,
         };
-        let headline = answer.opening(Lead { clauses: vec![text], stated }, wide);
+        let headline = answer.opening(Lead { clauses, stated }, wide);
         Headline { is_skipped, ..headline }.with_notes(notes)
     }
 

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
+use crate::checks::change::references::{self, Reference};
+use crate::checks::change::{Before, Comparison, secrets};
 use crate::checks::rollout::{Deletion, DeletionCause, Hook, LateWrite, SideEffects, Usage};
 use crate::checks::workload_ref;
 use crate::cluster::change_lookups::{NotValidated, ObjectId, Presence, ServerAnswer};
@@ -20,7 +22,6 @@ use crate::simulation::apply::store_all;
 use super::deletions::{self, Deleted, key_of_id};
 use super::hooks::{self, Phase};
 use super::manifest::{Applier, Manifests, key_of};
-use super::references::{self, Reference};
 use super::usage::Remaining;
 use super::{other_kinds, server, waiting};
 
@@ -36,6 +37,12 @@ pub(super) struct Account {
     pub assumed_config: Vec<(WorkloadKey, String)>,
     /// The workloads whose new pods do not start, with the reason.
     pub missing: Vec<(WorkloadKey, String)>,
+    /// The same, if a hook or an edit by hand may supply what is missing.
+    pub may_miss: Vec<(WorkloadKey, String)>,
+    /// The objects whose fields are compared.
+    pub compared: Vec<Comparison>,
+    /// What each workload needs after the change.
+    pub needs: Vec<(WorkloadKey, Reference)>,
     /// The deleted Secrets and ConfigMaps whose users outside the change were not read.
     pub unread_users: Vec<String>,
     /// The deleted objects whose resource policy is known only from their manifest.
@@ -105,7 +112,9 @@ fn unfinished_hook_gap(snapshot: &Snapshot, id: &ObjectId) -> Option<Gap> {
 
 /// Returns whether the effect of an object that runs no pods is known.
 fn kind_coverage(id: &ObjectId, changes: bool) -> Coverage {
-    if other_kinds::is_harmless(id) {
+    if other_kinds::has_rows(id) {
+        Coverage::Simulated
+    } else if other_kinds::is_harmless(id) {
         Coverage::Harmless(Reason::ListedKind)
     } else if !changes {
         Coverage::Harmless(Reason::Unchanged)
@@ -125,6 +134,19 @@ pub(super) fn unchecked_parts(manifests: &Manifests, snapshot: &Snapshot) -> BTr
     });
     let objects = admission.chain(kinds).filter_map(|it| it.gap().cloned());
     objects.chain(manifests.releases.iter().flat_map(|it| it.gaps())).collect()
+}
+
+/// Says which key a workload newly needs, although its Secret or ConfigMap lacks it. One that the old
+/// pods read is there, unless the change removes it.
+fn describe_missing_key(needed: &Reference, config: &Value, old: &Before) -> Option<String> {
+    // A controller fills in an empty Secret, such as that of a token or of a certificate.
+    if secrets::entries(config).is_empty() {
+        return None;
+    }
+    let used = old.whole().map(references::of_object).unwrap_or_default();
+    let was_used = |key| used.iter().any(|old| old.id == needed.id && old.keys.contains(key));
+    let key = needed.keys.iter().find(|key| !references::has_key(config, key) && !was_used(key))?;
+    Some(format!("{} has no key {key}", needed.id))
 }
 
 impl Account {
@@ -156,11 +178,17 @@ impl Account {
         manifests.others.iter().for_each(|object| self.add_other(manifests, before, object));
         self.add_deletions(manifests, deleted, (before, after));
         self.add_needed_config(manifests, deleted, before);
+        let mut compared = manifests.compare(before, after);
+        compared.retain(|object| {
+            !deleted.iter().any(|gone| gone.is_final() && key_of_id(&gone.id) == object.key)
+        });
+        self.compared.append(&mut compared);
         let with_new_bundle =
             manifests.documents().filter(|it| changes_bundle(manifests, before, it));
         self.effects.new_bundles.extend(with_new_bundle.map(|it| ObjectId::of(it).name));
         for release in &manifests.releases {
             self.gaps.extend(release.gaps());
+            self.summary.dropped_values.extend_from_slice(&release.dropped_values);
             self.effects.releases.extend(waiting::helm_run(manifests, release, after));
         }
     }
@@ -174,7 +202,9 @@ impl Account {
         } else {
             self.summary.without_pods += 1;
             self.record(&kind_coverage(&id, changes && !other_kinds::is_unknown(&id)));
-            self.other_kinds.extend(other_kinds::is_harmless(&id).then(|| id.kind.clone()));
+            if other_kinds::is_harmless(&id) && !other_kinds::has_rows(&id) {
+                self.other_kinds.insert(id.kind.clone());
+            }
         }
         // An apply calls admission even if it changes nothing.
         let is_sent = changes || matches!(manifests.applier(object), Applier::Server { .. });
@@ -212,7 +242,13 @@ impl Account {
             }
             match remaining.usage(it) {
                 Ok(usage) => found.push(Deletion { key, cause: it.cause.clone(), usage }),
-                Err(coverage) => self.record(&coverage),
+                Err(coverage) => {
+                    self.record(&coverage);
+                    // Other roles or policies may have to replace what it allowed.
+                    if it.cause == DeletionCause::Requested {
+                        self.compared.extend(manifests.compare_deleted(id));
+                    }
+                }
             }
         }
         for deletion in &found {
@@ -222,29 +258,43 @@ impl Account {
             }
         }
         self.effects.deletions.append(&mut found);
+        self.needs.extend(remaining.needs);
     }
 
     /// Adds the Secrets and ConfigMaps that the workloads need, and that the change lacks.
     fn add_needed_config(&mut self, manifests: &Manifests, deleted: &[Deleted], before: &Snapshot) {
         let ids = Vec::from_iter(manifests.documents().map(ObjectId::of));
-        let may_be_created = manifests.is_install
-            || manifests.running_hooks().next().is_some()
+        let may_be_filled = manifests.running_hooks().next().is_some()
             || ids.iter().any(other_kinds::is_custom_resource);
+        let may_be_created = manifests.is_install || may_be_filled;
         for object in manifests.objects.iter().filter_map(|it| it.object.as_ref()) {
             // Without the previous manifest, the release may drop what the running pods use.
             let is_certain = manifests.release_of(object).is_none_or(|it| it.previous.is_some());
-            let used = match answer(before, object) {
-                Some(ServerAnswer::Stored { live: Some(live), .. }) if is_certain => {
-                    references::of_object(live)
-                }
-                _ => Vec::new(),
-            };
-            for Reference { id, .. } in
-                references::of_object(object).into_iter().filter(Reference::is_config)
+            let old = manifests.before(before, object);
+            let used =
+                old.whole().filter(|_| is_certain).map(references::of_object).unwrap_or_default();
+            for reference in references::of_object(object).into_iter().filter(Reference::is_config)
             {
-                if ids.contains(&id) || deleted.iter().any(|it| it.id == id) {
+                if let Some(config) =
+                    manifests.documents().find(|config| ObjectId::of(config) == reference.id)
+                {
+                    let stored = manifests.stored(before, config).unwrap_or(config);
+                    let Some(why) = describe_missing_key(&reference, stored, &old) else {
+                        continue;
+                    };
+                    let is_sure =
+                        !may_be_filled && !matches!(old, Before::Recorded(_) | Before::Unknown);
+                    let list = if is_sure { &mut self.missing } else { &mut self.may_miss };
+                    list.push((key_of(object), why));
                     continue;
                 }
+                let id = reference.id;
+                if deleted.iter().any(|it| it.id == id) {
+                    continue;
+                }
+                let is_new_need = old.whole().is_some_and(|old| {
+                    references::of_object(old).iter().all(|known| known.id != id)
+                });
                 match deletions::presence(before, &id) {
                     Some(Presence::Absent) if !may_be_created => {
                         self.missing.push((key_of(object), format!("{id} does not exist")));
@@ -256,6 +306,14 @@ impl Account {
                     }
                     Some(Presence::Present | Presence::Kept) if is_certain => {}
                     _ if used.iter().any(|it| it.id == id) => {}
+                    None if is_new_need
+                        && !may_be_created
+                        && manifests.previous_manifest(object).is_some() =>
+                    {
+                        let why = "the old pods did not need it, the release lacks it, and it was not read";
+                        let gap = Gap::undecided(format!("whether {id} exists"), why);
+                        self.gaps.insert(gap.decisive());
+                    }
                     _ => self.assumed_config.push((key_of(object), id.to_string())),
                 }
             }
@@ -370,7 +428,7 @@ mod tests {
         let rule = ObjectId::new("resource.k8s.io", "DeviceTaintRule", "", "a");
         assert!(kind_coverage(&rule, true).gap().is_some_and(|gap| gap.decisive));
         assert_eq!(kind_coverage(&rule, false), Coverage::Harmless(Reason::Unchanged));
-        for (group, kind) in [("", "ConfigMap"), ("autoscaling.k8s.io", "VerticalPodAutoscaler")] {
+        for (group, kind) in [("", "Endpoints"), ("autoscaling.k8s.io", "VerticalPodAutoscaler")] {
             let id = ObjectId::new(group, kind, "app", "a");
             assert_eq!(kind_coverage(&id, true), Coverage::Harmless(Reason::ListedKind));
         }

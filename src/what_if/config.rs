@@ -3,10 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use serde_json::Value;
 
+use crate::checks::change::secrets::entries;
 use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::simulation::apply::edit::str_or_empty;
 
@@ -76,20 +75,6 @@ fn required_keys(secret_type: &str) -> &'static [&'static str] {
 fn has_valid_registry_config(object: &Value, content: &BTreeMap<&str, Vec<u8>>) -> bool {
     let keys = required_keys(secret_type(object)).iter().filter(|it| it.starts_with(".docker"));
     keys.filter_map(|it| content.get(it)).all(|it| serde_json::from_slice::<Value>(it).is_ok())
-}
-
-/// Returns the decoded entries. `stringData` overrides `data`.
-fn entries(object: &Value) -> BTreeMap<&str, Vec<u8>> {
-    let fields =
-        [("binaryData", true), ("data", object["kind"] == "Secret"), ("stringData", false)];
-    let entries = fields.into_iter().flat_map(|(field, is_encoded)| {
-        object[field].as_object().into_iter().flatten().map(move |(key, value)| {
-            let text = str_or_empty(value);
-            let decoded = is_encoded.then(|| BASE64_STANDARD.decode(text.replace('\n', "")).ok());
-            (key.as_str(), decoded.flatten().unwrap_or_else(|| text.into()))
-        })
-    });
-    entries.collect()
 }
 
 #[cfg(test)]

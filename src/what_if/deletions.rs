@@ -49,6 +49,11 @@ pub(super) fn key_of_id(id: &ObjectId) -> WorkloadKey {
 /// Returns the live state of an object, or `None` if it was not read.
 pub(super) fn presence(snapshot: &Snapshot, id: &ObjectId) -> Option<Presence> {
     let lookups = &snapshot.change_lookups;
+    if kind_of(id).is_none()
+        && let Some(whole) = lookups.whole_object(id)
+    {
+        return Some(Presence::of(Some(whole)));
+    }
     let Some(kind) = kind_of(id).filter(|_| !lookups.presence.contains_key(id)) else {
         return match lookups.answers.get(id) {
             Some(ServerAnswer::Stored { live, .. }) if !lookups.presence.contains_key(id) => {

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use crate::simulation::apply::edit::str_or_empty;
 
-use super::definitions;
+use super::{definitions, helm};
 
 pub(super) const HELM_HOOK: &str = "helm.sh/hook";
 
@@ -54,7 +54,9 @@ fn lists(annotation: &str, names: &[&str]) -> bool {
 /// Returns the life cycle of a hook, or `None` for an ordinary object.
 pub(super) fn lifecycle(object: &Value, is_install: bool) -> Option<Lifecycle> {
     let annotations = &object["metadata"]["annotations"];
-    let events = annotations[HELM_HOOK].as_str().or(annotations[ARGO_HOOK].as_str())?;
+    // For Helm, a hook of Argo CD is an ordinary object (`pkg/release/util/manifest_sorter.go`).
+    let of_argo = if helm::is_managed(object) { None } else { annotations[ARGO_HOOK].as_str() };
+    let events = annotations[HELM_HOOK].as_str().or(of_argo)?;
     let (before, after) =
         if is_install { ("pre-install", "post-install") } else { ("pre-upgrade", "post-upgrade") };
     let runs_before = lists(events, &[before, "PreSync"]);

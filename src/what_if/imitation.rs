@@ -12,7 +12,7 @@ use super::schema::{self, Strictness};
 use super::{config, deletions, hooks, merge, other_kinds, validation};
 
 impl Manifests {
-    fn strictness(&self, object: &Value) -> Strictness {
+    pub(super) fn strictness(&self, object: &Value) -> Strictness {
         match self.applier(object) {
             Applier::Server { .. } => Strictness::FieldsAndKeys,
             Applier::KubectlClient if self.kubectl.is_some() => Strictness::Fields,
@@ -67,7 +67,8 @@ impl Manifests {
     ) -> Result<(), Rejection> {
         let id = ObjectId::of(object);
         let is_recreated = self.lifecycle(object).is_some_and(|it| it.is_recreated);
-        let previous = self.previous_manifest(object).filter(|_| !is_recreated);
+        let previous = self.previous_manifest(object).or(snapshot.change_lookups.whole_object(&id));
+        let previous = if is_recreated { None } else { previous };
         match (deletions::kind_of(&id), id.kind.as_str()) {
             (Some(kind), _) if !is_recreated && deletions::exists(snapshot, &id) => {
                 let Ok(edit) = manifest::resolve_name_and_namespace(kind, object, "") else {

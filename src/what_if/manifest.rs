@@ -191,15 +191,6 @@ impl Manifests {
         Ok(all)
     }
 
-    /// Fails if the manifests have nothing that is simulated.
-    pub(super) fn check_not_empty(&self) -> Result<(), String> {
-        let is_empty = self.objects.is_empty() && self.releases.is_empty();
-        match self.skipped.summary().filter(|_| is_empty) {
-            Some(summary) => Err(format!("it changes nothing that is simulated: {summary}")),
-            None => Ok(()),
-        }
-    }
-
     /// Returns all objects except [`Self::hooks`].
     pub(super) fn documents(&self) -> impl Iterator<Item = &Value> {
         self.objects.iter().filter_map(|it| it.object.as_ref()).chain(&self.others)

@@ -229,7 +229,7 @@ fn remove_omitted_fields(manifest: &ObjectEdit, object: &mut Value, omitted: Omi
         }
         // A label that the selector loses would otherwise hide that the Service selects other pods.
         Kind::Service if sets("selector") && sets("ports") => {
-            spec.retain(|field, _| !matches!(field.as_str(), "selector" | "ports"));
+            spec.retain(|field, _| field == "clusterIP");
         }
         _ if omitted == OmittedFields::Removed && describes_whole_workload(manifest) => {
             let template = spec.remove("template").unwrap_or_default();
@@ -239,6 +239,7 @@ fn remove_omitted_fields(manifest: &ObjectEdit, object: &mut Value, omitted: Omi
                 .map(|(field, value)| (field, value.clone()))
                 .collect();
             spec.insert("template".to_owned(), json!({"spec": edited}));
+            spec.remove("persistentVolumeClaimRetentionPolicy");
             spec.retain(|field, _| {
                 !matches!(field.as_str(), "strategy" | "updateStrategy") || is_edited("strategy")
             });

@@ -11,6 +11,7 @@ mod account;
 mod actions;
 mod applied;
 mod claims;
+mod comparison;
 mod config;
 mod definitions;
 mod deletions;
@@ -24,7 +25,6 @@ mod merge;
 mod namespaces;
 mod other_kinds;
 mod patch;
-mod references;
 mod routes;
 mod schema;
 mod server;
@@ -36,7 +36,8 @@ mod waiting;
 pub use actions::{apply_actions, is_simulatable_change};
 pub use helm::flags::{HELM_FLAGS, HelmFlag};
 
-use crate::cluster::change_lookups::HelmUpgrade;
+use crate::checks::change::{Comparison, references};
+use crate::cluster::change_lookups::{HelmUpgrade, NamesByKind, ObjectId};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
@@ -89,6 +90,25 @@ pub(crate) fn redact(change: &str) -> String {
         true => change.to_owned(),
         false => redacted.join("\n"),
     }
+}
+
+/// Returns the objects in the manifests of the changes, and the Secrets and ConfigMaps that they need.
+/// A change that cannot be read is skipped, because its simulation reports that.
+pub fn named_objects(changes: &[String]) -> NamesByKind {
+    let (invocation, mut names) = (Invocation::new(None, None), NamesByKind::new());
+    for step in changes.iter().flat_map(|change| Step::split(change)) {
+        let Ok(Effect::Apply(manifests)) = invocation.effect(&Snapshot::default(), &step) else {
+            continue;
+        };
+        let needed =
+            manifests.documents().flat_map(references::of_object).map(|reference| reference.id);
+        for id in
+            manifests.documents().map(ObjectId::of).chain(needed).filter(other_kinds::has_rows)
+        {
+            names.entry(id.kind).or_default().insert(id.name);
+        }
+    }
+    names
 }
 
 /// Returns whether any of the changes is a Helm command.
@@ -148,7 +168,7 @@ impl Invocation {
             for step in Step::split(given) {
                 snapshot = self
                     .effect(&snapshot, &step)
-                    .and_then(|effect| run_effect(snapshot, effect, seed, &mut skipped))
+                    .and_then(|effect| run_and_compare(&snapshot, effect, seed, &mut skipped))
                     .map_err(|why| step.error(&why))?;
             }
             let shown = input::path_display_name(&redact(given)).to_owned();
@@ -211,22 +231,41 @@ impl Invocation {
         skipped: &mut SkippedObjects,
     ) -> Result<Snapshot, String> {
         let effect = kubectl::unvalidated_effect(&snapshot, command, self)?;
-        run_effect(snapshot, effect, seed, skipped)
+        run_effect(snapshot, &effect, seed, skipped)
     }
+}
+
+/// Runs a step of the user's, and records the changed fields that nothing checks.
+fn run_and_compare(
+    before: &Snapshot,
+    effect: Effect,
+    seed: usize,
+    skipped: &mut SkippedObjects,
+) -> Result<Snapshot, String> {
+    let mut after = run_effect(before.clone(), &effect, seed, skipped)?;
+    let objects: Vec<Comparison> = match &effect {
+        Effect::Edits(edits) => {
+            edits.iter().filter_map(|edit| comparison::compare_edit(before, edit)).collect()
+        }
+        Effect::Apply(manifests) => manifests.compare(before, &after),
+    };
+    let gaps = objects.iter().flat_map(Comparison::gaps);
+    after.unchecked_changes.extend(gaps.map(|gap| (gap.what, gap.why)));
+    Ok(after)
 }
 
 fn run_effect(
     snapshot: Snapshot,
-    effect: Effect,
+    effect: &Effect,
     seed: usize,
     skipped: &mut SkippedObjects,
 ) -> Result<Snapshot, String> {
     match effect {
         Effect::Edits(edits) => {
-            let admitted = validation::admit_all(&snapshot, edits)?;
+            let admitted = validation::admit_all(&snapshot, edits.clone())?;
             apply(snapshot, admitted, seed)
         }
-        Effect::Apply(manifests) => apply_manifests(snapshot, &manifests, seed, skipped),
+        Effect::Apply(manifests) => apply_manifests(snapshot, manifests, seed, skipped),
     }
 }
 
@@ -238,7 +277,6 @@ fn apply_manifests(
     seed: usize,
     skipped: &mut SkippedObjects,
 ) -> Result<Snapshot, String> {
-    manifests.check_not_empty()?;
     if let Some(why) = manifests.forgotten_namespace(&snapshot) {
         return Err(why);
     }

@@ -2,10 +2,13 @@
 
 use serde_json::Value;
 
+use crate::checks::change;
 use crate::cluster::change_lookups::ObjectId;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::array_items;
+
+use super::schema;
 
 /// The groups of the API server itself that have a dot. Any other is that of a custom resource.
 const BUILT_IN_GROUPS: [&str; 17] = [
@@ -28,30 +31,24 @@ const BUILT_IN_GROUPS: [&str; 17] = [
     "storagemigration.k8s.io",
 ];
 
-/// The built-in kinds that are not simulated, and that neither stop a pod nor keep one from
-/// starting. They include all such kinds of the groups without a dot.
-const HARMLESS_KINDS: [&str; 20] = [
+/// The built-in kinds without rows that are not simulated, and that neither stop a pod nor keep one
+/// from starting. They include all such kinds of the groups without a dot.
+const HARMLESS_KINDS: [&str; 10] = [
     "CertificateSigningRequest",
-    "ClusterRole",
-    "ClusterRoleBinding",
     "ClusterTrustBundle",
-    "ConfigMap",
     "ControllerRevision",
-    "CronJob",
     "Endpoints",
     "Event",
     "FlowSchema",
-    "Ingress",
-    "IngressClass",
-    "NetworkPolicy",
     "PodTemplate",
     "PriorityLevelConfiguration",
     "ResourceClaimTemplate",
-    "Role",
-    "RoleBinding",
-    "Secret",
     "VolumeAttributesClass",
 ];
+
+/// KServe's templates for pods, which have an effect only through an InferenceService.
+const SERVING_TEMPLATES: [&str; 3] =
+    ["ClusterServingRuntime", "ClusterStorageContainer", "ServingRuntime"];
 
 /// Custom resources that deploy other manifests, by group and kind.
 const DEPLOYERS: [(&str, &str); 5] = [
@@ -64,7 +61,13 @@ const DEPLOYERS: [(&str, &str); 5] = [
 
 /// Returns whether no API server has the kind. The group of a custom resource has a dot.
 pub(super) fn is_unknown(id: &ObjectId) -> bool {
-    !id.group.contains('.') && !HARMLESS_KINDS.contains(&id.kind.as_str())
+    !id.group.contains('.') && !is_harmless(id) && !has_rows(id)
+}
+
+/// Returns whether the fields of a kind are classified. A custom resource may have a built-in name.
+pub(super) fn has_rows(id: &ObjectId) -> bool {
+    change::has_rows(&id.kind)
+        && (schema::is_known_kind(&id.group, &id.kind) || id.group == "gateway.networking.k8s.io")
 }
 
 pub(super) fn is_custom_resource(id: &ObjectId) -> bool {
@@ -81,6 +84,10 @@ pub(super) fn runs_pods(snapshot: &Snapshot, object: &Value) -> bool {
     let id = ObjectId::of(object);
     let owned = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicaSet, Kind::Pod];
     let mut metas = owned.into_iter().flat_map(|kind| snapshot.objects.metas(kind));
+    if id.group == "serving.kserve.io" && SERVING_TEMPLATES.contains(&id.kind.as_str()) {
+        return metas
+            .any(|meta| meta.owner_references.iter().any(|owner| owner.group() == id.group));
+    }
     is_custom_resource(&id)
         && (has_containers(&object["spec"])
             || DEPLOYERS.contains(&(&id.group, &id.kind))

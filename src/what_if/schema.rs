@@ -1,9 +1,15 @@
 //! Imitates the checks that the API server makes before validation: types, unknown fields, and the
-//! keys of lists. It covers the kinds that charts change most.
+//! keys of lists. It covers the built-in kinds whose fields are classified.
 
 use std::collections::BTreeSet;
 
-use k8s_openapi::api::{apps, batch, core};
+use k8s_openapi::Resource;
+use k8s_openapi::api::{
+    admissionregistration, apps, autoscaling, batch, core, networking, policy, rbac, scheduling,
+    storage,
+};
+use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions;
+use k8s_openapi::kube_aggregator::pkg::apis::apiregistration;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -12,7 +18,8 @@ use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::simulation::apply::edit::array_items;
 
 /// The fields that hold a quantity, or a map of them.
-const QUANTITY_FIELDS: [&str; 5] = ["divisor", "limits", "overhead", "requests", "sizeLimit"];
+const QUANTITY_FIELDS: [&str; 7] =
+    ["averageValue", "divisor", "hard", "limits", "overhead", "requests", "sizeLimit"];
 
 /// The checks that a request makes in addition to those of types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,30 +31,94 @@ pub(super) enum Strictness {
     FieldsAndKeys,
 }
 
+type RoundTrip = fn(&Value) -> Result<Value, String>;
+
+const fn decoder<T: Resource + DeserializeOwned + Serialize>()
+-> (&'static str, &'static str, RoundTrip) {
+    (T::API_VERSION, T::KIND, round_trip::<T>)
+}
+
+const DECODERS: [(&str, &str, RoundTrip); 29] = [
+    decoder::<admissionregistration::v1::MutatingWebhookConfiguration>(),
+    decoder::<admissionregistration::v1::ValidatingWebhookConfiguration>(),
+    decoder::<apiextensions::v1::CustomResourceDefinition>(),
+    decoder::<apiregistration::v1::APIService>(),
+    decoder::<apps::v1::DaemonSet>(),
+    decoder::<apps::v1::Deployment>(),
+    decoder::<apps::v1::StatefulSet>(),
+    decoder::<autoscaling::v2::HorizontalPodAutoscaler>(),
+    decoder::<batch::v1::CronJob>(),
+    decoder::<batch::v1::Job>(),
+    decoder::<core::v1::ConfigMap>(),
+    decoder::<core::v1::LimitRange>(),
+    decoder::<core::v1::Namespace>(),
+    decoder::<core::v1::PersistentVolumeClaim>(),
+    decoder::<core::v1::ResourceQuota>(),
+    decoder::<core::v1::Secret>(),
+    decoder::<core::v1::Service>(),
+    decoder::<core::v1::ServiceAccount>(),
+    decoder::<networking::v1::Ingress>(),
+    decoder::<networking::v1::IngressClass>(),
+    decoder::<networking::v1::NetworkPolicy>(),
+    decoder::<policy::v1::PodDisruptionBudget>(),
+    decoder::<rbac::v1::ClusterRole>(),
+    decoder::<rbac::v1::ClusterRoleBinding>(),
+    decoder::<rbac::v1::Role>(),
+    decoder::<rbac::v1::RoleBinding>(),
+    decoder::<scheduling::v1::PriorityClass>(),
+    decoder::<storage::v1::CSIDriver>(),
+    decoder::<storage::v1::StorageClass>(),
+];
+
+/// Returns whether a group has a kind whose schema is known, in any version.
+pub(super) fn is_known_kind(group: &str, kind: &str) -> bool {
+    DECODERS.iter().any(|(version, own, _)| {
+        *own == kind && version.rsplit_once('/').map_or("", |(group, _)| group) == group
+    })
+}
+
+/// Returns a manifest as the server reads it, and the result of its round trip. Returns `None` for
+/// another kind.
+fn decode(manifest: &Value) -> Option<(Value, Result<Value, String>)> {
+    let (.., round_trip) = DECODERS.iter().find(|(version, kind, _)| {
+        manifest["apiVersion"] == *version && manifest["kind"] == *kind
+    })?;
+    let mut manifest = as_decoded(manifest, false);
+    manifest.as_object_mut()?.remove("status");
+    // `definitions` checks the schemas of a definition.
+    let versions = manifest.pointer_mut("/spec/versions").and_then(Value::as_array_mut);
+    for version in versions.into_iter().flatten().filter_map(Value::as_object_mut) {
+        version.remove("schema");
+    }
+    let known = round_trip(&manifest);
+    Some((manifest, known))
+}
+
+/// Returns the paths of the fields that the schema of a manifest's kind lacks.
+pub(super) fn unknown_fields(manifest: &Value) -> Vec<String> {
+    let mut paths = Vec::new();
+    if let Some((manifest, Ok(known))) = decode(manifest) {
+        add_unknown_fields(&manifest, &known, "", &mut paths);
+    }
+    paths
+}
+
 /// Rejects a manifest that does not fit the schema of its kind.
 pub(super) fn check(manifest: &Value, strictness: Strictness) -> Result<(), Rejection> {
     let id = ObjectId::of(manifest);
-    let round_trip = match (manifest["apiVersion"].as_str(), id.kind.as_str()) {
-        (Some("apps/v1"), "Deployment") => round_trip::<apps::v1::Deployment>,
-        (Some("apps/v1"), "StatefulSet") => round_trip::<apps::v1::StatefulSet>,
-        (Some("apps/v1"), "DaemonSet") => round_trip::<apps::v1::DaemonSet>,
-        (Some("batch/v1"), "Job") => round_trip::<batch::v1::Job>,
-        (Some("batch/v1"), "CronJob") => round_trip::<batch::v1::CronJob>,
-        (Some("v1"), "Service") => round_trip::<core::v1::Service>,
-        (Some("v1"), "ConfigMap") => round_trip::<core::v1::ConfigMap>,
-        (Some("v1"), "Secret") => round_trip::<core::v1::Secret>,
-        _ => return Ok(()),
-    };
-    let mut manifest = as_decoded(manifest, false);
-    manifest.as_object_mut().map(|fields| fields.remove("status"));
-    let problem = match round_trip(&manifest) {
+    let Some((manifest, known)) = decode(manifest) else { return Ok(()) };
+    let problem = match known {
         Err(path) => Some(format!("{path} has the wrong type or encoding")),
-        Ok(known) => (unknown_field(&manifest, &known)
-            .filter(|_| strictness >= Strictness::Fields))
-        .map(|path| format!("unknown field {}", path.trim_start_matches('.')))
-        .or_else(|| {
-            duplicate_key("", &manifest).filter(|_| strictness == Strictness::FieldsAndKeys)
-        }),
+        Ok(_) if strictness == Strictness::Lenient => None,
+        Ok(known) => {
+            let mut paths = Vec::new();
+            add_unknown_fields(&manifest, &known, "", &mut paths);
+            match paths.first() {
+                Some(path) => Some(format!("unknown field {path}")),
+                None if strictness == Strictness::FieldsAndKeys => duplicate_key("", &manifest),
+                None => None,
+            }
+        }
     };
     problem.map_or(Ok(()), |why| {
         Err(Rejection::new(RejectionCause::Schema, &id, format!("does not fit its schema: {why}")))
@@ -69,12 +140,20 @@ fn as_decoded(value: &Value, is_quantity: bool) -> Value {
         Value::Object(fields) => {
             let set = fields.iter().filter(|(_, it)| !it.is_null());
             set.map(|(field, it)| {
-                (field, as_decoded(it, is_quantity || QUANTITY_FIELDS.contains(&field.as_str())))
+                // The target of an autoscaler's metric has a `type`, unlike a variable.
+                let is_target = field == "value" && fields.contains_key("type");
+                (
+                    field,
+                    as_decoded(
+                        it,
+                        is_quantity || is_target || QUANTITY_FIELDS.contains(&field.as_str()),
+                    ),
+                )
             })
             .collect()
         }
         Value::Array(items) => {
-            items.iter().filter(|it| !it.is_null()).map(|it| as_decoded(it, false)).collect()
+            items.iter().filter(|it| !it.is_null()).map(|it| as_decoded(it, is_quantity)).collect()
         }
         Value::Number(number) if is_quantity => number.to_string().into(),
         Value::Number(number) => {
@@ -86,17 +165,16 @@ fn as_decoded(value: &Value, is_quantity: bool) -> Value {
     }
 }
 
-/// Returns the path of the first field that `known` lacks.
-fn unknown_field(manifest: &Value, known: &Value) -> Option<String> {
-    match manifest {
-        Value::Object(fields) => fields.iter().find_map(|(field, value)| match known.get(field) {
-            Some(known) => Some(format!(".{field}{}", unknown_field(value, known)?)),
-            None => Some(format!(".{field}")),
-        }),
-        other => array_items(other)
-            .iter()
-            .enumerate()
-            .find_map(|(at, item)| Some(format!("[{at}]{}", unknown_field(item, &known[at])?))),
+fn add_unknown_fields(manifest: &Value, known: &Value, path: &str, paths: &mut Vec<String>) {
+    for (field, value) in manifest.as_object().into_iter().flatten() {
+        let path = if path.is_empty() { field.clone() } else { format!("{path}.{field}") };
+        match known.get(field) {
+            Some(known) => add_unknown_fields(value, known, &path, paths),
+            None => paths.push(path),
+        }
+    }
+    for (index, item) in array_items(manifest).iter().enumerate() {
+        add_unknown_fields(item, &known[index], &format!("{path}[{index}]"), paths);
     }
 }
 
@@ -106,7 +184,7 @@ fn list_keys(field: &str) -> &'static [&'static str] {
     match field {
         "containers" | "initContainers" | "volumes" | "env" | "imagePullSecrets" | "claims"
         | "resourceClaims" | "schedulingGates" => &["name"],
-        "ports" => &["containerPort", "port", "protocol"],
+        "ports" => &["containerPort", "port", "protocol", "endPort"],
         "volumeMounts" => &["mountPath"],
         "volumeDevices" => &["devicePath"],
         "hostAliases" => &["ip"],

@@ -2,13 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::checks::change::{self, ChangeFacts, FieldReport};
 use crate::checks::rollout::{Change, DeletionCause, LoweredReplicas, LoweringCause};
 use crate::cluster::change_lookups::{ObjectId, Rejection, ServerAnswer};
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::WorkloadKind;
+use crate::cluster::objects::{OwnerReference, Pod, WorkloadKind};
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, singular_or_plural};
+use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::simulation::rollout::{PodDeletion, Rollout, Workload};
 
@@ -16,7 +18,7 @@ use super::account::Account;
 use super::applied::Applied;
 use super::deletions::{self, Deleted};
 use super::manifest::{self, Manifests, OmittedFields};
-use super::{Effect, Invocation, Step, kubectl, merge, validation};
+use super::{Effect, Invocation, Step, comparison, kubectl, merge, validation};
 use crate::simulation::apply::edit::ObjectEdit;
 use crate::simulation::apply::{self, rollout};
 
@@ -111,15 +113,7 @@ impl<'a> Staging<'a> {
         self.rejected.extend(rejected);
         self.withheld.extend(withheld);
         self.provisioned.extend(provisioned);
-        let Account { summary, effects, gaps, .. } = &self.account;
-        match self.rejected.is_empty()
-            && effects.hooks.is_empty()
-            && gaps.is_empty()
-            && summary.custom_resources == 0
-        {
-            true => manifests.check_not_empty(),
-            false => Ok(()),
-        }
+        Ok(())
     }
 
     fn edit(&mut self, edits: Vec<ObjectEdit>) -> Result<(), String> {
@@ -141,6 +135,9 @@ impl<'a> Staging<'a> {
         }
         let lowered = admitted.iter().filter_map(|edit| lowered_replicas(&before, None, edit));
         self.account.effects.lowered.extend(lowered);
+        self.account
+            .compared
+            .extend(admitted.iter().filter_map(|edit| comparison::compare_edit(&before, edit)));
         self.store(&admitted)?;
         self.account.add_deletions(&Manifests::default(), &deleted, (&before, &self.snapshot));
         Ok(())
@@ -187,7 +184,13 @@ impl<'a> Staging<'a> {
                     }
                 };
             let Some(workload) = Workload::find(&self.snapshot, &key) else { continue };
+            if let Some(previous) = &previous {
+                self.add_lowered_by_autoscaler(previous, &workload);
+            }
             match (previous, update) {
+                (None, _) if self.adopt_orphans(&workload) => {
+                    rollouts.push(Rollout::update(Some(workload.clone()), workload));
+                }
                 (None, _) => rollouts.push(Rollout::update(None, workload)),
                 (_, Some(update)) => rollouts.push(Rollout { workload, deleted_by, ..update }),
                 (Some(previous), None) => {
@@ -202,10 +205,16 @@ impl<'a> Staging<'a> {
         for rollout in &mut rollouts {
             let missing = self.account.missing.iter().find(|(key, _)| *key == rollout.key());
             rollout.missing = missing.map(|(_, why)| why.clone());
+            let doubt = self.account.may_miss.iter().find(|(key, _)| *key == rollout.key());
+            rollout.may_miss = doubt.map(|(_, why)| why.clone());
         }
+
+        let mut fields = self.assess_fields(&rollouts);
         let assumed = self.assumptions(&rollouts);
-        self.snapshot.assumptions.extend(assumed);
-        let Account { summary, mut effects, gaps, .. } = self.account;
+        self.snapshot.assumptions.extend(assumed.into_iter().chain(fields.assumptions));
+        let Account { summary, mut effects, mut gaps, .. } = self.account;
+        gaps.append(&mut fields.gaps);
+        effects.findings = fields.findings;
         effects.configured = apply::store_all(&self.snapshot, &self.withheld)?.0;
         Ok(Change {
             summary: Some(summary),
@@ -217,6 +226,78 @@ impl<'a> Staging<'a> {
             rejected: self.rejected,
             not_created,
         })
+    }
+
+    fn assess_fields(&mut self, rollouts: &[Rollout]) -> FieldReport {
+        // A rejected object stays as it is.
+        let rejected: Vec<WorkloadKey> = self.rejected.iter().map(|(key, _)| key.clone()).collect();
+        self.account.compared.retain(|object| !rejected.contains(&object.key));
+        let restarts =
+            |rollout: &&Rollout| rollout.replaces_pods() && rollout.workload.updates_pods();
+        change::assess(&ChangeFacts {
+            before: self.original,
+            after: &self.snapshot,
+            objects: &self.account.compared,
+            restarted: &rollouts.iter().filter(restarts).map(Rollout::key).collect(),
+            rejected: &rejected,
+            needs: &self.account.needs,
+        })
+    }
+
+    /// Records the replicas that a workload loses to the new maximum of its autoscaler.
+    fn add_lowered_by_autoscaler(&mut self, previous: &Workload, workload: &Workload) {
+        let key = workload.key();
+        let maximum =
+            |cluster| find_autoscaler(cluster, &key).map(|scaler| scaler.spec.max_replicas);
+        let lowered = &mut self.account.effects.lowered;
+        if let (Some(from), Some(to)) = (previous.replicas(), maximum(&self.snapshot))
+            && to < from
+            && maximum(self.original) != Some(to)
+            && lowered.iter().all(|known| known.key != key)
+        {
+            lowered.push(LoweredReplicas {
+                key,
+                from,
+                to,
+                cause: LoweringCause::AutoscalerMaximum,
+            });
+        }
+    }
+
+    /// Gives a new StatefulSet the pods that `delete --cascade=orphan` has left of its predecessor
+    /// (`pkg/controller/statefulset/stateful_set.go`, getPodsForStatefulSet). Returns whether it has any.
+    fn adopt_orphans(&mut self, workload: &Workload) -> bool {
+        let Workload::StatefulSet(set) = workload else { return false };
+        let meta = &set.metadata;
+        let pods = self.snapshot.pods.loaded_in_namespace(&meta.namespace).filter(|pod| {
+            pod.metadata.controller().is_none()
+                && pod.metadata.name.rsplit_once('-').is_some_and(|(parent, _)| parent == meta.name)
+                && selectors::matches(&set.spec.selector, &pod.metadata.labels)
+        });
+        let orphans: Vec<Pod> = pods.cloned().collect();
+        if orphans.is_empty() {
+            return false;
+        }
+
+        let owner = OwnerReference {
+            api_version: "apps/v1".to_owned(),
+            kind: WorkloadKind::StatefulSet,
+            name: meta.name.clone(),
+            uid: String::new(),
+            controller: true,
+        };
+        let mut adopted = orphans.clone();
+        for pod in &mut adopted {
+            pod.metadata.owner_references = vec![owner.clone()].into();
+        }
+        apply::pods::replace(&mut self.snapshot, &orphans, adopted);
+        self.snapshot.assumptions.push(Assumption {
+            what: format!("{} replaces the pods that it adopts", meta.name),
+            why: "it keeps them only if its template is the same as theirs, which was not read"
+                .to_owned(),
+            basis: AssumptionBasis::Unknowable,
+        });
+        true
     }
 
     /// Returns assumptions for workloads where the snapshot cannot show what a manifest changes.
@@ -301,10 +382,15 @@ fn lowered_replicas(
     let from = Workload::find(snapshot, &key)?.replicas()?;
     let to = edit.object.as_ref()?["spec"]["replicas"].as_i64().unwrap_or(1);
     let manifest = manifests.and_then(|it| it.objects.iter().rfind(|it| it.workload_key() == key));
+    let drops_values = |manifest| {
+        let release = manifests.and_then(|all| all.release_of(manifest));
+        release.is_some_and(|release| !release.dropped_values.is_empty())
+    };
     let cause = match manifest.and_then(|it| it.object.as_ref()) {
         _ if to == 0 => LoweringCause::Requested,
         Some(it) if it["spec"]["replicas"].is_null() => LoweringCause::Omitted,
         Some(_) if find_autoscaler(snapshot, &key).is_some() => LoweringCause::OverwritesAutoscaler,
+        Some(manifest) if drops_values(manifest) => LoweringCause::DroppedValues,
         Some(_) => LoweringCause::Requested,
         None => return None,
     };

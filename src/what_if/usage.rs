@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
+use crate::checks::change;
+use crate::checks::change::references::{self, Reference};
 use crate::checks::rollout::{Deletion, DeletionCause, Usage};
 use crate::cluster::change_lookups::ObjectId;
 use crate::cluster::kinds::Kind;
@@ -11,15 +13,14 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::simulation::apply::edit::{array_items, str_or_empty};
+use crate::simulation::apply::edit::array_items;
 
 use super::deletions::{Deleted, key_of_id};
 use super::manifest::{Manifests, key_of};
-use super::references::{self, Reference};
 use super::{definitions, other_kinds, routes};
 
 /// Kinds whose deletion stops no pod, and cuts off no client.
-const DISPENSABLE_KINDS: [&str; 23] = [
+const DISPENSABLE_KINDS: [&str; 22] = [
     "CertificateSigningRequest",
     "ClusterTrustBundle",
     "ControllerRevision",
@@ -27,7 +28,6 @@ const DISPENSABLE_KINDS: [&str; 23] = [
     "Event",
     "FlowSchema",
     "HorizontalPodAutoscaler",
-    "IngressClass",
     "Job",
     "Lease",
     "LimitRange",
@@ -53,7 +53,7 @@ pub(super) struct Remaining<'a> {
     before: &'a Snapshot,
     after: &'a Snapshot,
     objects: Vec<&'a Value>,
-    needs: Vec<(WorkloadKey, Reference)>,
+    pub needs: Vec<(WorkloadKey, Reference)>,
 }
 
 impl<'a> Remaining<'a> {
@@ -75,9 +75,13 @@ impl<'a> Remaining<'a> {
             needs.extend(found.into_iter().map(|it| (key.clone(), it)));
         }
         let mut remaining = Self { manifests, before, after, objects, needs };
-        if !deleted.is_empty() {
+        if !deleted.is_empty() || !before.change_lookups.pods.is_empty() {
             remaining.add_other_workloads();
         }
+        // The pods of a deleted workload are still in the snapshot.
+        remaining.needs.retain(|(user, _)| {
+            !deleted.iter().any(|gone| gone.is_final() && key_of_id(&gone.id) == *user)
+        });
         remaining
     }
 
@@ -117,7 +121,10 @@ impl<'a> Remaining<'a> {
             self.objects.iter().filter(|it| it["kind"] == "Secret" || it["kind"] == "ConfigMap")
         {
             let id = ObjectId::of(object);
-            let Some(previous) = self.manifests.previous_manifest(object) else { continue };
+            let whole = self.before.change_lookups.whole_object(&id);
+            let Some(previous) = self.manifests.previous_manifest(object).or(whole) else {
+                continue;
+            };
             let needed =
                 self.needs.iter().filter(|(_, it)| it.id == id).flat_map(|(_, it)| &it.keys);
             for key in BTreeSet::from_iter(needed) {
@@ -163,6 +170,7 @@ impl<'a> Remaining<'a> {
                 let user = self.objects.iter().find(|it| creates_claims(it, &id.name));
                 user.map(|it| in_use(format!("{} needs it for its next pod", key_of(it).name)))
             }
+            "IngressClass" => self.ingress_class_usage(id),
             "APIService" => Some(in_use("the cluster no longer serves its API")),
             kind if DISPENSABLE_KINDS.contains(&kind) => {
                 return Err(Coverage::Harmless(Reason::ListedKind));
@@ -233,6 +241,26 @@ impl<'a> Remaining<'a> {
         routes::deletion_consequence(route, added.copied()).map(in_use)
     }
 
+    /// A controller ignores an Ingress whose class is missing (kubernetes/ingress-nginx:
+    /// `internal/ingress/controller/store/store.go`).
+    fn ingress_class_usage(&self, id: &ObjectId) -> Option<Usage> {
+        let is_own = |name: &str| {
+            self.manifests
+                .last_known_manifest(&ObjectId::new("networking.k8s.io", "Ingress", "", name))
+                .is_some()
+        };
+        let mut written =
+            self.objects.iter().filter(|object| object["spec"]["ingressClassName"] == id.name);
+        let mut others = self.before.ingresses.loaded().iter().filter(|ingress| {
+            ingress.spec.ingress_class_name == id.name && !is_own(&ingress.metadata.name)
+        });
+        let user = written
+            .next()
+            .map(|object| key_of(object).name)
+            .or_else(|| Some(others.next()?.metadata.name.clone()))?;
+        Some(in_use(format!("Ingress {user} names it, and loses its controller")))
+    }
+
     fn custom_resource_usage(&self, id: &ObjectId) -> Option<Usage> {
         let object = self.manifests.last_known_manifest(id).unwrap_or(&Value::Null);
         let mut generated = self.needs.iter().filter(|(_, it)| {
@@ -285,18 +313,8 @@ fn in_use(consequence: impl Into<String>) -> Usage {
 
 /// Returns the service accounts among the subjects of a binding.
 fn accounts_of(binding: &Value) -> Vec<ObjectId> {
-    let subjects =
-        array_items(&binding["subjects"]).iter().filter(|it| it["kind"] == "ServiceAccount");
-    let own = str_or_empty(&binding["metadata"]["namespace"]);
-    let ids = subjects.map(|it| {
-        ObjectId::new(
-            "",
-            "ServiceAccount",
-            it["namespace"].as_str().unwrap_or(own),
-            str_or_empty(&it["name"]),
-        )
-    });
-    ids.collect()
+    let accounts = change::accounts_of(binding);
+    accounts.map(|(namespace, name)| ObjectId::new("", "ServiceAccount", namespace, name)).collect()
 }
 
 /// Returns whether a workload creates claims from the class or the template with this name.

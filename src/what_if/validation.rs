@@ -485,6 +485,12 @@ impl Validator {
             array_items(&spec["containers"]).iter().chain(array_items(&spec["initContainers"]))
         {
             self.check_container(container);
+            let sleep = container["lifecycle"]["preStop"]["sleep"]["seconds"].as_i64().unwrap_or(0);
+            let grace = spec["terminationGracePeriodSeconds"].as_i64().unwrap_or(30);
+            self.require(
+                sleep <= grace,
+                "a preStop sleep is longer than terminationGracePeriodSeconds",
+            );
         }
         self.check_labels(&spec["nodeSelector"]);
         for toleration in array_items(&spec["tolerations"]) {

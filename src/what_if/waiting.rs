@@ -4,6 +4,7 @@
 use serde_json::Value;
 
 use crate::checks::rollout::{Awaited, HelmRun};
+use crate::cluster::change_lookups::Readiness;
 use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 
@@ -46,6 +47,12 @@ fn awaited(
         }),
         "PersistentVolumeClaim" => {
             why_never_bound(manifests, after, object).map(Awaited::UnboundClaim)
+        }
+        "Service" => {
+            let needs_address = release.options.wait == Some(Readiness::Legacy)
+                && object["spec"]["type"] == "LoadBalancer"
+                && array_items(&object["spec"]["externalIPs"]).is_empty();
+            needs_address.then_some(Awaited::LoadBalancer)
         }
         "Job" => release.options.wait_for_jobs.then_some(Awaited::Job),
         _ => None,

@@ -36,8 +36,9 @@ cases:
     shows: [resources.limit]
   Helm 3 drops a misspelled field:
     ask: [rollout-preflight, -n, shop, --with, tests/clusters/with/helm-misspelled-field-by-client.yaml]
-    verdict: safe
-    exit: 0
+    verdict: at-risk
+    exit: 1
+    findings: [change-not-simulated: at-risk]
     absent: [rollout-rejected]
   a DaemonSet without nodes has no rollout:
     ask: [rollout-preflight, -n, shop, --with, tests/clusters/with/helm-daemon-set-without-nodes.yaml]

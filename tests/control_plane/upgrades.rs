@@ -1,10 +1,12 @@
 //! Predicts upgrades of a chart, and compares each with what the real Helm then does.
 
+mod clients;
 mod derive;
 mod guards;
 mod observe;
 mod release;
 mod scenarios;
+mod schema;
 
 use std::path::Path;
 use std::sync::Mutex;
@@ -64,7 +66,7 @@ impl Comparison {
 pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
     let state =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane/upgrades/cluster.yaml");
-    Harness::run(&state, components, |Harness { cluster, .. }| {
+    Harness::run(&state, components, |Harness { cluster, api, .. }| {
         let site = Site {
             helm: helm.to_owned(),
             kubectl: components.join("kubectl"),
@@ -78,13 +80,14 @@ pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
         let mut problems = guards::check_flags(&help);
         let only = std::env::var("UPGRADE").ok();
         if only.is_none() {
+            problems.extend(schema::check_rows(api));
             problems.extend(guards::check_commands(&site));
             problems.extend(guards::check_first_install(&site));
             problems.extend(guards::check_namespace_admin(&site));
             problems.extend(check_scenarios(&site, is_helm4));
         }
         // Each version of Helm gets its own sample.
-        let mut upgrades = derive::all(u64::from(is_helm4), &help);
+        let mut upgrades = derive::all(2 + u64::from(is_helm4), &help);
         upgrades.retain(|it| {
             only.as_ref().is_none_or(|only| only.split('|').any(|part| it.title.contains(part)))
         });
@@ -145,6 +148,7 @@ fn check_scenarios(site: &Site, is_helm4: bool) -> Vec<String> {
     let unchanged = || Upgrade::unchanged("nothing but an image changes");
     let mut all = vec![(unchanged(), [""; 2]), (unchanged().with_new_image(), [""; 2])];
     all.extend(scenarios::all());
+    all.extend(scenarios::changed_fields(is_helm4));
     all.extend(scenarios::migrations().into_iter().filter(|_| is_helm4));
     for (upgrade, expected) in &mut all {
         upgrade.finishes = expected[usize::from(is_helm4)].is_empty();
@@ -172,7 +176,9 @@ fn check_derived(results: &[Option<Comparison>]) -> Vec<String> {
     let mut problems = Vec::new();
     for it in &results {
         match (&it.real, it.is_safe()) {
-            (Outcome::Fails(_) | Outcome::Deletes(_), true) => problems.push(it.describe()),
+            (Outcome::Fails(_) | Outcome::Deletes(_) | Outcome::CutsOff(_), true) => {
+                problems.push(it.describe())
+            }
             (Outcome::Disrupts(_), true) | (Outcome::Harmless, false) => {
                 println!("mismatch: {}", it.describe())
             }
@@ -186,6 +192,7 @@ fn check_derived(results: &[Option<Comparison>]) -> Vec<String> {
     let figures = [
         ("that fail", count(|it| matches!(it, Outcome::Fails(_)))),
         ("that delete something in use", count(|it| matches!(it, Outcome::Deletes(_)))),
+        ("that cut off clients", count(|it| matches!(it, Outcome::CutsOff(_)))),
         ("that disrupt otherwise", count(|it| matches!(it, Outcome::Disrupts(_)))),
         ("harmless", (safe, harmless)),
     ];

@@ -11,6 +11,7 @@ use std::sync::OnceLock;
 use clap::{CommandFactory, FromArgMatches};
 use futures::FutureExt;
 use gpustack_ha::cli::{self, Cli};
+use gpustack_ha::cluster::change_lookups::NamesByKind;
 use gpustack_ha::cluster::connect::flags::ConnectionFlags;
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
@@ -21,6 +22,7 @@ use gpustack_ha::commands::common::pipeline::{self, ReadOnlyCommand};
 use gpustack_ha::render::page::Report;
 use gpustack_ha::render::style::Style;
 use gpustack_ha::render::terminal;
+use gpustack_ha::what_if;
 use libtest_mimic::Failed;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
@@ -122,8 +124,13 @@ impl Input {
         formats: Formats,
     ) -> Result<CommandResult, Failed> {
         let complete = arguments.iter().any(|argument| argument == "--complete");
+        let changes = arguments.windows(2).filter(|pair| pair[0] == "--with");
+        let changes: Vec<String> = changes.map(|pair| pair[1].clone()).collect();
+        let wanted = what_if::named_objects(&changes);
+        let with_whole_objects =
+            if wanted.is_empty() { None } else { self.read_snapshot(complete, &wanted) };
         // Only the binary lets a test capture a message about the input.
-        let Some(snapshot) = self.snapshot(complete) else {
+        let Some(snapshot) = with_whole_objects.as_ref().or_else(|| self.snapshot(complete)) else {
             return self.run_through_binary(arguments, formats);
         };
         let is_quick_audit = formats == Formats::Verdicts && split_command(arguments).0 == "audit";
@@ -217,13 +224,14 @@ impl Input {
 
     /// Returns the parsed objects, unless reading them gives an error or a warning.
     pub fn snapshot(&self, complete: bool) -> Option<&Snapshot> {
-        self.snapshots[usize::from(complete)].get_or_init(|| self.read_snapshot(complete)).as_ref()
+        let read = || self.read_snapshot(complete, &NamesByKind::new());
+        self.snapshots[usize::from(complete)].get_or_init(read).as_ref()
     }
 
-    fn read_snapshot(&self, complete: bool) -> Option<Snapshot> {
+    fn read_snapshot(&self, complete: bool, wanted: &NamesByKind) -> Option<Snapshot> {
         let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
         file.write_all(self.to_json_list().as_bytes()).expect("a writable file");
-        let snapshot = files::read(&[file.path().to_owned()], complete).ok();
+        let snapshot = files::read_keeping(&[file.path().to_owned()], complete, wanted).ok();
         snapshot.filter(|snapshot| snapshot.contradiction.is_none())
     }
 }

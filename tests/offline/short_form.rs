@@ -184,6 +184,9 @@ impl Workload {
         let selector = json!({"matchLabels": match_labels});
         let mut spec =
             json!({"replicas": self.on.len(), "selector": selector, "template": template});
+        if self.kind == WorkloadKind::DaemonSet {
+            spec.as_object_mut().expect("an object").remove("replicas");
+        }
         let new_object =
             |api_version: &str, kind: &str, name: &str, owner: &Value, spec: &Value| {
                 json!({"apiVersion": api_version, "kind": kind, "spec": spec,

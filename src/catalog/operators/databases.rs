@@ -16,6 +16,8 @@ const CNPG_CLUSTER: CustomResource = CustomResource {
 /// `docs/src/kubernetes_upgrade.md`. The operator reverts any change to its PDBs.
 pub(super) const CLOUD_NATIVE_PG: Operator = Operator {
     name: "CloudNativePG",
+    // `docs/src/installation_upgrade.md`: unless in-place updates are on.
+    restarting_image: Some("/cloudnative-pg"),
     pods: &[PodClass {
         resources: &[CNPG_CLUSTER],
         recreation: Recreation::SameName,

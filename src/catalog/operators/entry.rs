@@ -35,12 +35,20 @@ pub struct Operator {
     pub webhook: Option<EvictionWebhook>,
     /// Finalizers that it removes from its pods, which stay Terminating while it is down.
     pub finalizers: &'static [&'static str],
+    /// The end of the name of its image, if a new version of it restarts all of its pods.
+    pub restarting_image: Option<&'static str>,
 }
 
 impl Operator {
     /// Defaults for an entry: no pods, PDBs, webhook or finalizers.
-    pub(super) const DEFAULTS: Self =
-        Self { name: "", pods: &[], budgets: &[], webhook: None, finalizers: &[] };
+    pub(super) const DEFAULTS: Self = Self {
+        name: "",
+        pods: &[],
+        budgets: &[],
+        webhook: None,
+        finalizers: &[],
+        restarting_image: None,
+    };
 }
 
 /// A kind of custom resource.

@@ -108,5 +108,15 @@ pub(crate) fn finalizer_owner(finalizer: &str) -> Option<&'static Operator> {
     OPERATORS.iter().copied().find(|operator| operator.finalizers.contains(&finalizer))
 }
 
+/// Returns the name of the operator that has this image, if its upgrades restart its pods.
+pub(crate) fn restarting_operator(image: &str) -> Option<&'static str> {
+    let name = image.split('@').next()?;
+    let name =
+        name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).map_or(name, |(name, _)| name);
+    let has_image =
+        |operator: &&&Operator| operator.restarting_image.is_some_and(|end| name.ends_with(end));
+    OPERATORS.iter().find(has_image).map(|operator| operator.name)
+}
+
 #[cfg(test)]
 mod tests;

@@ -113,6 +113,8 @@ const ROOK_PODS: PodClass = PodClass {
 /// `pkg/operator/ceph/cluster/mgr/drain.go`. The operator reconciles every 15 to 30 seconds.
 pub(super) const ROOK: Operator = Operator {
     name: "Rook",
+    // `Documentation/Upgrade/rook-upgrade.md`
+    restarting_image: Some("rook/ceph"),
     pods: &[
         PodClass {
             labels: &[("app", "rook-ceph-osd")],

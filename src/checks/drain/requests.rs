@@ -11,11 +11,20 @@ pub(super) const CHECKS: &[DrainCheck] = &[check_failed_requests];
 
 fn check_failed_requests(context: &CheckContext<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
-    let serving = model.plain_services.iter().flat_map(|id| &model.backends[*id].candidates);
-    let evicted =
-        serving.filter(|id| context.may_be_removed(**id)).map(|id| &model.candidates[*id]);
-    let by_workload = BTreeMap::from_iter(evicted.filter_map(|it| Some((it.workload?, it))));
     let check = RequestCheck::new(context.snapshot);
+    let serving = model.plain_services.iter().flat_map(|id| &model.backends[*id].candidates);
+    // A declared port is the sign of a server whose Service was not read.
+    let may_serve = model.candidates.ids_where(|candidate| {
+        let pod = candidate.pod;
+        check.lacks_services(&pod.metadata.namespace)
+            && pod.is_ready()
+            && pod.spec.containers.iter().any(|container| !container.ports.is_empty())
+    });
+    let evicted = serving
+        .chain(&may_serve)
+        .filter(|id| context.may_be_removed(**id))
+        .map(|id| &model.candidates[*id]);
+    let by_workload = BTreeMap::from_iter(evicted.filter_map(|it| Some((it.workload?, it))));
     let findings = by_workload.into_iter().flat_map(|(workload, candidate)| {
         let own = check.of_replacement(&model.workloads[workload].key, candidate.pod);
         own.into_iter().map(|it| it.on_node(model.node_of(candidate)))

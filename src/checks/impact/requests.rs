@@ -3,13 +3,13 @@
 //! Without a probe, a pod is Ready as soon as its containers run
 //! (`pkg/kubelet/prober/prober_manager.go`, UpdatePodStatus), so it gets requests before it listens.
 //! A deleted pod gets SIGTERM while kube-proxy still routes to it, unless a `preStop` hook delays
-//! that (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, killContainer).
+//! that (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, killContainer). Both are per container.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::checks::{new_finding, workload_ref};
-use crate::cluster::objects::{Pod, PodSpec, Service};
+use crate::cluster::objects::{Container, ContainerPort, Pod, PodSpec, PortRef, Service};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -17,16 +17,19 @@ use crate::gpustack::{accelerators, models};
 use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::kubernetes::{routes, startup};
+use crate::kubernetes::{routes, selectors, startup};
 
 /// The initial delay of a liveness probe from which a pod counts as a slow starter.
 const SLOW_START_SECONDS: i64 = 60;
+
+/// OpenKruise's readiness gates, which pass without asking the application.
+const GATES_WITHOUT_PROBE: [&str; 2] = ["InPlaceUpdateReady", "KruisePodReady"];
 
 /// Checks the workloads of one cluster.
 pub(crate) struct RequestCheck<'a> {
     snapshot: &'a Snapshot,
     /// The namespace and name of each Service that the API server or a route calls.
-    called: OnceCell<BTreeSet<(&'a str, &'a str)>>,
+    called: OnceCell<BTreeSet<(String, String)>>,
 }
 
 impl<'a> RequestCheck<'a> {
@@ -52,60 +55,124 @@ impl<'a> RequestCheck<'a> {
         if self.snapshot.lacks_lifecycle_fields || models::is_made_by_gpustack(old) {
             return Vec::new();
         }
-        // Load balancer controllers add their readiness gates at admission.
-        let lacks_probe =
-            startup::is_ready_once_started(new) && old.spec.readiness_gates.is_empty();
-        let lacks_hook = !startup::has_pre_stop_hook(&old.spec);
-        if !lacks_probe && !lacks_hook {
-            return Vec::new();
-        }
         let services = self.snapshot.services.loaded_in_namespace(&key.namespace).iter();
-        let services =
-            services.filter(|it| PodRoute::for_service(it).any(|route| route.is_serving(old)));
-        let services = Vec::from_iter(services);
-        let Some(first) = services.first() else {
-            let is_unread = self.snapshot.assumed_services.is_some()
-                || self.snapshot.services.in_namespace(&key.namespace).is_err();
-            // Only a slow starter changes the verdict, so only it must not depend on what was read.
-            let may_serve = is_unread && lacks_probe && sign_of_slow_start(new).is_some();
-            return Vec::from_iter(may_serve.then(|| missing_probe(key, new, None)));
+        let services: Vec<&Service> =
+            services.filter(|service| sends_requests(service, old)).collect();
+        let serving = serving_containers(&services, new);
+
+        // Load balancer controllers add their readiness gates at admission.
+        let mut gates = old.spec.readiness_gates.iter().chain(new.readiness_gates.iter());
+        let has_gate =
+            gates.any(|gate| !GATES_WITHOUT_PROBE.contains(&gate.condition_type.as_str()));
+        let unprobed: Vec<&Container> =
+            serving.iter().copied().filter(|container| !has_probe(container)).collect();
+        // A proxy in front of a container with a probe is up long before that probe passes.
+        let slow = if new.containers.iter().chain(&new.init_containers).any(has_probe) {
+            sign_of_slow_start(unprobed.iter().copied())
+        } else {
+            sign_of_slow_start(new.containers.iter())
         };
-        let probe = lacks_probe.then(|| missing_probe(key, new, Some(first)));
-        let hook = lacks_hook.then(|| {
-            let exposed = services.iter().find(|it| self.is_exposed(it));
-            Finding { is_minor: exposed.is_none(), ..missing_hook(key, exposed.unwrap_or(first)) }
+        let lacks_probe = !has_gate && (slow.is_some() || unprobed.len() == serving.len());
+
+        let Some(first) = services.first() else {
+            let is_unread = self.lacks_services(&key.namespace);
+            // Only a slow starter changes the verdict, so only it must not depend on what was read.
+            let may_serve = is_unread && lacks_probe && slow.is_some();
+            return if may_serve { vec![missing_probe(key, slow, None)] } else { Vec::new() };
+        };
+
+        let mut findings = Vec::new();
+        // The members of a cluster use a headless Service to find each other before they are Ready.
+        let mut unfiltered = services.iter().filter(|service| {
+            service.spec.publish_not_ready_addresses && service.spec.cluster_ip != "None"
         });
-        probe.into_iter().chain(hook).collect()
+        if lacks_probe {
+            findings.push(missing_probe(key, slow, Some(first)));
+        } else if let Some(service) = unfiltered.next() {
+            // Its probe shows when it listens, so a patient liveness probe is no sign here.
+            let slow = serving.iter().find_map(|container| describe_accelerator(container));
+            findings.push(ignored_probe(key, slow, service));
+        }
+
+        let has_hook = |container: &&Container| {
+            container.lifecycle.as_ref().is_some_and(|hooks| hooks.pre_stop.is_some())
+        };
+        if !serving_containers(&services, &old.spec).iter().any(has_hook) {
+            let exposed = services.iter().find(|service| self.is_exposed(service));
+            let finding = missing_hook(key, new, exposed.unwrap_or(first));
+            findings.push(Finding { is_minor: exposed.is_none(), ..finding });
+        }
+        findings
+    }
+
+    pub(crate) fn lacks_services(&self, namespace: &str) -> bool {
+        self.snapshot.assumed_services.is_some()
+            || self.snapshot.services.in_namespace(namespace).is_err()
     }
 
     /// Returns whether a Service has clients outside the cluster, or the API server calls it.
     fn is_exposed(&self, service: &Service) -> bool {
         let called = self.called.get_or_init(|| {
-            let extensions = api_extensions::all_extensions(self.snapshot);
-            extensions.iter().map(|it| it.service).chain(routes::backends(self.snapshot)).collect()
+            let extensions = api_extensions::all_extensions(self.snapshot).into_iter();
+            let routed = routes::all_backends(self.snapshot).into_iter();
+            extensions
+                .map(|extension| (extension.service.0.to_owned(), extension.service.1.to_owned()))
+                .chain(routed.map(|backend| (backend.namespace, backend.name)))
+                .collect()
         });
-        service.is_external()
-            || called.contains(&(service.metadata.namespace.as_str(), &service.metadata.name))
+        let meta = &service.metadata;
+        service.is_external() || called.contains(&(meta.namespace.to_string(), meta.name.clone()))
     }
 }
 
+/// A headless Service needs no port to publish the address of a pod.
+fn sends_requests(service: &Service, pod: &Pod) -> bool {
+    let spec = &service.spec;
+    if spec.ports.is_empty() {
+        return !spec.selector.is_empty()
+            && selectors::contains_labels(&spec.selector, &pod.metadata.labels);
+    }
+    PodRoute::for_service(service).any(|route| route.is_serving(pod))
+}
+
+/// Returns the containers that declare a port which a Service targets, or all if none does.
+fn serving_containers<'s>(services: &[&Service], spec: &'s PodSpec) -> Vec<&'s Container> {
+    let is_targeted = |port: &ContainerPort| {
+        services.iter().flat_map(|service| &service.spec.ports).any(|own| match &own.target_port {
+            Some(PortRef::Name(name)) => port.name == *name,
+            Some(PortRef::Number(number)) => port.container_port == *number,
+            None => port.container_port == own.port,
+        })
+    };
+    let sidecars = spec.init_containers.iter().filter(|container| container.is_sidecar());
+    let all = spec.containers.iter().chain(sidecars);
+    let serving: Vec<_> =
+        all.clone().filter(|container| container.ports.iter().any(is_targeted)).collect();
+    if serving.is_empty() { all.collect() } else { serving }
+}
+
+fn has_probe(container: &Container) -> bool {
+    container.readiness_probe.is_some() || container.startup_probe.is_some()
+}
+
 /// Returns the sign that a pod needs long before it listens, if there is one.
-fn sign_of_slow_start(spec: &PodSpec) -> Option<String> {
-    spec.containers.iter().find_map(|container| {
-        let resources = &container.resources;
-        let mut names = resources.limits.keys().chain(resources.requests.keys());
-        let delay = container.liveness_probe.iter().map(|it| it.initial_delay_seconds).max();
+fn sign_of_slow_start<'c>(mut containers: impl Iterator<Item = &'c Container>) -> Option<String> {
+    containers.find_map(|container| {
+        let delay = container.liveness_probe.iter().map(|probe| probe.initial_delay_seconds).max();
         match delay.filter(|delay| *delay >= SLOW_START_SECONDS) {
             Some(delay) => Some(format!("its liveness probe waits {delay} s")),
-            None => names
-                .find(|it| accelerators::is_accelerator(it))
-                .map(|it| format!("it requests {it}")),
+            None => describe_accelerator(container),
         }
     })
 }
 
-fn missing_probe(key: &WorkloadKey, spec: &PodSpec, service: Option<&Service>) -> Finding {
-    let slow = sign_of_slow_start(spec);
+fn describe_accelerator(container: &Container) -> Option<String> {
+    let resources = &container.resources;
+    let mut names = resources.limits.keys().chain(resources.requests.keys());
+    names.find(|name| accelerators::is_accelerator(name)).map(|name| format!("it requests {name}"))
+}
+
+fn missing_probe(key: &WorkloadKey, slow: Option<String>, service: Option<&Service>) -> Finding {
     let (severity, verb) = match slow {
         Some(_) => (Severity::AtRisk, "starts slowly and has"),
         None => (Severity::Info, "has"),
@@ -126,7 +193,22 @@ fn missing_probe(key: &WorkloadKey, spec: &PodSpec, service: Option<&Service>) -
     Finding { stays_up: true, ..finding }
 }
 
-fn missing_hook(key: &WorkloadKey, service: &Service) -> Finding {
+/// Reports a Service that publishes a pod before its probe passes (`k8s.io/endpointslice/utils.go`,
+/// podToEndpoint).
+fn ignored_probe(key: &WorkloadKey, slow: Option<String>, service: &Service) -> Finding {
+    let name = &service.metadata.name;
+    let message = format!(
+        "Service {name} has publishNotReadyAddresses, so requests may fail until a new pod of {} listens",
+        key.name
+    );
+    Finding { message, ..missing_probe(key, slow, Some(service)) }
+        .with_consequence("a new pod gets requests as soon as it has an address")
+        .with_remedy(Remedy::new(format!("remove publishNotReadyAddresses from Service {name}")))
+}
+
+fn missing_hook(key: &WorkloadKey, spec: &PodSpec, service: &Service) -> Finding {
+    // The API server rejects a sleep that is longer than the grace period.
+    let grace = if startup::grace_seconds(spec) <= 5 { " and a longer grace period" } else { "" };
     let message =
         format!("{} has no preStop hook, so a few requests may fail when a pod stops", key.name);
     let object = workload_ref(key);
@@ -139,8 +221,6 @@ fn missing_hook(key: &WorkloadKey, service: &Service) -> Finding {
     )
     .with_fact(format!("Service {} sends requests to it", service.metadata.name))
     .with_consequence("a pod gets SIGTERM before its endpoint is removed from all nodes")
-    .with_remedy(Remedy::new(
-        "add a preStop hook that sleeps for 5 s, unless the server keeps serving after SIGTERM",
-    ));
+    .with_remedy(Remedy::new(format!("add a preStop hook that sleeps for 5 s{grace}, unless the server keeps serving after SIGTERM")));
     Finding { stays_up: true, ..finding }
 }

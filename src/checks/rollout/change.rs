@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::change_lookups::{HelmOptions, Rejection};
 use crate::cluster::objects::{PodTemplate, StringMap};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::Finding;
 use crate::document::gap::Gap;
 use crate::document::rollout::ChangeSummary;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -56,6 +57,8 @@ pub(crate) struct SideEffects {
     /// The webhook configurations that get another `caBundle`.
     pub new_bundles: Vec<String>,
     pub releases: Vec<HelmRun>,
+    /// The findings about changed fields that need no simulation.
+    pub findings: Vec<Finding>,
     /// The changed cluster with its new webhooks and APIs, which the rollouts do not see.
     pub configured: Snapshot,
 }
@@ -79,6 +82,8 @@ pub(crate) enum DeletionCause {
     With(WorkloadKey),
     /// Only this key of a Secret or a ConfigMap is deleted.
     Key(String),
+    /// It is the claim of a pod that a StatefulSet with `whenScaled: Delete` removes.
+    ScaleDown,
 }
 
 /// The dependents of a deleted object.
@@ -108,6 +113,9 @@ pub(crate) enum LoweringCause {
     /// The new manifest omits `replicas`.
     Omitted,
     OverwritesAutoscaler,
+    AutoscalerMaximum,
+    /// The upgrade drops values of its release, so the number is probably the chart's default.
+    DroppedValues,
     Requested,
 }
 
@@ -154,5 +162,7 @@ pub(crate) enum Awaited {
     },
     /// A claim that never binds, with the reason.
     UnboundClaim(&'static str),
+    /// A Service that must have the address of its load balancer.
+    LoadBalancer,
     Job,
 }

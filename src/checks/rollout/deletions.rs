@@ -8,8 +8,8 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::phrasing::{pluralize, singular_or_plural};
-use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
-use crate::simulation::rollout::{Rollout, Workload, daemon_set};
+use crate::kubernetes::workloads::{self, WorkloadKey, find_autoscaler};
+use crate::simulation::rollout::{Rollout, Workload};
 
 use super::{Assessment, Deletion, DeletionCause, LoweredReplicas, LoweringCause, Usage};
 
@@ -32,6 +32,10 @@ impl Deletion {
             DeletionCause::Requested | DeletionCause::Key(_) => {
                 (format!("the change deletes {what}"), dropped.to_owned())
             }
+            DeletionCause::ScaleDown => (
+                format!("the scale-down deletes {what}, because of whenScaled: Delete"),
+                "keep the replicas, or first set whenScaled to Retain".to_owned(),
+            ),
             DeletionCause::AfterHook => {
                 (format!("Helm deletes {what}, because it is a hook"), AS_HOOK.to_owned())
             }
@@ -88,6 +92,13 @@ impl Assessment<'_> {
                 let consequence = "its pods stop immediately. If it is renamed, nothing serves until a new pod is Ready";
                 let mut finding = deletion.finding(&what, consequence, None);
                 finding.harm.class = HarmClass::Outage;
+                if let Some((successor, claims)) = self.successor_without_data(&deletion.key) {
+                    finding.message.push_str(&format!(". {successor} starts on empty claims"));
+                    finding.evidence.push(format!("the data stays in {}", join_names(&claims)));
+                    finding.remedy.text =
+                        "keep its name, because its claims are named after it".to_owned();
+                    finding.harm.class = HarmClass::DataLoss;
+                }
                 Some(finding)
             }
             Usage::NeededBy(users) => {
@@ -136,16 +147,45 @@ impl Assessment<'_> {
         let deleted = deleted.filter(|key| Workload::find(self.snapshot, key).is_none());
         let scaled = lowered.iter().filter(|it| it.to == 0).map(|it| it.key.clone());
         let without_nodes =
-            rollouts.iter().filter(|it| self.selects_no_node(&it.workload)).map(Rollout::key);
+            rollouts.iter().filter(|rollout| self.loses_all_nodes(rollout)).map(Rollout::key);
         let all = deleted.chain(scaled).chain(without_nodes);
         all.filter(|key| !self.ready_pod_nodes_before_change(key).is_empty()).collect()
     }
 
-    fn selects_no_node(&self, workload: &Workload) -> bool {
-        let (Workload::DaemonSet(set), Ok(nodes)) = (workload, self.snapshot.nodes.all()) else {
-            return false;
-        };
-        !nodes.iter().any(|node| daemon_set::selects(set, node))
+    fn abandoned_nodes(&self, rollout: &Rollout) -> Vec<String> {
+        if rollout.key().kind != WorkloadKind::DaemonSet {
+            return Vec::new();
+        }
+        self.simulator.abandoned_nodes(rollout, &workloads::pods_of(self.original, &rollout.key()))
+    }
+
+    fn loses_all_nodes(&self, rollout: &Rollout) -> bool {
+        let lost = self.abandoned_nodes(rollout).len();
+        lost > 0 && lost == self.ready_pod_nodes_before_change(&rollout.key()).len()
+    }
+
+    /// Reports the nodes on which a DaemonSet's pod is deleted, and not replaced.
+    pub(super) fn abandoned_nodes_finding(&self, rollout: &Rollout) -> Option<Finding> {
+        let nodes = self.abandoned_nodes(rollout);
+        if nodes.is_empty() {
+            return None;
+        }
+        let key = rollout.key();
+        let message = format!("{} no longer runs on {}", key.name, join_names(&nodes));
+        let remedy =
+            "let it select those nodes and tolerate their taints, or use --accept replicas-lowered";
+        let mut finding = new_finding(
+            Code::ReplicasLowered,
+            Severity::AtRisk,
+            Certainty::Certain,
+            workload_ref(&key),
+            message,
+        )
+        .with_fact("its template does not select them, or does not tolerate one of their taints")
+        .with_consequence("its old pods there are deleted, and no new one is created")
+        .with_remedy(Remedy::new(remedy));
+        finding.harm.class = HarmClass::NeedsAction;
+        Some(finding)
     }
 
     pub(super) fn add_lowered(
@@ -160,15 +200,14 @@ impl Assessment<'_> {
                 .map(|it| self.lowered_finding(it)),
         );
         self.findings.extend(findings);
-        for key in stopped.iter().filter(|key| Workload::find(self.snapshot, key).is_some()) {
-            let (because, remedy) = match key.kind {
-                WorkloadKind::DaemonSet => {
-                    ("it selects no node any more", "correct its node selector")
-                }
-                _ => ("the change scales it to zero", "keep at least one replica"),
-            };
-            let message = format!("{} has no Ready pod until you act, because {because}", key.name);
-            let remedy = format!("{remedy}, or use --accept replicas-lowered if that is intended");
+        let scaled = stopped.iter().filter(|key| key.kind != WorkloadKind::DaemonSet);
+        for key in scaled.filter(|key| Workload::find(self.snapshot, key).is_some()) {
+            let message = format!(
+                "{} has no Ready pod until you act, because the change scales it to zero",
+                key.name
+            );
+            let remedy =
+                "keep at least one replica, or use --accept replicas-lowered if that is intended";
             let mut finding = new_finding(
                 Code::ReplicasLowered,
                 Severity::AtRisk,
@@ -198,6 +237,16 @@ impl Assessment<'_> {
                 "overwrites the replicas of its autoscaler",
                 "set replicas to the current number for this upgrade",
             ),
+            LoweringCause::AutoscalerMaximum => (
+                Severity::AtRisk,
+                "lowers the maximum of its autoscaler",
+                "keep a maximum that the load needs, or use --accept replicas-lowered",
+            ),
+            LoweringCause::DroppedValues => (
+                Severity::AtRisk,
+                "has fewer replicas",
+                "keep the release's values, or use --accept replicas-lowered",
+            ),
             LoweringCause::Requested => (
                 Severity::Info,
                 "has fewer replicas",
@@ -208,10 +257,10 @@ impl Assessment<'_> {
             format!("{} falls to {to} of {from} pods, because its manifest {because}", key.name);
         new_finding(Code::ReplicasLowered, severity, Certainty::Certain, workload_ref(key), message)
             .with_consequence(match find_autoscaler(self.snapshot, key) {
-                Some(_) => {
+                Some(_) if *cause != LoweringCause::AutoscalerMaximum => {
                     "the other pods stop immediately, and the autoscaler has to start them again"
                 }
-                None => "the other pods stop immediately, and nothing starts them again",
+                _ => "the other pods stop immediately, and nothing starts them again",
             })
             .with_remedy(Remedy::new(remedy))
     }

@@ -54,6 +54,14 @@ pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Op
     )
 }
 
+fn shared_volume_finding(key: &WorkloadKey, certainty: Certainty, message: String) -> Finding {
+    let mut finding = new_finding(Code::RolloutSharesVolume, Severity::AtRisk, certainty, workload_ref(key), message)
+        .with_fact("ReadWriteOnce limits a volume to one node, not to one pod")
+        .with_consequence("a program that locks its files never becomes Ready, and one that does not may corrupt them");
+    finding.harm.class = HarmClass::DataLoss;
+    finding
+}
+
 pub(super) fn verb_for_certainty(
     certainty: Certainty,
     certain: &'static str,
@@ -135,6 +143,7 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
             format!("give webhook {name} a ready endpoint, or exempt these pods from it")
         }
         Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),
+        Stall::ShortProbe(_) => "give it a startup probe that allows its whole start".to_owned(),
         Stall::NeedsLease(_) => {
             "let the other pods pass their readiness probe, or delete the old leader during the rollout"
                 .to_owned()
@@ -298,9 +307,9 @@ impl Assessment<'_> {
             Some(run) => format!(", until the timeout. {}", run.describe_failure()),
             None => ", and is not rolled back. Helm notices that only with --wait".to_owned(),
         };
-        let manual = match (&rollout.missing, stall) {
+        let manual = match (rollout.missing.as_ref().or(rollout.may_miss.as_ref()), stall) {
             (Some(_), Stall::NotRunning(_)) => {
-                "keep that object in the change, or create it first".to_owned()
+                "add what is missing to the change, or create it first".to_owned()
             }
             _ => manual_remedy(self.snapshot, &rollout.workload, stall),
         };
@@ -372,8 +381,7 @@ impl Assessment<'_> {
         predicted: &Predicted,
     ) -> Option<Finding> {
         let (frequency, claim) = predicted.shares_claim.as_ref()?;
-        let (severity, certainty) =
-            grade_by_frequency(*frequency, Severity::AtRisk, Severity::AtRisk)?;
+        let certainty = frequency.certainty()?;
         let key = rollouts[index].key();
         let write = verb_for_certainty(certainty, "write", "may write");
         let message = format!(
@@ -390,12 +398,23 @@ impl Assessment<'_> {
                 Remedy::new("stop the old pod before the new one starts, with maxSurge: 0").into()
             }
         };
-        let mut finding = new_finding(Code::RolloutSharesVolume, severity, certainty, workload_ref(&key), message)
-            .with_fact("ReadWriteOnce limits a volume to one node, not to one pod")
-            .with_consequence("a program that locks its files never becomes Ready, and one that does not may corrupt them")
-            .with_remedy(remedy);
-        finding.harm.class = HarmClass::DataLoss;
-        Some(finding)
+        Some(shared_volume_finding(&key, certainty, message).with_remedy(remedy))
+    }
+
+    /// Reports a scale-up whose second pod writes to the claim of the first.
+    pub(super) fn scale_up_claim_finding(&self, rollout: &Rollout) -> Option<Finding> {
+        let (key, spec) = (rollout.key(), &rollout.workload.template().spec);
+        let claim = spec.claim_names().find(|name| {
+            let claim = self.snapshot.claims.find(&key.namespace, name);
+            claim.is_some_and(|claim| claim.spec.access_modes == ["ReadWriteOnce"])
+                && spec.writes_to_claim(name)
+        })?;
+        if self.ready_pod_nodes_before_change(&key).len() != 1 {
+            return None;
+        }
+        let message = format!("the pods of {} write to claim {claim} at the same time", key.name);
+        let remedy = Remedy::new("keep one replica, or give each pod its own volume");
+        Some(shared_volume_finding(&key, Certainty::Certain, message).with_remedy(remedy))
     }
 
     pub(super) fn broken_spread_finding(

@@ -15,6 +15,7 @@ mod models;
 mod outages;
 pub(crate) mod search;
 mod side_effects;
+mod stateful_sets;
 #[cfg(test)]
 mod tests;
 mod waiting;
@@ -110,11 +111,13 @@ pub(crate) fn assess(
         late_writes,
         new_bundles,
         releases,
+        findings,
         configured,
     } = effects;
     let simulator = Simulator::new(Placement::new(&snapshot));
     let mut assessment = Assessment {
         gaps,
+        findings,
         releases: &releases,
         ..Assessment::new(original, &snapshot, &simulator, options)
     };
@@ -124,6 +127,7 @@ pub(crate) fn assess(
         unchanged.retain(|key| !stopped.contains(key));
         assessment.add_deletions(&deletions);
         assessment.add_lowered(&lowered, &stopped);
+        assessment.add_removed_ordinals();
         assessment.add_lost_endpoints(&rollouts, &stopped);
         assessment.add_new_callers(&configured, !custom.is_empty());
         assessment.add_awaited(&Vec::from_iter(taken.iter().cloned()));
@@ -277,6 +281,8 @@ impl<'a> Assessment<'a> {
             self.add_gaps(rollout, predicted.goes_down);
             self.findings.extend(self.timeout_finding(rollout, predicted, prediction.is_contended));
             if !rollout.replaces_pods() && predicted.stalls == Frequency::Never {
+                self.findings.extend(findings::preemption_finding(rollout, predicted));
+                self.findings.extend(self.scale_up_claim_finding(rollout));
                 continue;
             }
             // Waiting for a new node is better than a fix that takes the workload down.
@@ -292,9 +298,11 @@ impl<'a> Assessment<'a> {
                 self.shared_claim_finding(&rollouts, index, predicted),
                 self.broken_spread_finding(&rollouts, index, predicted),
                 findings::preemption_finding(rollout, predicted),
+                self.abandoned_nodes_finding(rollout),
             ];
             self.findings.extend(new_findings.into_iter().flatten());
             self.findings.extend(self.request_findings(rollout, predicted));
+            self.findings.extend(self.single_pod_service_findings(rollout, predicted));
             let called = prediction.outages.iter().filter(|it| it.rollouts.contains(&index));
             let criticality = called.flat_map(|it| self.criticality(it, None)).max();
             self.findings.extend(self.loss_findings(rollout, predicted, criticality, &facts));

@@ -25,6 +25,9 @@ use super::{Assessment, Hook};
 /// The port that a webhook or an API calls if it names none.
 const DEFAULT_PORT: i64 = 443;
 
+/// The labels whose value changes with each version of a chart.
+const VERSION_LABELS: [&str; 3] = ["app.kubernetes.io/version", "chart", "helm.sh/chart"];
+
 pub(super) fn custom_resource_finding(key: &WorkloadKey) -> Finding {
     let message = format!("{} {} runs pods, and its operator is not simulated", key.kind, key.name);
     new_finding(
@@ -205,11 +208,23 @@ impl Assessment<'_> {
             ),
         };
         let message = format!("Service {name} has no endpoint {when}");
-        let finding = grade
+        let mut finding = grade
             .finding(Code::ServiceLosesEndpoints, object, message)
             .with_fact(fact)
             .with_consequence(format!("its clients cannot reach {}", key.name))
             .with_remedy(Remedy::new(remedy));
+        let has_version =
+            VERSION_LABELS.iter().any(|label| old.service().spec.selector.contains_key(*label));
+        if successor.is_some() && has_version {
+            finding.remedy =
+                Remedy::no_fix("accept it, because the chart has its version in the selector");
+            // A missed scrape, or a skipped webhook, fails no request.
+            let is_skipped = !findings.is_empty()
+                && findings.iter().all(|other| other.severity == Severity::Info);
+            if is_skipped || old.port().name.contains("metrics") {
+                finding.severity = Severity::Info;
+            }
+        }
         for other in &mut findings {
             (other.remedy, other.fix) = (finding.remedy.clone(), None);
         }

@@ -184,6 +184,9 @@ impl Assessment<'_> {
                     Awaited::Workload { .. } => {
                         self.why_not_ready(run, key).map(|why| (Certainty::Possible, why))
                     }
+                    Awaited::LoadBalancer => {
+                        self.why_no_address(key).map(|why| (Certainty::Possible, why))
+                    }
                     Awaited::Job => {
                         self.gaps.extend(self.unfinished_job_gap(key));
                         None
@@ -229,6 +232,15 @@ impl Assessment<'_> {
         let ready = saturating_i64(self.ready_pod_nodes_before_change(key).len());
         (ready < wanted - spare)
             .then(|| format!("it waits for {}, which has {ready} of {wanted} pods Ready", key.name))
+    }
+
+    /// Describes a load balancer that exists, and that no controller has given an address.
+    fn why_no_address(&self, key: &WorkloadKey) -> Option<String> {
+        let service = self.original.services.find(&key.namespace, &key.name)?;
+        (service.spec.kind == "LoadBalancer" && service.status.load_balancer.ingress.is_empty())
+            .then(|| {
+                format!("it waits for Service {}, whose load balancer has no address", key.name)
+            })
     }
 
     fn unfinished_job_gap(&self, key: &WorkloadKey) -> Option<Gap> {

@@ -34,6 +34,7 @@ pub(crate) use yaml::exceeded_limit;
 use std::collections::BTreeSet;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
@@ -49,6 +50,7 @@ use super::input_error::{InputError, sanitize};
 use super::kinds::Kind;
 use super::position::Position;
 use super::snapshot::{Assumption, Snapshot, SnapshotSource};
+use crate::cluster::change_lookups::{NamesByKind, ObjectId};
 use crate::cluster::hint::Hint;
 use crate::cluster::snapshot::AssumptionBasis;
 
@@ -116,12 +118,25 @@ impl SizeLimits {
 /// # Errors
 /// Fails on the first input that is unreadable or contains no usable objects.
 pub fn read(inputs: &[PathBuf], complete: bool) -> Result<Snapshot, InputError> {
-    read_with_limits(inputs, complete, SizeLimits::DEFAULT)
+    read_keeping(inputs, complete, &NamesByKind::new())
+}
+
+/// Like [`read`], and keeps some objects whole for a comparison with their manifests.
+///
+/// # Errors
+/// Fails as [`read`] does.
+pub fn read_keeping(
+    inputs: &[PathBuf],
+    complete: bool,
+    wanted: &NamesByKind,
+) -> Result<Snapshot, InputError> {
+    read_with_limits(inputs, complete, wanted, SizeLimits::DEFAULT)
 }
 
 fn read_with_limits(
     inputs: &[PathBuf],
     complete: bool,
+    wanted: &NamesByKind,
     limits: SizeLimits,
 ) -> Result<Snapshot, InputError> {
     let mut snapshot = Snapshot { source: SnapshotSource::Files, complete, ..Snapshot::default() };
@@ -131,6 +146,7 @@ fn read_with_limits(
     let mut omissions = BTreeSet::new();
     for input in inputs {
         let mut sink = Sink::new(listings, limits.objects);
+        sink.wanted.clone_from(wanted);
         let name = input_name(input);
         walk::read(input, limits, &mut sink)?;
         check_has_objects(&sink.summary, sink.is_directory)
@@ -142,6 +158,12 @@ fn read_with_limits(
         layout.lists.append(&mut sink.summary.layout.lists);
         layout.single.append(&mut sink.summary.layout.single);
         layout.events += sink.summary.unsupported.get(EVENTS).copied().unwrap_or_default();
+        // The objects of a snapshot have lost fields.
+        if sink.summary.saved.is_none() {
+            let whole =
+                sink.summary.whole_objects.drain(..).map(|object| (ObjectId::of(&object), object));
+            Arc::make_mut(&mut snapshot.change_lookups).whole_objects.extend(whole);
+        }
         let (skipped, frame) = (sink.summary.skipped, sink.summary.saved.take());
         snapshot.skipped_inputs += skipped;
         if let Some(frame) = frame

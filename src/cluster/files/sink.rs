@@ -6,11 +6,13 @@ use std::fmt;
 
 use serde::de::{DeserializeOwned, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer as _};
+use serde_json::{Value, json};
 
 use super::captures::{CaptureLayout, ListSummary};
 use super::omissions::{self, Omission, OmissionEffect};
 use super::saved;
 use super::terminal::TerminalLine;
+use crate::cluster::change_lookups::NamesByKind;
 use crate::cluster::config_maps::{ConfigMap, NodeGroup};
 use crate::cluster::hint::Hint;
 use crate::cluster::input_error::{InputError, sanitize};
@@ -273,12 +275,16 @@ pub(super) struct InputSummary {
     pub(super) endpoint: Option<String>,
     /// The groups in the Cluster Autoscaler's status.
     pub(super) node_groups: Option<Vec<NodeGroup>>,
+    /// The objects that are wanted whole.
+    pub(super) whole_objects: Vec<Value>,
 }
 
 /// Receives the documents of one input.
 pub(super) struct Sink<'a> {
     pub(super) listings: &'a mut Listings,
     pub(super) summary: InputSummary,
+    /// The objects to keep whole, besides what the listings hold of them.
+    pub(super) wanted: NamesByKind,
     /// Whether the input is a directory or an archive, which may contain unrelated files.
     pub(super) is_directory: bool,
     /// The name of the current file.
@@ -300,6 +306,7 @@ impl<'a> Sink<'a> {
     pub(super) fn new(listings: &'a mut Listings, max_objects: usize) -> Self {
         Self {
             summary: InputSummary::default(),
+            wanted: NamesByKind::new(),
             is_directory: false,
             file: String::new(),
             max_objects,
@@ -442,6 +449,7 @@ impl<'a> Sink<'a> {
                 document.with_position(error.with_hint("the input is cut: capture it again"))
             );
         }
+        self.keep_if_wanted(&head, &document);
         match classify(&head).map_err(|error| document.with_position(error))? {
             DocumentClass::Known(kind) => {
                 self.summary.supported += 1;
@@ -504,6 +512,31 @@ impl<'a> Sink<'a> {
         }
     }
 
+    fn keep_if_wanted<I: RawObject>(&mut self, head: &Head, object: &I) {
+        #[derive(Deserialize)]
+        struct Named {
+            metadata: Name,
+        }
+        #[derive(Deserialize)]
+        struct Name {
+            name: String,
+        }
+
+        if let Some(names) = self.wanted.get(head.kind())
+            && object
+                .deserialize_part::<Named>()
+                .is_ok_and(|named| names.contains(&named.metadata.name))
+            && let Ok(mut whole) = object.deserialize_part::<Value>()
+        {
+            // The items of a typed list lack these.
+            json_patch::merge(
+                &mut whole,
+                &json!({"apiVersion": head.api_version(), "kind": head.kind()}),
+            );
+            self.summary.whole_objects.push(whole);
+        }
+    }
+
     /// Counts an object of an unsupported kind, and extracts the facts of known ConfigMaps.
     fn add_unsupported<I: RawObject>(&mut self, head: &Head, object: &I) {
         if head.kind() == "ConfigMap"
@@ -535,6 +568,9 @@ impl<'a> Sink<'a> {
             head = typed.clone();
         }
         let Ok(DocumentClass::Known(kind)) = classify(&head) else { return None };
+        if self.wanted.contains_key(head.kind()) {
+            return None;
+        }
         let length = self.listings.insert_first(kind, text).ok()??;
         self.summary.supported += 1;
         self.loaded.insert(kind);
@@ -567,6 +603,7 @@ impl<'a> Sink<'a> {
             }
             class => class.map_err(|error| item.with_position(error))?,
         };
+        self.keep_if_wanted(&head, &item);
         match class {
             DocumentClass::Known(kind) => {
                 self.summary.supported += 1;

@@ -22,7 +22,8 @@ fn load_with_limits(content: impl AsRef<[u8]>, limits: SizeLimits) -> Result<Sna
     let directory = TempDir::new().unwrap();
     let path = directory.path().join("in.yaml");
     fs::write(&path, content).unwrap();
-    read_with_limits(&[path], false, limits).map_err(|error| error.with_input("in.yaml"))
+    read_with_limits(&[path], false, &Default::default(), limits)
+        .map_err(|error| error.with_input("in.yaml"))
 }
 
 /// Reads `content` with `--complete`.

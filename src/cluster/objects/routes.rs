@@ -12,6 +12,7 @@ slim! {
 
     /// The spec of an Ingress.
     struct IngressSpec {
+        ingress_class_name: String,
         default_backend: IngressBackend,
         rules: Vec<IngressRule>,
     }
@@ -34,7 +35,20 @@ slim! {
     /// A backend of an Ingress.
     struct IngressBackend {
         /// Absent if the backend is another resource.
-        service: Option<BackendRef>,
+        service: Option<IngressService>,
+    }
+
+    /// The Service of an Ingress backend.
+    struct IngressService {
+        name: String,
+        /// Older snapshots lack it.
+        port: IngressServicePort,
+    }
+
+    /// A port of a Service, by number or by name.
+    struct IngressServicePort {
+        number: Option<i64>,
+        name: Option<String>,
     }
 
     /// An HTTPRoute or a GRPCRoute.
@@ -60,5 +74,7 @@ slim! {
         /// Empty means the namespace of the route.
         namespace: String,
         name: String,
+        /// Older snapshots lack it.
+        port: Option<i64>,
     }
 }

@@ -249,7 +249,7 @@ fn mix(seed: u64, bytes: &[u8]) -> u64 {
 }
 
 /// Returns whether the API server fills in or omits this value (`pkg/apis/core/v1/defaults.go`).
-fn is_default(field: &str, value: &Value, image: &str) -> bool {
+pub(crate) fn is_default(field: &str, value: &Value, image: &str) -> bool {
     match field {
         _ if value.is_null() || value == "" => true,
         "apiVersion" => value == "v1",

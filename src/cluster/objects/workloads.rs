@@ -108,8 +108,15 @@ slim! {
         /// Templates of the claims that are created for each pod.
         volume_claim_templates: Vec<VolumeClaimTemplate>,
         ordinals: StatefulSetOrdinals,
+        persistent_volume_claim_retention_policy: ClaimRetentionPolicy,
         /// `RollingUpdate` (also when empty) or `OnDelete`.
         update_strategy: DeploymentStrategy,
+    }
+
+    /// What happens to the claims of a StatefulSet's pods.
+    struct ClaimRetentionPolicy {
+        /// `Retain` (also when empty) or `Delete`.
+        when_scaled: String,
     }
 
     /// The numbering of a StatefulSet's pods.

@@ -317,7 +317,7 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
             with::read_cluster(connection, with, sends_dry_runs(command), C::APPLIES_CHANGES)
                 .await?
         }
-        (false, _) => reading::from_incomplete_files(source)?,
+        (false, _) => reading::from_incomplete_files(source, &what_if::named_objects(with))?,
     };
     for warning in acceptance::misspelled_annotations(&snapshot) {
         crate::tell!("warning: {}", escape(&warning, false));

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 
 use crate::checks::results::ViewOptions;
+use crate::cluster::change_lookups::NamesByKind;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::document::changes::{ComparableResult, ResultDiff};
 use crate::text::escape;
@@ -40,7 +41,7 @@ pub(crate) fn changes_since<C: ReadOnlyCommand>(
                 complete: command.common_flags().source.complete,
                 explain_rbac: false,
             };
-            let snapshot = reading::from_incomplete_files(&source)?;
+            let snapshot = reading::from_incomplete_files(&source, &NamesByKind::new())?;
             let earlier =
                 assess_with_changes(command, snapshot, &[], connection, request, &mut None);
             let (document, _) = earlier.map_err(|failure| Failure {

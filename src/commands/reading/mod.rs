@@ -15,6 +15,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::time::Instant;
 
+use crate::cluster::change_lookups::NamesByKind;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::connect::{Connection, Environment};
 use crate::cluster::files;
@@ -89,7 +90,7 @@ fn stats_row(stats: &RequestStats) -> Vec<Cell> {
 /// # Errors
 /// Fails if a file cannot be read or parsed, or if files declared complete are not.
 pub(crate) fn from_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
-    let mut snapshot = from_incomplete_files(source)?;
+    let mut snapshot = from_incomplete_files(source, &NamesByKind::new())?;
     match snapshot.contradiction.take() {
         Some(error) => Err(error.into()),
         None => Ok(snapshot),
@@ -97,11 +98,14 @@ pub(crate) fn from_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
 }
 
 /// Like `from_files`, but accepts files wrongly declared complete, which can still prove a drain
-/// unsafe. The error is left in the snapshot's `contradiction`.
+/// unsafe. The error is left in the snapshot's `contradiction`. It keeps the objects in `whole`.
 ///
 /// # Errors
 /// Fails if a file cannot be read or parsed.
-pub(crate) fn from_incomplete_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
+pub(crate) fn from_incomplete_files(
+    source: &SourceFlags,
+    whole: &NamesByKind,
+) -> Result<Snapshot, Failure> {
     let names: Vec<String> = source
         .filename
         .iter()
@@ -111,7 +115,7 @@ pub(crate) fn from_incomplete_files(source: &SourceFlags) -> Result<Snapshot, Fa
         })
         .collect();
     let progress = ProgressLine::new(format!("reading {}", names.join(", ")), Instant::now());
-    let snapshot = files::read(&source.filename, source.complete)?;
+    let snapshot = files::read_keeping(&source.filename, source.complete, whole)?;
     drop(progress);
     for omission in snapshot.omissions.iter().take(MAX_NAMED_FILES) {
         crate::tell!("note: {}", escape(omission, false));

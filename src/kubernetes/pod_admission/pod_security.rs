@@ -1,8 +1,7 @@
 //! Pod Security admission (`k8s.io/pod-security-admission/policy`).
 //!
 //! A running pod may predate its namespace's label, or be covered by an exemption that only the API
-//! server's configuration records. So a compliant pod passes, but a violation is reported as
-//! undecided rather than as a rejection.
+//! server's configuration records. So a violation is a rejection only if all running pods comply.
 
 use super::AdmissionObstacle;
 use crate::cluster::objects::{Container, PodSpec, SecurityContext, SecurityProfile, Volume};
@@ -37,20 +36,42 @@ const BASELINE_SYSCTLS: [&str; 5] = [
     "net.ipv4.ip_unprivileged_port_start",
 ];
 
+/// Returns the enforced level of a namespace, and the first violation of it in a spec.
+fn violation<'a>(
+    snapshot: &'a Snapshot,
+    namespace: &str,
+    spec: &PodSpec,
+) -> Option<(&'a str, &'static str)> {
+    // An unread namespace is reported where its deletion is checked, so it is ignored here.
+    let level = snapshot.namespaces.find("", namespace)?.metadata.labels.get_str(ENFORCE_LABEL)?;
+    let violation = match level {
+        "privileged" => None,
+        "baseline" => baseline_violation(spec),
+        // Upstream treats an invalid level as `restricted`.
+        _ => baseline_violation(spec).or_else(|| restricted_violation(spec)),
+    }?;
+    Some((level, violation))
+}
+
+/// Returns why Pod Security refuses a new pod, unless a pod of the namespace hints at an exemption.
+pub(crate) fn refusal(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<String> {
+    let (level, what) = violation(snapshot, namespace, spec)?;
+    let mut pods = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| pod.node().is_some());
+    let may_be_exempt = pods.any(|pod| violation(snapshot, namespace, &pod.spec).is_some());
+    (!may_be_exempt).then(|| format!("Pod Security enforces {level}, and the pod has {what}"))
+}
+
+pub(crate) fn is_violated_by(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> bool {
+    violation(snapshot, namespace, spec).is_some()
+}
+
 /// Returns an obstacle if the spec violates the namespace's enforced level.
 pub(super) fn obstacle(
     snapshot: &Snapshot,
     namespace: &str,
     spec: &PodSpec,
 ) -> Option<AdmissionObstacle> {
-    // An unread namespace is reported where its deletion is checked, so it is ignored here.
-    let level = snapshot.namespaces.find("", namespace)?.metadata.labels.get(ENFORCE_LABEL)?;
-    let violation = match level.as_str() {
-        "privileged" => None,
-        "baseline" => baseline_violation(spec),
-        // Upstream treats an invalid level as `restricted`.
-        _ => baseline_violation(spec).or_else(|| restricted_violation(spec)),
-    }?;
+    let (level, violation) = violation(snapshot, namespace, spec)?;
     Some(AdmissionObstacle::Undecided {
         what: format!("whether Pod Security admits new pods of namespace {namespace}"),
         why: format!(

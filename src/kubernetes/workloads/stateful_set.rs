@@ -11,6 +11,11 @@ use crate::cluster::objects::{
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 
+/// The labels that tell the pods of a StatefulSet apart. A replacement gets the same ones
+/// (`pkg/controller/statefulset/stateful_set_utils.go`, updateIdentity).
+pub(crate) const IDENTITY_LABELS: [&str; 2] =
+    ["apps.kubernetes.io/pod-index", "statefulset.kubernetes.io/pod-name"];
+
 /// Label that holds a pod's revision.
 const REVISION_LABEL: &str = "controller-revision-hash";
 

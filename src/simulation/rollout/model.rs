@@ -8,10 +8,12 @@ use std::sync::OnceLock;
 
 use foldhash::HashMap;
 
+use crate::catalog::drainers::current_hold;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Pod, PodSpec, Webhook};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::gap::Gap;
+use crate::document::phrasing::format_duration;
 use crate::gpustack::tenants;
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
 use crate::kubernetes::api_extensions::{self, Extension};
@@ -19,13 +21,13 @@ use crate::kubernetes::cache::address_of;
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
-use crate::kubernetes::pod_admission::{self, AdmissionObstacle};
+use crate::kubernetes::pod_admission::{self, AdmissionObstacle, pod_security};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement, PreparedPod};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
-use crate::kubernetes::{preemption, readiness, runnability};
+use crate::kubernetes::{preemption, probes, readiness, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 
-use super::plan::{MAX_REPLICAS, Plan, Strategy, Workload};
+use super::plan::{MAX_REPLICAS, Plan, Rollout, Strategy, Workload};
 use super::{daemon_set, revision};
 
 /// Largest number of other workloads' Pending pods that compete for room.
@@ -117,6 +119,24 @@ impl<'a> Simulator<'a> {
         })
     }
 
+    /// Returns the nodes on which a DaemonSet has a Ready pod that its rollout does not replace
+    /// (`pkg/controller/daemon/update.go`). A node that is being removed does not count.
+    pub(crate) fn abandoned_nodes(&self, rollout: &Rollout, old_pods: &[&Pod]) -> Vec<String> {
+        let Workload::DaemonSet(set) = &rollout.workload else { return Vec::new() };
+        let snapshot = self.placement.snapshot();
+        let ready = old_pods.iter().filter(|pod| pod.is_ready());
+        let nodes = ready.filter_map(|pod| snapshot.nodes.find("", pod.node()?));
+        let lost = nodes.filter(|node| {
+            let loses_pod = if rollout.workload.updates_pods() {
+                !daemon_set::is_eligible(&self.placement, set, node)
+            } else {
+                !daemon_set::selects(set, node)
+            };
+            loses_pod && current_hold(snapshot, node).is_none()
+        });
+        lost.map(|node| node.metadata.name.clone()).collect()
+    }
+
     /// Returns a workload's pods, except those that have finished or are about to be gone.
     pub(crate) fn pods_of(&self, key: &WorkloadKey) -> Vec<&'a Pod> {
         let snapshot = self.placement.snapshot();
@@ -196,8 +216,10 @@ pub(super) struct RolloutModel<'a> {
 
 /// A sign in the existing pods that new ones may not become Ready.
 pub(super) enum ReadinessDoubt {
-    /// The pods of the current template fail for this reason.
+    /// They may fail for this reason.
     Failing(String),
+    /// A probe newly allows less time than the old pods took, which this describes.
+    ShortProbe(String),
     /// Only the holder of the Lease with this name is Ready.
     NeedsLease(String),
 }
@@ -426,6 +448,18 @@ impl<'a> GroupModel<'a> {
     /// Returns the message with which admission rejects every pod of the new template.
     fn refusal(&self, plan: &Plan<'_>) -> Option<String> {
         let IncomingPod { namespace, labels, spec } = IncomingPod::from_pod(&plan.template);
+        if let Some(why) = pod_security::refusal(self.snapshot(), namespace, spec) {
+            return Some(why);
+        }
+        let violates = |spec| pod_security::is_violated_by(self.snapshot(), namespace, spec);
+        if violates(spec) && !plan.existing_pods().any(|pod| violates(&pod.spec)) {
+            let what =
+                format!("whether Pod Security admits the new pods of {}", plan.rollout.key().name);
+            let why =
+                "they violate the level of their namespace, but so do other pods that run there";
+            self.add_gap(Gap::undecided(what, why).decisive());
+        }
+
         for obstacle in pod_admission::obstacles(self.snapshot(), namespace, labels, spec) {
             // The running pods are evidence that what cannot be evaluated admits such pods.
             self.add_gap(match obstacle {
@@ -573,11 +607,31 @@ fn never_ready(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<String> {
         .or_else(|| readiness::container_config_error(siblings))
         .map(|it| it.reason)
         .or_else(|| plan.rollout.missing.clone())
+        .or_else(|| {
+            // A Ready pod shows that the same fault does no harm, for example through a mutation.
+            let why = probes::never_ready(&plan.template.spec)?;
+            let is_refuted = |pod: &Pod| pod.is_ready() && probes::never_ready(&pod.spec).is_some();
+            (!plan.existing_pods().any(is_refuted)).then_some(why)
+        })
 }
 
 fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoubt> {
+    if let Some(why) = &plan.rollout.may_miss {
+        return Some(ReadinessDoubt::Failing(why.clone()));
+    }
     let previous = plan.rollout.previous.as_ref()?;
-    let pods = Vec::from_iter(plan.existing_pods());
+    let pods: Vec<&Pod> = plan.existing_pods().collect();
+    let (old, new) = (&previous.template().spec, &plan.rollout.workload.template().spec);
+    if old != new
+        && !snapshot.lacks_lifecycle_fields
+        && let Some(warm_up) = startup::fastest_warm_up(snapshot, pods.iter().copied())
+        && let Some((probe, limit)) = probes::shortened_start(old, new, warm_up)
+    {
+        let [limit, took] = [limit, warm_up].map(|seconds| format_duration(seconds.into()));
+        let why = format!("its {probe} probe allows {limit}, and the old pods took {took}");
+        return Some(ReadinessDoubt::ShortProbe(why));
+    }
+
     if pods.iter().all(|pod| pod.is_ready()) {
         return None;
     }

@@ -73,6 +73,8 @@ pub(crate) struct Rollout {
     pub deleted_by: Option<PodDeletion>,
     /// The clause that says which Secret or ConfigMap the new pods lack.
     pub missing: Option<String>,
+    /// The same, if a hook or an edit by hand may supply it.
+    pub may_miss: Option<String>,
 }
 
 /// An update strategy, with percentages resolved to pods.
@@ -195,8 +197,16 @@ impl Rollout {
 
     /// Builds the rollout of a changed template, or of a new workload.
     pub(crate) fn update(previous: Option<Workload>, workload: Workload) -> Self {
-        let (startup_seconds, deleted_by, missing) = Default::default();
-        Self { workload, previous, replaces: Replaces::All, startup_seconds, deleted_by, missing }
+        let (startup_seconds, deleted_by, missing, may_miss) = Default::default();
+        Self {
+            workload,
+            previous,
+            replaces: Replaces::All,
+            startup_seconds,
+            deleted_by,
+            missing,
+            may_miss,
+        }
     }
 
     /// Builds the wait for the additional replicas of a workload, whose pods must already exist.

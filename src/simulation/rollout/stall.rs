@@ -45,6 +45,8 @@ pub(crate) enum Stall {
     Webhook(String),
     /// A new pod has a node, but does not become Ready for this reason.
     NotRunning(String),
+    /// A probe restarts a new container before it is up, which this describes.
+    ShortProbe(String),
     /// A new pod is Ready only once it holds the Lease with this name, which an old pod keeps.
     NeedsLease(String),
     /// No kubelet confirms that an old pod has stopped.
@@ -101,6 +103,7 @@ impl fmt::Display for Stall {
                 write!(out, "webhook {name} has to admit its pods, and has no ready endpoint")
             }
             Self::NotRunning(why) => write!(out, "a new pod does not become Ready ({why})"),
+            Self::ShortProbe(why) => write!(out, "{why}"),
             Self::NeedsLease(lease) => {
                 write!(out, "only the leader, which holds Lease {lease}, becomes Ready")
             }
@@ -210,6 +213,7 @@ impl GroupRun<'_> {
     fn doubted_readiness(&self, rollout: &RolloutModel<'_>) -> Option<Stall> {
         match rollout.doubt.as_ref().filter(|_| self.luck == Luck::Worst)? {
             ReadinessDoubt::Failing(why) => Some(Stall::NotRunning(why.clone())),
+            ReadinessDoubt::ShortProbe(why) => Some(Stall::ShortProbe(why.clone())),
             ReadinessDoubt::NeedsLease(lease) => {
                 let pods = &self.pods[rollout.old.start..rollout.new.end];
                 let has_leader = pods.iter().any(|pod| pod.phase == Phase::Ready);

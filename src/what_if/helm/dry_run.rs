@@ -128,8 +128,15 @@ impl Helm<'_> {
         }
         upgrade.is_install = replaced.is_none();
         if let Some(revision) = replaced {
-            let words = ["get", "manifest", &format!("--revision={revision}")];
-            upgrade.previous_manifest = self.read(&words, &namespace, &name).await?;
+            let revision = format!("--revision={revision}");
+            let (manifest, values) =
+                (["get", "manifest", &revision], ["get", "values", &revision, "--output=json"]);
+            let (manifest, values) = tokio::join!(
+                self.read(&manifest, &namespace, &name),
+                self.read(&values, &namespace, &name)
+            );
+            upgrade.previous_manifest = manifest?;
+            upgrade.previous_values = serde_json::from_str(&values?).unwrap_or_default();
         } else if chart.may_have_definitions() && self.command.installs_definitions() {
             match self.template(&namespace).await {
                 Some((definitions, _)) => upgrade.definitions = definitions,

@@ -40,6 +40,10 @@ pub(super) struct Release {
     pub options: HelmOptions,
     /// The values that the user supplied.
     values: Vec<String>,
+    /// The values that the user supplied, as Helm prints them.
+    config: Value,
+    /// The keys of the previous values that it no longer has.
+    pub dropped_values: Vec<String>,
     storage_error: Option<&'static str>,
     unchecked: Vec<UncheckedPart>,
 }

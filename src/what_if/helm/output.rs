@@ -46,9 +46,25 @@ pub(in crate::what_if) fn parse_upgrade(upgrade: &HelmUpgrade) -> Result<Input, 
     release.definitions = parse_objects(&upgrade.definitions, 0)?;
     release.values.extend_from_slice(&upgrade.values);
     (release.storage_error, release.unchecked) = (upgrade.storage_error, upgrade.unchecked.clone());
+    release.dropped_values = dropped_keys(&upgrade.previous_values, &release.config);
     // Helm 3 does not print the method.
     release.applies_on_server.get_or_insert(false);
     Ok(input)
+}
+
+/// Returns the dotted keys that only the old values have. A map that is gone counts as one key.
+fn dropped_keys(old: &Value, new: &Value) -> Vec<String> {
+    let mut keys = Vec::new();
+    for (key, old) in old.as_object().into_iter().flatten() {
+        match new.get(key) {
+            None => keys.push(key.clone()),
+            Some(new @ Value::Object(_)) => {
+                keys.extend(dropped_keys(old, new).iter().map(|below| format!("{key}.{below}")));
+            }
+            Some(_) => {}
+        }
+    }
+    keys
 }
 
 /// Returns whether a manifest has an object whose kind only one of the definitions provides.
@@ -169,6 +185,7 @@ impl Input {
             is_install: printed["version"] == 1,
             applies_on_server: printed["apply_method"].as_str().map(|it| it == "ssa"),
             values: mask::leaves(&printed["config"]),
+            config: printed["config"].clone(),
             ..Release::default()
         };
         self.add(Some(release), objects)
@@ -243,4 +260,18 @@ fn find_missing_separator(text: &str) -> Option<usize> {
         metadata += usize::from(line.starts_with("metadata:"));
         kinds > 1 && metadata > 1
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_the_dropped_keys_and_no_value() {
+        let old = serde_json::json!({"replicas": 3, "image": {"tag": "1", "registry": "own"}, "auth": {"password": "x"}, "off": {"a": 1}});
+        let new = serde_json::json!({"image": {"tag": "2"}, "off": null});
+        let mut keys = dropped_keys(&old, &new);
+        keys.sort();
+        assert_eq!(keys, ["auth", "image.registry", "replicas"]);
+    }
 }

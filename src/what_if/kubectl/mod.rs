@@ -196,7 +196,6 @@ fn read_manifests(
     }
     let mut manifests =
         Manifests::new(snapshot, &documents, flag.unwrap_or(invocation.namespace()))?;
-    manifests.check_not_empty()?;
     // The command does what it says, even if its -n was forgotten.
     manifests.without_namespace.clear();
     let mut namespaced = manifests.objects.iter().filter(|it| !it.namespace.is_empty());

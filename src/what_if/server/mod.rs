@@ -11,6 +11,7 @@ use std::time::Duration;
 use futures::{Stream, StreamExt};
 use serde_json::Value;
 
+use crate::checks::change::{references, secrets};
 use crate::cluster::change_lookups::{
     ChangeLookups, NotValidated, ObjectId, Presence, ServerAnswer,
 };
@@ -20,7 +21,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::str_or_empty;
 
 use super::manifest::Manifests;
-use super::{Effect, Invocation, Step, definitions, patch, references, validation};
+use super::{Effect, Invocation, Step, definitions, patch, validation};
 
 use request::Request;
 
@@ -77,7 +78,7 @@ impl Invocation {
         cures::apply(snapshot, &all, &mut lookups.answers);
         let found = concurrently(wanted.iter().map(async |it| server.presence(it).await));
         lookups.presence = found.collect::<Vec<_>>().await.into_iter().flatten().collect();
-        for namespace in all.iter().flat_map(namespaces_with_dropped_config) {
+        for namespace in all.iter().flat_map(namespaces_with_changed_config) {
             lookups.pods.extend(reader.whole_pods(&namespace).await.map(|it| (namespace, it)));
         }
         lookups
@@ -103,9 +104,14 @@ fn objects_to_look_up(manifests: &Manifests) -> Vec<Value> {
     stubs.collect()
 }
 
-fn namespaces_with_dropped_config(manifests: &Manifests) -> BTreeSet<String> {
-    let ids = manifests.dropped().into_iter().map(ObjectId::of);
-    ids.filter(|it| it.is_secret() || it.kind == "ConfigMap").map(|it| it.namespace).collect()
+/// Returns the namespaces in which workloads outside the change may lose what they read.
+fn namespaces_with_changed_config(manifests: &Manifests) -> BTreeSet<String> {
+    let changed = manifests.documents().filter(|new| {
+        let old = manifests.previous_manifest(new).filter(|old| old["kind"] == "Secret");
+        old.is_some_and(|old| !secrets::changed_keys(old, new).is_empty())
+    });
+    let ids = manifests.dropped().into_iter().chain(changed).map(ObjectId::of);
+    ids.filter(|id| id.is_secret() || id.kind == "ConfigMap").map(|id| id.namespace).collect()
 }
 
 impl<'a> Server<'a> {

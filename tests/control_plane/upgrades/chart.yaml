@@ -28,6 +28,11 @@ kind: Service
 metadata: {name: front}
 spec: {selector: {app: web}, ports: [{name: https, port: 443, targetPort: 9443}]}
 ---
+apiVersion: v1
+kind: Service
+metadata: {name: public}
+spec: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8, 192.0.2.0/24], selector: {app: web}, ports: [{port: 80, targetPort: 9443}]}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
@@ -45,6 +50,7 @@ spec:
         - name: main
           image: "example:1"
           ports: [{containerPort: 9443}]
+          securityContext: {privileged: false}
           env: [{name: MODE, value: fast}, {name: PASSWORD, valueFrom: {secretKeyRef: {name: login, key: password}}}]
           resources: {requests: {cpu: 10m}, limits: {memory: 64Mi}}
           readinessProbe: {exec: {command: ["true"]}, periodSeconds: 1}
@@ -63,7 +69,8 @@ spec:
     metadata: {labels: {app: db}}
     spec:
       volumes: [{name: shared, persistentVolumeClaim: {claimName: files}}]
-      containers: [{name: main, image: "example:1"}]
+      containers: [{name: main, image: "example:1", volumeMounts: [{name: disk, mountPath: /data}]}]
+  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}
   volumeClaimTemplates:
     - metadata: {name: disk}
       spec: {accessModes: [ReadWriteOnce], storageClassName: standard, resources: {requests: {storage: 1Gi}}}
@@ -75,7 +82,12 @@ spec:
   selector: {matchLabels: {app: agent}}
   template:
     metadata: {labels: {app: agent}}
-    spec: {priorityClassName: NS-high, nodeSelector: {kubernetes.io/os: linux}, containers: [{name: main, image: "example:1"}]}
+    spec:
+      priorityClassName: NS-high
+      hostPID: false
+      nodeSelector: {kubernetes.io/os: linux}
+      tolerations: [{key: agents, operator: Exists}]
+      containers: [{name: main, image: "example:1"}]
 ---
 apiVersion: batch/v1
 kind: Job
@@ -107,7 +119,10 @@ kind: HorizontalPodAutoscaler
 metadata: {name: scaler}
 spec: {minReplicas: 1, maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: db}}
 ---
-{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: entry}, spec: {defaultBackend: {service: {name: front, port: {number: 443}}}}}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: entry}
+spec: {rules: [{host: shop.example.com, http: {paths: [{path: /api, pathType: Prefix, backend: {service: {name: front, port: {number: 443}}}}]}}]}
 ---
 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: fence}, spec: {podSelector: {}, ingress: [{ports: [{port: 9443}]}]}}
 ---

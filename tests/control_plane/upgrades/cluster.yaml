@@ -1,7 +1,7 @@
 kind: State
-title: "Two nodes and a storage class for the releases of upgrades.rs"
+title: "Three nodes and a storage class for the releases of upgrades.rs"
 rule: "--with 'helm upgrade' predicts what Helm does"
-nodes: [{name: n1}, {name: n2}]
+nodes: [{name: n1}, {name: n2}, {name: n3, taints: [{key: agents, effect: NoSchedule}]}]
 steps:
   - drain: {nodes: [n1]}
 ---

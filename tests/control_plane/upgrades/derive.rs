@@ -25,6 +25,18 @@ pub struct Upgrade {
     pub finishes: bool,
 }
 
+/// The kinds whose fields decide what clients can use.
+const CLIENT_KINDS: [&str; 8] = [
+    "DaemonSet",
+    "Ingress",
+    "NetworkPolicy",
+    "PodDisruptionBudget",
+    "Role",
+    "Secret",
+    "Service",
+    "StatefulSet",
+];
+
 /// The upgrades of each family, such as `misspell`.
 type Families = BTreeMap<&'static str, Vec<Upgrade>>;
 
@@ -159,6 +171,14 @@ impl Deriver<'_> {
     ) {
         let mut upgrade = self.upgrade(family, detail);
         change(upgrade.after[self.index].pointer_mut(pointer).unwrap());
+        // The server accepts most of these, so they get families of their own.
+        let is_for_clients = CLIENT_KINDS.iter().any(|kind| self.object["kind"] == *kind)
+            && !["/apiVersion", "/kind", "/metadata"].iter().any(|start| detail.starts_with(start));
+        let family = match family {
+            "change" if is_for_clients => "change for clients",
+            "drop" if is_for_clients => "drop for clients",
+            other => other,
+        };
         families.entry(family).or_default().push(upgrade);
     }
 
@@ -171,6 +191,9 @@ impl Deriver<'_> {
                         let value = it.as_object_mut().unwrap().remove(key).unwrap();
                         it[format!("{key}x")] = value;
                     });
+                    self.add(families, "drop", (&pointer, &child), |parent| {
+                        parent.as_object_mut().unwrap().remove(key);
+                    });
                     self.add_fields(families, child);
                 }
             }
@@ -179,6 +202,9 @@ impl Deriver<'_> {
                     let child = format!("{pointer}/{at}");
                     self.add(families, "duplicate", (&pointer, &child), |it| {
                         it.as_array_mut().unwrap().push(item.clone())
+                    });
+                    self.add(families, "drop", (&pointer, &child), |list| {
+                        list.as_array_mut().unwrap().remove(at);
                     });
                     self.add_fields(families, child);
                 }

@@ -19,6 +19,9 @@ pub const MAX_ROLLOUT_TIME: Duration = Duration::from_secs(120);
 /// The time after which a rollout counts as stalled. One takes about three seconds.
 const ROLLOUT_TIME: Duration = Duration::from_secs(20);
 
+/// The time after which something that clients lack counts as lost.
+const SETTLING_TIME: Duration = Duration::from_secs(8);
+
 /// Kinds that are in use even if no other object names them, and even if they are created again.
 const ALWAYS_IN_USE: [&str; 8] = [
     "CustomResourceDefinition",
@@ -37,6 +40,8 @@ pub enum Outcome {
     Deletes(String),
     /// A stall, an outage, or pods that cannot start.
     Disrupts(String),
+    /// Clients lose something, although all rollouts finish.
+    CutsOff(String),
     Harmless,
 }
 
@@ -127,6 +132,12 @@ pub fn upgrade(
 ) -> Outcome {
     let installed =
         Vec::from_iter(upgrade.before.iter().filter_map(|it| Some((it, release.live(it)?))));
+    let image = |objects: &[Value]| {
+        let web = objects.iter().find(|object| object["metadata"]["name"] == "web");
+        web.map(|web| str_at(web, "/spec/template/spec/containers/0/image").to_owned())
+    };
+    let keeps_image = image(&upgrade.before) == image(&upgrade.after);
+    let offered = release.offers(keeps_image);
     let (before, mut down) = (release.ready_pods(), BTreeSet::new());
     let mut sample = || {
         let now = release.ready_pods();
@@ -165,7 +176,19 @@ pub fn upgrade(
         .or_else(|| lost_replicas(release, upgrade, &before))
         .or_else(|| missing_config(release))
         .or_else(|| broken_service(release));
-    disruption.map_or(Outcome::Harmless, Outcome::Disrupts)
+    if let Some(disruption) = disruption {
+        return Outcome::Disrupts(disruption);
+    }
+
+    // The status of a PDB follows its pods with a delay.
+    let start = Instant::now();
+    loop {
+        match offered.difference(&release.offers(keeps_image)).next() {
+            None => return Outcome::Harmless,
+            Some(lost) if start.elapsed() > SETTLING_TIME => return Outcome::CutsOff(lost.clone()),
+            Some(_) => thread::sleep(Duration::from_secs(1)),
+        }
+    }
 }
 
 /// Finds a workload that has fewer pods, although its manifest does not name a number.

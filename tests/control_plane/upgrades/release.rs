@@ -110,6 +110,10 @@ impl Release<'_> {
         if !output.status.success() {
             return Err(String::from_utf8_lossy(&output.stderr).into_owned());
         }
+        // No cloud controller runs. Some upgrades begin without this Service.
+        let status = format!("/api/v1/namespaces/{}/services/public/status", self.namespace);
+        let address = json!({"status": {"loadBalancer": {"ingress": [{"ip": "192.0.2.1"}]}}});
+        let _ = self.api.merge_patch(&status, &address);
         if let Some((object, patch)) = &upgrade.edit {
             let name = format!("{}/{}", str_at(object, "/kind"), str_at(object, "/metadata/name"));
             let kind =
@@ -126,7 +130,7 @@ impl Release<'_> {
         if !observe::settles(self, limit) {
             return Err("the install does not become ready".to_owned());
         }
-        let label = json!({"metadata": {"labels": {"guarded": "true"}}});
+        let label = json!({"metadata": {"labels": {"guarded": "true", "pod-security.kubernetes.io/enforce": "baseline"}}});
         self.api.merge_patch(&format!("/api/v1/namespaces/{}", self.namespace), &label).unwrap();
         self.write_templates(&upgrade.after);
         Ok(())
@@ -147,9 +151,11 @@ impl Release<'_> {
             document["findings"].as_array().unwrap().iter().filter(|it| it["severity"] != "info");
         let reasons =
             findings.map(|it| format!("{}: {}", str_at(it, "/code"), str_at(it, "/message")));
+        let dropped = document["change"]["droppedValues"].as_array().into_iter().flatten();
+        let dropped = dropped.map(|key| format!("drops {key}"));
         Prediction {
             verdict: str_at(&document, "/verdict").to_owned(),
-            reasons: Vec::from_iter(reasons).join("; "),
+            reasons: reasons.chain(dropped).collect::<Vec<_>>().join("; "),
         }
     }
 

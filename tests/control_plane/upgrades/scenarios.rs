@@ -105,6 +105,40 @@ pub fn all() -> Vec<Scenario> {
     ]
 }
 
+/// Returns the upgrades that Helm accepts, and that do harm through one field. They do not depend on
+/// the version of Helm, so each runs half of them.
+pub fn changed_fields(is_helm4: bool) -> Vec<Scenario> {
+    let change = |title, name, patch| to(Upgrade::unchanged(title), name, patch);
+    let pod = |spec: Value| json!({"spec": {"template": {"spec": spec}}});
+    let mut forgotten = change("the values are forgotten", "db", json!({"spec": {"replicas": 1}}));
+    forgotten.install_flags = vec!["--set=members=2".to_owned()];
+    forgotten.flags.push("--set=tag=2".to_owned());
+    let cluster_ip = json!({"spec": {"type": "ClusterIP", "loadBalancerSourceRanges": null}});
+    let mut pending =
+        Upgrade::unchanged("a load balancer has no address").with_flags("--wait --timeout=4s");
+    for objects in [&mut pending.before, &mut pending.after] {
+        named(objects, "public")["metadata"]["name"] = json!("pending");
+    }
+    let all = [
+        (forgotten, "drops \"members\""),
+        (
+            change("a new password", "login", json!({"stringData": {"password": "new"}})),
+            "secret-changes",
+        ),
+        (
+            change("a Service is no longer exposed", "public", cluster_ip),
+            "loses its outside address",
+        ),
+        (
+            change("Pod Security refuses the pods", "agent", pod(json!({"hostPID": true}))),
+            "Pod Security",
+        ),
+        (pending, "has no address"),
+    ];
+    let own = all.into_iter().skip(usize::from(is_helm4)).step_by(2);
+    own.map(|(upgrade, finding)| (upgrade, [finding; 2])).collect()
+}
+
 /// Returns the scenarios that move a release from the client to the server, which only Helm 4 does.
 pub fn migrations() -> Vec<Scenario> {
     let moved = |title| Upgrade {

@@ -1,3 +1,4 @@
+mod fields;
 mod helm;
 
 use serde_json::{Value, json};

@@ -12,6 +12,7 @@ use crate::kubernetes::admission::{self, WebhookTarget};
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports;
 use crate::kubernetes::scheduling::IncomingPod;
+use crate::kubernetes::workloads::stateful_set::IDENTITY_LABELS;
 
 use super::super::ids::{BackendId, WebhookId};
 use super::{Backend, Candidate, DrainScope, Gaps, IdVec, ModelWebhook, OwnerPass};
@@ -229,13 +230,39 @@ impl<'p, 'a> BackendPass<'p, 'a> {
                 None => backend.others.push(pod.node().unwrap_or_default()),
             }
         }
+        let evicted: Vec<&Pod> =
+            backend.candidates.iter().map(|id| self.scope.candidates[*id].pod).collect();
         let selects = |template: IncomingPod<'_>| {
             route.selects(template.namespace, template.labels, template.spec)
+                || evicted.iter().any(|pod| self.passes_its_identity_to(pod, route, template))
         };
         backend.controllers = self
             .owners
             .controllers
             .ids_where(|controller| controller.template.is_some_and(selects));
+    }
+
+    /// Returns whether a Service selects a StatefulSet's pod by its identity, and that pod is the only
+    /// one that the template replaces.
+    fn passes_its_identity_to(
+        &self,
+        pod: &Pod,
+        route: &PodRoute<'_>,
+        template: IncomingPod<'_>,
+    ) -> bool {
+        let mut keys = route.service().spec.selector.keys();
+        if !keys.any(|key| IDENTITY_LABELS.contains(&key.as_str())) {
+            return false;
+        }
+        let owner = |pod: &Pod| pod.metadata.controller().map(|owner| owner.name.clone());
+        let mut candidates = self.scope.candidates.iter().map(|candidate| candidate.pod);
+        let has_sibling =
+            candidates.any(|other| other.key() != pod.key() && owner(other) == owner(pod));
+        let mut labels =
+            template.labels.iter().filter(|(key, _)| key.as_str() != "controller-revision-hash");
+        pod.metadata.namespace == template.namespace
+            && !has_sibling
+            && labels.all(|(key, value)| pod.metadata.labels.get(key) == Some(value))
     }
 
     fn gather_plain_services(&mut self) {

@@ -15,20 +15,20 @@ const NAMED_OBJECTS: [(&str, &str, &str, bool); 3] = [
 
 /// An object that a pod needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Reference {
+pub(crate) struct Reference {
     pub id: ObjectId,
     /// The keys that a Secret or a ConfigMap must have.
     pub keys: Vec<String>,
 }
 
 impl Reference {
-    pub(super) fn is_config(&self) -> bool {
+    pub(crate) fn is_config(&self) -> bool {
         matches!(self.id.kind.as_str(), "Secret" | "ConfigMap")
     }
 }
 
 /// Returns the pod spec of a workload, a CronJob or a pod, and null for other objects.
-pub(super) fn pod_spec(object: &Value) -> &Value {
+pub(crate) fn pod_spec(object: &Value) -> &Value {
     match str_or_empty(&object["kind"]) {
         "Pod" => &object["spec"],
         "CronJob" => &object["spec"]["jobTemplate"]["spec"]["template"]["spec"],
@@ -37,12 +37,12 @@ pub(super) fn pod_spec(object: &Value) -> &Value {
 }
 
 /// Returns what the pods of an object need.
-pub(super) fn of_object(object: &Value) -> Vec<Reference> {
+pub(crate) fn of_object(object: &Value) -> Vec<Reference> {
     required(pod_spec(object), str_or_empty(&object["metadata"]["namespace"]))
 }
 
 /// Returns the required objects in a pod spec, or in the spec of a custom resource.
-pub(super) fn required(spec: &Value, namespace: &str) -> Vec<Reference> {
+pub(crate) fn required(spec: &Value, namespace: &str) -> Vec<Reference> {
     let named = NAMED_OBJECTS.iter().filter_map(|(field, group, kind, is_namespaced)| {
         let namespace = if *is_namespaced { namespace } else { "" };
         let id = ObjectId::new(group, kind, namespace, spec[*field].as_str()?);
@@ -77,12 +77,12 @@ fn config_reference(kind: &str, namespace: &str, source: &Value) -> Option<Refer
 }
 
 /// Returns whether a Secret or a ConfigMap has a key.
-pub(super) fn has_key(config: &Value, key: &str) -> bool {
+pub(crate) fn has_key(config: &Value, key: &str) -> bool {
     ["data", "stringData", "binaryData"].iter().any(|field| config[*field].get(key).is_some())
 }
 
 /// Returns whether any string in a tree is `name`.
-pub(super) fn mentions(value: &Value, name: &str) -> bool {
+pub(crate) fn mentions(value: &Value, name: &str) -> bool {
     match value {
         Value::Object(fields) => fields.values().any(|it| mentions(it, name)),
         other => other == name || array_items(other).iter().any(|it| mentions(it, name)),
@@ -91,7 +91,7 @@ pub(super) fn mentions(value: &Value, name: &str) -> bool {
 
 /// Returns whether a custom resource has its operator create a Secret or a ConfigMap, as a
 /// Certificate, an ExternalSecret and a SealedSecret do.
-pub(super) fn generates(resource: &Value, config: &ObjectId) -> bool {
+pub(crate) fn generates(resource: &Value, config: &ObjectId) -> bool {
     let spec = &resource["spec"];
     match str_or_empty(&resource["kind"]) {
         "Certificate" => spec["secretName"] == config.name,

@@ -1,0 +1,22 @@
+# With publishNotReadyAddresses, a new pod gets requests as soon as it has an address.
+nodes: [g1, g2]
+allNodes: {allocatable: {nvidia.com/gpu: '4'}}
+run:
+  ai/llm:
+    on: [g1, g2]
+    container:
+      name: app
+      image: registry.example/app:1
+      ports: [{containerPort: 8000}]
+      resources: {requests: {cpu: 100m, nvidia.com/gpu: '1'}, limits: {nvidia.com/gpu: '1'}}
+      readinessProbe: {httpGet: {path: /health, port: 8000}}
+      lifecycle: {preStop: {sleep: {seconds: 5}}}
+    startup: 400
+    service: {clusterIP: 10.96.0.145, ports: [{port: 80, targetPort: 8000}], publishNotReadyAddresses: true}
+cases:
+  the probe keeps no request away:
+    ask: [rollout-preflight, deployment/llm, -n, ai]
+    verdict: at-risk
+    exit: 1
+    findings: [{probe-missing: at-risk}]
+    shows: [publishNotReadyAddresses]
