@@ -93,6 +93,7 @@ struct Assessment<'a> {
     rows: Vec<RolloutRow>,
     findings: Vec<Finding>,
     gaps: BTreeSet<Gap>,
+    assumptions: Vec<Assumption>,
 }
 
 /// Predicts the rollouts of a change of the cluster `original`.
@@ -244,6 +245,7 @@ impl<'a> Assessment<'a> {
             rows,
             findings,
             gaps,
+            assumptions: Vec::new(),
         }
     }
 
@@ -489,7 +491,7 @@ impl<'a> Assessment<'a> {
             why: "a manifest does not tell whether its image exists and works".to_owned(),
             basis: AssumptionBasis::Unknowable,
         }));
-        header.assumed.extend(timeout_assumption);
+        header.assumed.extend(self.assumptions.into_iter().chain(timeout_assumption));
         let verdict = Verdict::from_findings(&findings);
         RolloutPreflight {
             header,

@@ -7,7 +7,8 @@ use std::slice;
 use crate::checks::impact::Outage;
 use crate::checks::impact::workload::{Role, WorkloadImpact};
 use crate::checks::{grade_by_frequency, new_finding, object_ref, saturating_i64, workload_ref};
-use crate::cluster::objects::{Deployment, Pod, Service};
+use crate::cluster::objects::{Deployment, Pod, Service, StringMap};
+use crate::cluster::snapshot::{Assumption, AssumptionBasis};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
@@ -15,9 +16,13 @@ use crate::document::harm::Harm;
 use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::selectors;
+use crate::kubernetes::workloads::stateful_set::IDENTITY_LABELS;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Rollout, ServiceOutage, Simulator, Workload};
+use crate::simulation::rollout::{
+    REVISION_HASH, Rollout, ServiceOutage, Simulator, TEMPLATE_HASH, Workload,
+};
 
 use super::findings::{manual_remedy, verb_for_certainty};
 use super::{Assessment, Hook};
@@ -43,6 +48,19 @@ pub(super) fn custom_resource_finding(key: &WorkloadKey) -> Finding {
     ))
 }
 
+/// Returns the labels of the pod that replaces `pod`. It also gets those that `pod` did not get from its
+/// template, except for the hashes of the revision.
+fn labels_of_successor(rollout: &Rollout, pod: &Pod) -> StringMap {
+    let new = &rollout.workload.template().metadata.labels;
+    let Some(previous) = &rollout.previous else { return StringMap::clone(new) };
+    let added = pod.metadata.labels.iter().filter(|(label, _)| {
+        !previous.template().metadata.labels.contains_key(label.as_str())
+            && !new.contains_key(label.as_str())
+            && ![TEMPLATE_HASH, REVISION_HASH].contains(&label.as_str())
+    });
+    new.iter().chain(added).map(|(label, value)| (label.clone(), value.clone())).collect()
+}
+
 impl Assessment<'_> {
     /// Reports the Services that have endpoints, and that lose them through their selector, their
     /// ports, or a workload in `stopped`.
@@ -65,7 +83,39 @@ impl Assessment<'_> {
                 lost.or_else(|| Some(vec![self.undeclared_port_finding(route, new?)?]))
             });
             self.findings.extend(Vec::from_iter(findings.flatten()));
+            if let Some(service) = new {
+                let assumption = self.relabeling_assumption(service, rollouts);
+                self.assumptions.extend(assumption);
+            }
         }
+    }
+
+    /// Returns the assumption for a Service that selects a label which only running pods have, as Vault
+    /// and Patroni give one to their leader.
+    fn relabeling_assumption(&self, service: &Service, rollouts: &[Rollout]) -> Option<Assumption> {
+        let selector = &service.spec.selector;
+        let mut pods = self.original.pods.loaded_in_namespace(&service.metadata.namespace);
+        let pod = pods.find(|pod| selectors::contains_labels(selector, &pod.metadata.labels))?;
+        let key = workloads::workload_key(self.original, pod)?;
+        let rollout =
+            rollouts.iter().find(|rollout| rollout.replaces_pods() && rollout.key() == key)?;
+
+        let (template, successor) =
+            (rollout.workload.template(), labels_of_successor(rollout, pod));
+        let label = selector.keys().find(|label| {
+            successor.contains_key(label.as_str())
+                && !template.metadata.labels.contains_key(label.as_str())
+                && !IDENTITY_LABELS.contains(&label.as_str())
+        })?;
+        Some(Assumption {
+            what: format!(
+                "a new pod of {} gets the label {label} for Service {}",
+                key.name, service.metadata.name
+            ),
+            why: "its template lacks that label, so the application or an operator sets it"
+                .to_owned(),
+            basis: AssumptionBasis::Unknowable,
+        })
     }
 
     /// Reports a target port that the pods declare before the change, and not after it. They may
@@ -151,9 +201,12 @@ impl Assessment<'_> {
             |key: &WorkloadKey| rollouts.iter().any(|it| it.replaces_pods() && it.key() == *key);
         let successor = rollouts.iter().filter(|it| !is_deleted(&it.key())).find(|it| {
             let template = it.workload.template();
-            new.is_some_and(|new| {
-                new.selects(&it.key().namespace, &template.metadata.labels, &template.spec)
-            })
+            let selects = |labels: &StringMap| {
+                new.is_some_and(|new| new.selects(&it.key().namespace, labels, &template.spec))
+            };
+            let mut own = pods().filter(|pod| owner(pod) == Some(it.key()));
+            selects(&template.metadata.labels)
+                || own.any(|pod| selects(&labels_of_successor(it, pod)))
         });
         let stays = remaining.iter().any(|it| !it.as_ref().is_some_and(is_replaced));
         if stays

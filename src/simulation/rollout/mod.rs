@@ -33,7 +33,8 @@ use super::parallel;
 
 pub(crate) use model::Simulator;
 pub(crate) use plan::{
-    PodDeletion, Replaces, Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash,
+    PodDeletion, REVISION_HASH, Replaces, Rollout, Strategy, TEMPLATE_HASH, Workload,
+    next_template_hash,
 };
 pub(crate) use run::likely_seed;
 pub(crate) use stall::Stall;

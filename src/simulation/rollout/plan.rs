@@ -23,7 +23,7 @@ use super::{daemon_set, revision};
 pub(crate) const TEMPLATE_HASH: &str = "pod-template-hash";
 
 /// The label that tells the revisions of a StatefulSet apart.
-pub(super) const REVISION_HASH: &str = "controller-revision-hash";
+pub(crate) const REVISION_HASH: &str = "controller-revision-hash";
 
 /// Largest number of replicas that is simulated.
 pub(super) const MAX_REPLICAS: usize = 10_000;

@@ -35,6 +35,7 @@ pub fn run(user: &User<'_>) -> Step {
     user.wait_until_settled();
     user.succeed(&format!("kubectl gpustack-ha rollout-preflight --with '{UPGRADE}'"))?;
 
+    check_image_bump(user)?;
     check_views_of_defaults(user)?;
     drain_the_worker(user)?;
     run_drain_plan(user)?;
@@ -46,6 +47,26 @@ pub fn run(user: &User<'_>) -> Step {
 
     run_drain_plan(user)?;
     user.upgrade_as_predicted("worker: {replicas: 4}")
+}
+
+/// A new image restarts workloads, and no rule on changed fields objects to it.
+fn check_image_bump(user: &User<'_>) -> Step {
+    let bump = format!("rollout-preflight --with '{UPGRADE} --set image.tag=v99.0.0'");
+    let document = user.document(&format!("kubectl gpustack-ha {bump}"))?;
+    ensure(document["rollouts"][0].is_object(), "a new image restarts nothing")?;
+
+    let codes = [
+        "access-lost",
+        "change-not-simulated",
+        "clients-cut-off",
+        "not-assessed",
+        "secret-changes",
+    ];
+    let mut findings = document["findings"].as_array().into_iter().flatten();
+    match findings.find(|finding| codes.contains(&str_at(finding, "/code"))) {
+        Some(finding) => Err(format!("a new image has the finding {finding}")),
+        None => Ok(()),
+    }
 }
 
 /// With one replica of each component, the views agree with the audit on what to do first.

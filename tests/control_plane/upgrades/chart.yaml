@@ -94,7 +94,6 @@ kind: Job
 metadata: {name: setup}
 spec:
   template:
-    metadata: {annotations: {test.gpustack-ha/completes: "0"}}
     spec: {restartPolicy: Never, containers: [{name: main, image: "example:1"}]}
 ---
 apiVersion: batch/v1
@@ -102,7 +101,6 @@ kind: Job
 metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade}}
 spec:
   template:
-    metadata: {annotations: {test.gpustack-ha/completes: "0"}}
     spec: {restartPolicy: Never, containers: [{name: main, image: "example:1"}]}
 ---
 apiVersion: batch/v1

@@ -91,7 +91,7 @@ pub fn check_commands(site: &Site) -> Vec<String> {
     let log = || fs::read_to_string(site.folder.join("audit.log")).expect("the audit log");
     let start = log().lines().count();
     for (flags, user, exit, says) in [
-        ("", "", 1, "\"validated\": 20"),
+        ("", "", 1, "\"validated\": 21"),
         ("", "--as=reader", 1, "you lack the permission"),
         ("--description", "", 2, "needs a value"),
         ("--description --dry-run=server", "", 2, "remove --dry-run"),

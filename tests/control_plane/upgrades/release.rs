@@ -51,6 +51,12 @@ impl Site {
 impl Release<'_> {
     /// Replaces the placeholders in an object of the chart.
     pub fn resolve(&self, object: &Value) -> Value {
+        let mut object = object.clone();
+        // This annotation stands for the program of a Job, so no derived change may touch it.
+        if object["kind"] == "Job" && object["spec"]["template"].is_object() {
+            let marks = json!({"metadata": {"annotations": {"test.gpustack-ha/completes": "0"}}});
+            json_patch::merge(&mut object["spec"]["template"], &marks);
+        }
         let text = object.to_string().replace("NS", &self.namespace);
         serde_json::from_str(&text.replace("\"CA\"", &self.site.ca_bundle.to_string())).unwrap()
     }
