@@ -17,6 +17,7 @@ mod routes;
 pub(crate) mod secrets;
 mod services;
 mod table;
+mod webhooks;
 
 use std::collections::BTreeSet;
 
@@ -123,6 +124,13 @@ impl Comparison {
             let effect =
                 "depending on who applies it, the API server rejects the object or drops the field";
             reviews.push((format!("{} has the unknown field {path}", self.name()), effect));
+        }
+        // Only a dry run tells a removed bundle from one that a controller has injected.
+        if self.is_validated
+            && let Some(name) = self.pair().and_then(|(old, new)| webhooks::loses_bundle(old, new))
+        {
+            let effect = "calls of that webhook fail until a controller injects another bundle";
+            reviews.push((format!("webhook {name} loses its caBundle"), effect));
         }
         for field in fields {
             let effect = match field.remainder {
