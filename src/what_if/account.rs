@@ -41,7 +41,7 @@ pub(super) struct Account {
     pub may_miss: Vec<(WorkloadKey, String)>,
     /// The objects whose fields are compared.
     pub compared: Vec<Comparison>,
-    /// What each workload needs after the change.
+    /// The objects that each workload refers to after the change.
     pub needs: Vec<(WorkloadKey, Reference)>,
     /// The deleted Secrets and ConfigMaps whose users outside the change were not read.
     pub unread_users: Vec<String>,

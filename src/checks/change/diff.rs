@@ -11,7 +11,7 @@ use super::direction::FieldChange;
 use super::lookup::{ENTRY, class_of, has_rows_below};
 use super::table::{Class, POD_TEMPLATE};
 
-/// What is left open by a changed field.
+/// The class of a changed field that no simulation or rule covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Remainder {
     Assumed,

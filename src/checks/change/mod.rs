@@ -43,7 +43,7 @@ use references::Reference;
 /// The number of assumed fields that JSON names with their paths.
 const MAX_ASSUMED_PATHS: usize = 20;
 
-/// What is known about an object before a change.
+/// The state of an object before a change, as far as it was read.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Before {
     Absent,
@@ -232,7 +232,7 @@ impl<'a> ChangeFacts<'a> {
     }
 }
 
-/// What the changed fields of a change mean.
+/// The findings, gaps and assumptions for the changed fields.
 #[derive(Debug, Default)]
 pub(crate) struct FieldReport {
     pub findings: Vec<Finding>,

@@ -13,7 +13,7 @@ use super::direction::{
 
 use Class::{Assumed, Harmless, Immutable, Review, Rule, Simulated, Template};
 
-/// What a change of a field means for an answer.
+/// The class of a field, which decides how an answer treats its change.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Class {
     /// It has no effect on availability.

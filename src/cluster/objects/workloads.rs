@@ -113,7 +113,7 @@ slim! {
         update_strategy: DeploymentStrategy,
     }
 
-    /// What happens to the claims of a StatefulSet's pods.
+    /// The retention policy for the claims of a StatefulSet's pods.
     struct ClaimRetentionPolicy {
         /// `Retain` (also when empty) or `Delete`.
         when_scaled: String,
