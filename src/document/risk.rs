@@ -195,6 +195,8 @@ impl Problem {
         let is_certain = self.finding.certainty == Certainty::Certain;
         Some(match self.cause {
             _ if self.is_standing() => return None,
+            // The message about a Job has the scheduler's reason.
+            Cause::NoRoom if self.code == Code::JobInterrupted => return None,
             Cause::OneReplica => format!("{it} has one replica"),
             Cause::SharedNode => format!("{it} runs all its replicas there"),
             Cause::NeedsFencing => "nothing confirms that the old pod has stopped".to_owned(),

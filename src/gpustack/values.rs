@@ -116,15 +116,6 @@ pub fn tolerations_advice(location: ValuesLocation, id: ComponentId) -> Option<H
     place(location, Some(tolerations_setting(id)))
 }
 
-/// Changes the host port that the liveness probe binds.
-pub fn health_port_advice(
-    location: ValuesLocation,
-    id: ComponentId,
-    port: u16,
-) -> Option<HelmSetting> {
-    place(location, id.info().health_port_key.map(|key| HelmSetting::new(key, u32::from(port))))
-}
-
 /// Gives a setting its full key, if the installed chart has it.
 fn place(location: ValuesLocation, setting: Option<HelmSetting>) -> Option<HelmSetting> {
     location.place(setting?)

@@ -10,6 +10,9 @@ use crate::kubernetes::workloads;
 use super::change::Change;
 use super::problem::workloads_returning_to_node;
 
+/// The length of two names with which a to-do still fits in two lines of 80 columns.
+const MAX_LENGTH_OF_NAMES: usize = 50;
+
 /// Returns a short description of each step in execution order, ending with the drain.
 pub(super) fn describe_steps(
     changes: &[Change],
@@ -30,14 +33,15 @@ pub(super) fn describe_steps(
         let names = phrasing::abbreviated_sentence_list(&kept_off, phrasing::MAX_LISTED_NAMES);
         steps.push(format!("roll out {names} without the toleration of a cordon"));
     }
-    let restarted = Vec::from_iter(changes.iter().filter_map(Change::restarted_workload));
+    let restarted: Vec<_> = changes.iter().filter_map(Change::restarted_workload).collect();
+    let names = phrasing::distinct_names(restarted.iter().copied()).join(" and ");
     match restarted.as_slice() {
         [] => {}
         [one] => steps.push(format!("restart {} on another node", one.name)),
-        [_, _] => {
-            let names = phrasing::distinct_names(restarted.iter().copied());
-            steps.push(format!("restart {} on other nodes", names.join(" and ")));
+        [_, _] if names.len() <= MAX_LENGTH_OF_NAMES => {
+            steps.push(format!("restart {names} on other nodes"));
         }
+        [first, _] => steps.push(format!("restart {} and 1 more on other nodes", first.name)),
         several => steps.push(format!("restart {} workloads on other nodes", several.len())),
     }
     steps.extend(describe_scale_ups(changes, snapshot));

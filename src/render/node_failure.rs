@@ -11,7 +11,7 @@ use crate::document::node_failure::{
 use crate::document::phrasing::{
     self, MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
 };
-use crate::document::risk::Cause;
+use crate::document::risk::{Cause, Risk};
 use crate::document::seconds::DurationRange;
 use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, EMERGENCY_HEADING, Headline, Page, Prose, Report};
@@ -52,11 +52,12 @@ impl Report for NodeFailure {
         let requests =
             requests.map(|it| Prose::labelled("Requests", with_period(&it.message)).into());
         page.add_section("", requests);
-        let first = self.risks.first().filter(|_| !wide);
-        page.add_section(
-            "To do now",
-            first.into_iter().flat_map(|it| cures::blocks(&it.cure, wide)),
-        );
+        if let Some(first) = self.risks.first()
+            && !wide
+            && !is_emergency_step(first)
+        {
+            page.add_section("To do now", cures::blocks(&first.cure, wide));
+        }
         page.add_section(
             EMERGENCY_HEADING,
             emergency_blocks("If it happens", &self.emergency_steps, &self.after_repair),
@@ -107,7 +108,7 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
     if let Some(risk) = doc.risks.first() {
         headline.to_do = Some(Prose::labelled("To do now", risk.cure.sentence()));
     }
-    if !doc.emergency_steps.is_empty() {
+    if !doc.emergency_steps.is_empty() && !doc.risks.first().is_some_and(is_emergency_step) {
         let (is, them) = (
             singular_or_plural(doc.nodes.len(), "is", "are"),
             singular_or_plural(doc.nodes.len(), "it", "them"),
@@ -407,4 +408,9 @@ fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {
         Cell::new(temporary.as_deref().unwrap_or(EMPTY_CELL)),
         Cell::new(worst.as_deref().unwrap_or(EMPTY_CELL)),
     ]
+}
+
+/// Returns whether the cure of a risk is only what the emergency steps say.
+fn is_emergency_step(risk: &Risk) -> bool {
+    risk.cause == Cause::NeedsFencing && risk.cure.is_inevitable
 }

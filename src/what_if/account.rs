@@ -16,7 +16,7 @@ use crate::document::gap::Gap;
 use crate::document::helm_values::ReleaseRef;
 use crate::document::rollout::ChangeSummary;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
+use crate::simulation::apply::edit::{ObjectEdit, str_or_empty};
 use crate::simulation::apply::store_all;
 
 use super::deletions::{self, Deleted, key_of_id};
@@ -65,17 +65,6 @@ fn changes(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> bool {
         }
         Some(answer) => server::changes_object(answer),
     }
-}
-
-/// Returns whether a webhook configuration trusts other certificates afterwards.
-fn changes_bundle(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> bool {
-    let (old, new) = match (answer(snapshot, object), manifests.previous_manifest(object)) {
-        (Some(ServerAnswer::Stored { live: Some(live), object }), _) => (live, object),
-        (_, Some(previous)) => (previous, object),
-        _ => return false,
-    };
-    let mut pairs = array_items(&old["webhooks"]).iter().zip(array_items(&new["webhooks"]));
-    pairs.any(|(old, new)| old["clientConfig"]["caBundle"] != new["clientConfig"]["caBundle"])
 }
 
 /// Returns whether the server or its imitation decided that an object is accepted.
@@ -182,10 +171,9 @@ impl Account {
         compared.retain(|object| {
             !deleted.iter().any(|gone| gone.is_final() && key_of_id(&gone.id) == object.key)
         });
+        let with_new_bundle = compared.iter().filter(|object| object.changes_bundle());
+        self.effects.new_bundles.extend(with_new_bundle.map(|object| object.key.name.clone()));
         self.compared.append(&mut compared);
-        let with_new_bundle =
-            manifests.documents().filter(|it| changes_bundle(manifests, before, it));
-        self.effects.new_bundles.extend(with_new_bundle.map(|it| ObjectId::of(it).name));
         for release in &manifests.releases {
             self.gaps.extend(release.gaps());
             self.summary.dropped_values.extend_from_slice(&release.dropped_values);
@@ -271,8 +259,10 @@ impl Account {
             // Without the previous manifest, the release may drop what the running pods use.
             let is_certain = manifests.release_of(object).is_none_or(|it| it.previous.is_some());
             let old = manifests.before(before, object);
-            let used =
-                old.whole().filter(|_| is_certain).map(references::of_object).unwrap_or_default();
+            let used = match old.whole() {
+                Some(old) if is_certain => references::of_object(old),
+                _ => Vec::new(),
+            };
             for reference in references::of_object(object).into_iter().filter(Reference::is_config)
             {
                 if let Some(config) =
@@ -289,7 +279,7 @@ impl Account {
                     continue;
                 }
                 let id = reference.id;
-                if deleted.iter().any(|it| it.id == id) {
+                if deleted.iter().any(|gone| gone.id == id) {
                     continue;
                 }
                 let is_new_need = old.whole().is_some_and(|old| {
@@ -305,7 +295,7 @@ impl Account {
                         self.gaps.insert(gap.decisive());
                     }
                     Some(Presence::Present | Presence::Kept) if is_certain => {}
-                    _ if used.iter().any(|it| it.id == id) => {}
+                    _ if used.iter().any(|known| known.id == id) => {}
                     None if is_new_need
                         && !may_be_created
                         && manifests.previous_manifest(object).is_some() =>

@@ -73,7 +73,14 @@ impl Manifests {
                 }
             }
             let is_validated = stored.is_some();
-            all.push(Comparison { key: key_of(manifest), old, new, is_validated, unknown_field });
+            all.push(Comparison {
+                key: key_of(manifest),
+                old,
+                new,
+                is_validated,
+                shows_removals: is_validated || self.previous_manifest(manifest).is_some(),
+                unknown_field,
+            });
         }
         all
     }
@@ -86,6 +93,7 @@ impl Manifests {
             old,
             new: Value::Null,
             is_validated: true,
+            shows_removals: true,
             unknown_field: None,
         })
     }
@@ -96,7 +104,14 @@ pub(super) fn compare_edit(snapshot: &Snapshot, edit: &ObjectEdit) -> Option<Com
     let old = edit.current_object(snapshot).map_or(Before::Absent, Before::Whole);
     let new = edit.object.clone()?;
     let unknown_field = new_unknown_field(&old, &new);
-    Some(Comparison { key: edit.workload_key(), old, new, is_validated: false, unknown_field })
+    Some(Comparison {
+        key: edit.workload_key(),
+        old,
+        new,
+        is_validated: false,
+        shows_removals: true,
+        unknown_field,
+    })
 }
 
 fn new_unknown_field(old: &Before, new: &Value) -> Option<UnknownField> {

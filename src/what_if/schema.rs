@@ -251,4 +251,12 @@ mod tests {
             "spec.template.spec.containers[0].ports[0].containerPort has the wrong type or encoding"
         );
     }
+
+    #[test]
+    fn a_kind_is_known_only_in_its_own_group() {
+        assert!(is_known_kind("", "Service") && is_known_kind("apps", "Deployment"));
+        assert!(
+            !is_known_kind("serving.knative.dev", "Service") && !is_known_kind("", "Deployment")
+        );
+    }
 }

@@ -312,7 +312,6 @@ fn the_remedies_of_other_commands_pass() {
             values::spread_advice(location, *id, deployment),
             values::strategy_advice(location, *id, "RollingUpdate"),
             values::tolerations_advice(location, *id),
-            values::health_port_advice(location, *id, 29655),
         ];
         for setting in settings.into_iter().flatten() {
             let nested = ReleaseValues::merge([&setting])[0].to_yaml();

@@ -5,6 +5,7 @@
 //! `checks::rollout`.
 
 mod budgets;
+mod bundles;
 mod diff;
 mod direction;
 mod lookup;
@@ -17,7 +18,6 @@ mod routes;
 pub(crate) mod secrets;
 mod services;
 mod table;
-mod webhooks;
 
 use std::collections::BTreeSet;
 
@@ -75,6 +75,8 @@ pub(crate) struct Comparison {
     pub new: Value,
     /// Whether the API server has accepted it.
     pub is_validated: bool,
+    /// Whether a field that only `old` has is removed. Otherwise a controller may have added it.
+    pub shows_removals: bool,
     pub unknown_field: Option<UnknownField>,
 }
 
@@ -96,6 +98,12 @@ impl Comparison {
     fn pair(&self) -> Option<(&Value, &Value)> {
         let old = self.old.object()?;
         (!self.new.is_null() && *old != self.new).then_some((old, &self.new))
+    }
+
+    /// Returns whether the API server trusts other certificates for it afterwards.
+    pub(crate) fn changes_bundle(&self) -> bool {
+        self.shows_removals
+            && self.pair().is_some_and(|(old, new)| !bundles::changed(old, new).is_empty())
     }
 
     fn name(&self) -> String {
@@ -125,12 +133,11 @@ impl Comparison {
                 "depending on who applies it, the API server rejects the object or drops the field";
             reviews.push((format!("{} has the unknown field {path}", self.name()), effect));
         }
-        // Only a dry run tells a removed bundle from one that a controller has injected.
-        if self.is_validated
-            && let Some(name) = self.pair().and_then(|(old, new)| webhooks::loses_bundle(old, new))
+        if self.shows_removals
+            && let Some(name) = self.pair().and_then(|(old, new)| bundles::lost(old, new))
         {
-            let effect = "calls of that webhook fail until a controller injects another bundle";
-            reviews.push((format!("webhook {name} loses its caBundle"), effect));
+            let effect = "its calls fail until a controller injects another bundle";
+            reviews.push((format!("{name} loses its caBundle"), effect));
         }
         for field in fields {
             let effect = match field.remainder {

@@ -203,8 +203,7 @@ fn workloads_in(snapshot: &Snapshot, scope: &Scope, gaps: &mut BTreeSet<Gap>) ->
     let mut keys = Vec::new();
     for (kind, coverage) in workload_coverage(snapshot, scope) {
         if let Err(missing) = coverage {
-            let what = format!("which {} there are", kind.info().plural);
-            gaps.insert(Gap::unread(what, &missing).decisive());
+            gaps.insert(Gap::unread("which workloads there are", &missing).decisive());
         }
         let in_scope =
             |meta: &&Meta| !matches!(scope, Scope::Namespace(it) if *it != *meta.namespace);

@@ -321,3 +321,28 @@ impl Assessment<'_> {
         self.findings.extend(findings);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_successor_keeps_only_the_labels_that_the_pod_added() {
+        use crate::cluster::objects::from_json;
+        use serde_json::json;
+
+        let deployment = |labels| {
+            let object = json!({"spec": {"template": {"metadata": {"labels": labels}}}});
+            Workload::Deployment(from_json(&object).unwrap())
+        };
+        let old = deployment(json!({"app": "a", "tier": "old"}));
+        let rollout = Rollout::update(Some(old), deployment(json!({"app": "b"})));
+        let labels = json!({"app": "a", "tier": "old", "active": "true", TEMPLATE_HASH: "1"});
+        let pod = from_json(&json!({"metadata": {"labels": labels}})).unwrap();
+
+        assert_eq!(
+            json!(labels_of_successor(&rollout, &pod)),
+            json!({"app": "b", "active": "true"})
+        );
+    }
+}

@@ -133,15 +133,20 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
     let own =
         hazard.problems.iter().find(|problem| problem.finding.cause == Some(Cause::NeedsFencing));
     let remedy = &own.unwrap_or(lead).finding.remedy;
-    let emergency = lead.node.iter().map(|node| {
+    let is_inevitable = remedy.timing == RemedyTiming::Never;
+    let mut cure = Cure { is_inevitable, ..Cure::in_words(&remedy.text) };
+    if let Some(node) = &lead.node {
         let taint = kubectl.script(emergency::release_pods(std::slice::from_ref(node)));
-        format!("If {node} dies, make sure that it is off, and run `{taint}`. `node-failure {node}` has all steps")
-    });
-    Cure {
-        is_inevitable: remedy.timing == RemedyTiming::Never,
-        costs: emergency.collect(),
-        ..Cure::in_words(&remedy.text)
+        cure.costs.push(format!(
+            "If {node} has died and is powered off, run `{taint}`. `node-failure {node}` has all steps"
+        ));
+        if is_inevitable {
+            cure.text = format!(
+                "no change prevents that. If {node} dies, make sure that it is off, then taint it out-of-service"
+            );
+        }
     }
+    cure
 }
 
 fn operators_script(kubectl: &CommandBuilder, words: Vec<String>) -> Option<Script> {

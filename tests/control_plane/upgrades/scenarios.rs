@@ -56,6 +56,8 @@ pub fn all() -> Vec<Scenario> {
     let mut without_secret =
         Upgrade::unchanged("a Secret that the new pods need is dropped").with_new_image();
     without_secret.after.retain(|it| it["kind"] != "Secret");
+    let mut renamed = Upgrade::unchanged("a StatefulSet with claims is renamed");
+    named(&mut renamed.after, "db")["metadata"]["name"] = json!("db2");
     let large = |upgrade, name| to(upgrade, name, json!({"data": {"a": noise.clone()}}));
     vec![
         (with_new_field("a definition and its resource get a field", json!("red")), [""; 2]),
@@ -77,6 +79,7 @@ pub fn all() -> Vec<Scenario> {
             from("a hook is left over", "migrate", json!({"metadata": {"annotations": left_over}})),
             [REJECTED, ""],
         ),
+        (renamed, ["empty"; 2]),
         (without_secret, ["the rollout of web stalls"; 2]),
         (
             from("pods start slowly", "web", slow)
