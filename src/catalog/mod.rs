@@ -6,6 +6,7 @@
 //! - `providers` lists the pods that others depend on.
 //! - `scalable` lists the applications that can run several pods, and `singletons` those that cannot.
 
+pub(crate) mod charts;
 pub(crate) mod data_directories;
 pub mod drainers;
 pub(crate) mod operators;

@@ -1,57 +1,95 @@
-//! Applications whose makers document several replicas without further settings.
+//! Applications whose makers document several replicas, and the keys of their charts for that.
 
 use crate::cluster::objects::{Deployment, PodTemplate};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::flag_value;
 use crate::kubernetes::workloads::WorkloadKey;
 
+use super::charts::{
+    ARGO_CD, CERT_MANAGER, CLOUDNATIVE_PG, COREDNS, Chart, INGRESS_NGINX, KEDA, KYVERNO,
+    METRICS_SERVER, VAULT,
+};
+
 const NAME: &str = "app.kubernetes.io/name";
 const COMPONENT: &str = "app.kubernetes.io/component";
+const PART_OF: &str = "app.kubernetes.io/part-of";
 
-/// The labels of an application's pods, and a part of its image.
-type Entry = (&'static [(&'static str, &'static str)], &'static str);
+/// An application that tolerates several replicas.
+#[derive(Debug)]
+pub(crate) struct Scalable {
+    /// The labels of its pods.
+    labels: &'static [(&'static str, &'static str)],
+    /// A part of its image.
+    image: &'static str,
+    /// Its chart, if the key's place in it is known.
+    pub chart: Option<&'static Chart>,
+    /// The chart's key for the replicas.
+    pub key: &'static str,
+    /// What else that key does, if the application scales only with that.
+    pub needed_effect: Option<&'static str>,
+}
 
-const SCALABLE: &[Entry] = &[
+const fn entry(
+    labels: &'static [(&'static str, &'static str)],
+    chart: &'static Chart,
+    key: &'static str,
+) -> Scalable {
+    Scalable { labels, image: "", chart: Some(chart), key, needed_effect: None }
+}
+
+const ELECTS: Option<&str> = Some("turns its leader election on");
+
+#[rustfmt::skip]
+const SCALABLE: &[Scalable] = &[
     // https://kubernetes.io/docs/tasks/administer-cluster/dns-horizontal-autoscaling/
-    (&[("k8s-app", "kube-dns")], ""),
-    (&[("k8s-app", "coredns")], ""),
+    entry(&[("k8s-app", "kube-dns")], &COREDNS, "replicaCount"),
+    entry(&[("k8s-app", "coredns")], &COREDNS, "replicaCount"),
     // kubernetes/ingress-nginx: `controller.replicaCount` in `charts/ingress-nginx/values.yaml`.
-    (&[(NAME, "ingress-nginx"), (COMPONENT, "controller")], ""),
+    entry(&[(NAME, "ingress-nginx"), (COMPONENT, "controller")], &INGRESS_NGINX, "controller.replicaCount"),
     // kubernetes-sigs/metrics-server: "High Availability" in `README.md`.
-    (&[(NAME, "metrics-server")], ""),
-    (&[("k8s-app", "metrics-server")], ""),
+    entry(&[(NAME, "metrics-server")], &METRICS_SERVER, "replicas"),
+    entry(&[("k8s-app", "metrics-server")], &METRICS_SERVER, "replicas"),
     // https://cert-manager.io/docs/installation/best-practice/#high-availability
-    (&[(NAME, "cert-manager"), (COMPONENT, "controller")], ""),
-    (&[(NAME, "cainjector")], "cert-manager"),
-    (&[(NAME, "webhook")], "cert-manager"),
-    // kyverno/kyverno: `admissionController.replicas` in `charts/kyverno/values.yaml`. The chart
-    // accepts two, although https://kyverno.io/docs/high-availability/ recommends three.
-    (&[("app.kubernetes.io/part-of", "kyverno"), (COMPONENT, "admission-controller")], ""),
-    // argoproj/argo-cd: `docs/operator-manual/high_availability.md`.
-    (&[(NAME, "argocd-repo-server")], ""),
+    entry(&[(NAME, "cert-manager"), (COMPONENT, "controller")], &CERT_MANAGER, "replicaCount"),
+    Scalable { image: "cert-manager", ..entry(&[(NAME, "cainjector")], &CERT_MANAGER, "cainjector.replicaCount") },
+    Scalable { image: "cert-manager", ..entry(&[(NAME, "webhook")], &CERT_MANAGER, "webhook.replicaCount") },
+    // kyverno/kyverno: "High availability" in `charts/kyverno/README.md`. The chart accepts two
+    // replicas, although it recommends three.
+    entry(&[(PART_OF, "kyverno"), (COMPONENT, "admission-controller")], &KYVERNO, "admissionController.replicas"),
+    entry(&[(PART_OF, "kyverno"), (COMPONENT, "background-controller")], &KYVERNO, "backgroundController.replicas"),
+    entry(&[(PART_OF, "kyverno"), (COMPONENT, "cleanup-controller")], &KYVERNO, "cleanupController.replicas"),
+    entry(&[(PART_OF, "kyverno"), (COMPONENT, "reports-controller")], &KYVERNO, "reportsController.replicas"),
+    // argoproj/argo-helm: "HA mode without autoscaling" in `charts/argo-cd/README.md`.
+    entry(&[(NAME, "argocd-repo-server")], &ARGO_CD, "repoServer.replicas"),
+    entry(&[(NAME, "argocd-server")], &ARGO_CD, "server.replicas"),
+    Scalable { needed_effect: ELECTS, ..entry(&[(NAME, "argocd-applicationset-controller")], &ARGO_CD, "applicationSet.replicas") },
+    // kedacore/charts: the comments on `replicaCount` in `keda/values.yaml`.
+    entry(&[("app", "keda-operator")], &KEDA, "operator.replicaCount"),
+    entry(&[("app", "keda-operator-metrics-apiserver")], &KEDA, "metricsServer.replicaCount"),
+    entry(&[("app", "keda-admission-webhooks")], &KEDA, "webhooks.replicaCount"),
     // cloudnative-pg/cloudnative-pg: `docs/src/installation_upgrade.md`. It elects a leader.
-    (&[(NAME, "cloudnative-pg")], ""),
+    entry(&[(NAME, "cloudnative-pg")], &CLOUDNATIVE_PG, "replicaCount"),
+    // hashicorp/vault-helm: `injector.leaderElector` in `values.yaml`.
+    Scalable { needed_effect: ELECTS, ..entry(&[(NAME, "vault-agent-injector")], &VAULT, "injector.replicas") },
+    // prometheus-community/helm-charts: `charts/alertmanager/templates/statefulset.yaml`. It is
+    // usually a subchart.
+    Scalable {
+        labels: &[(NAME, "alertmanager")], image: "", chart: None, key: "replicaCount",
+        needed_effect: Some("joins the replicas into a cluster"),
+    },
 ];
 
-/// Returns whether a Deployment is known to tolerate more replicas.
-pub(crate) fn is_scalable(deployment: &Deployment) -> bool {
-    let template = &deployment.spec.template;
-    SCALABLE.iter().any(|(labels, image)| {
+/// Returns the entry of an application.
+pub(crate) fn find(template: &PodTemplate) -> Option<&'static Scalable> {
+    SCALABLE.iter().find(|Scalable { labels, image, .. }| {
         labels.iter().all(|(key, value)| template.metadata.labels.get_str(key) == Some(value))
-            && template.spec.containers.iter().any(|it| it.image.contains(image))
+            && template.spec.containers.iter().any(|container| container.image.contains(image))
     })
 }
 
-/// Returns the chart's value for the replicas of an application that only its chart can scale, and
-/// what else that value does.
-pub(crate) fn value_that_scales(template: &PodTemplate) -> Option<(&'static str, &'static str)> {
-    match template.metadata.labels.get_str(NAME)? {
-        // hashicorp/vault-helm: `injector.leaderElector` in `values.yaml`.
-        "vault-agent-injector" => Some(("injector.replicas", "turns its leader election on")),
-        // prometheus-community/helm-charts: `charts/alertmanager/templates/statefulset.yaml`.
-        "alertmanager" => Some(("replicaCount", "joins the replicas into a cluster")),
-        _ => None,
-    }
+/// Returns whether a Deployment is known to tolerate more replicas without any other change.
+pub(crate) fn is_scalable(deployment: &Deployment) -> bool {
+    find(&deployment.spec.template).is_some_and(|entry| entry.needed_effect.is_none())
 }
 
 /// Returns the ConfigMap of the proportional autoscaler that sets a workload's replicas at each poll

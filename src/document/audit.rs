@@ -6,9 +6,11 @@ use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::coverage::Coverage;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::fix::FixId;
 use crate::document::header::Header;
 use crate::document::helm_values::HelmSetting;
 use crate::document::risk::{Cause, Risk};
+use crate::document::values_file::ValuesFile;
 use crate::kubernetes::workloads::WorkloadKey;
 
 /// The effects of every drain, rollout and node failure, and the fixes in order of priority.
@@ -25,6 +27,9 @@ pub struct Audit {
     /// The Helm values of all fixes for GPUStack, as YAML; absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub helm_values: Option<String>,
+    /// With `--values-to`: the cures of each Helm release that has any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub values_files: Option<Vec<ValuesFile>>,
     /// The problems that no listed fix prevents, worst first.
     pub remaining: Vec<Problem>,
     /// The outages that are by design.
@@ -108,6 +113,8 @@ pub struct PermanentFix {
     pub warnings: Vec<String>,
     /// The problems that it prevents after the commands of the earlier fixes, worst first.
     pub prevents: Vec<Problem>,
+    #[serde(skip)]
+    pub(crate) id: FixId,
 }
 
 /// The worst verdict of a workload in each kind of event.

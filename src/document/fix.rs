@@ -6,6 +6,7 @@ use crate::document::phrasing::singular_or_plural;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::action::{PlanAction, PlanCommand};
+use super::chart_goal::ChartGoal;
 use super::finding::ObjectRef;
 use super::helm_values::HelmSetting;
 use super::kubectl::CommandBuilder;
@@ -68,6 +69,8 @@ pub enum Cost {
     TakenFromHelm(String),
     /// The server rejects the changed manifest, unless the commands have run before.
     PatchFirst,
+    /// The values are from the catalog. No object shows whether their chart has a parent.
+    AssumesTopChart,
 }
 
 impl Cost {
@@ -84,9 +87,11 @@ impl Cost {
         let mut kinds: BTreeMap<Self, Vec<String>> = BTreeMap::new();
         for cost in costs {
             let (kind, name) = match cost {
-                Self::Trade(_) | Self::Result(_) | Self::Manifest(_) | Self::PatchFirst => {
-                    (cost.clone(), "")
-                }
+                Self::Trade(_)
+                | Self::Result(_)
+                | Self::Manifest(_)
+                | Self::PatchFirst
+                | Self::AssumesTopChart => (cost.clone(), ""),
                 Self::Outage(name) => (Self::Outage(String::new()), name.as_str()),
                 Self::Restarts(name) => (Self::Restarts(String::new()), name.as_str()),
                 Self::Helm(name, next) => (Self::Helm(String::new(), *next), name.as_str()),
@@ -122,6 +127,9 @@ impl Cost {
                 }
                 Self::PatchFirst => {
                     "Run the command before that upgrade, which is rejected otherwise".to_owned()
+                }
+                Self::AssumesTopChart => {
+                    "If your own chart wraps that one, put the values below its name".to_owned()
                 }
                 Self::Outage(_) => {
                     format!("That is an outage of {names}, whose rollout stops all pods first")
@@ -220,6 +228,8 @@ pub struct Fix {
     pub values: Vec<HelmSetting>,
     /// The change as values of any other release, such as that of a separate GPUStack server.
     pub other_values: Vec<HelmSetting>,
+    /// The changes that a chart has to render for it; empty if no values can make it.
+    pub goals: Vec<ChartGoal>,
     /// Whether the actions only imitate the chart, so that `--with` can try the values.
     pub needs_chart: bool,
     /// Whether it is for one maintenance, and so cures nothing in an audit.
@@ -259,6 +269,11 @@ impl Fix {
         actions.iter().filter(move |action| self.values.is_empty() || !is_rendered(action))
     }
 
+    /// Returns whether its Helm values make the whole change, so that it needs no command.
+    pub(crate) fn is_made_by_values(&self) -> bool {
+        self.settings().next().is_some() && !self.costs.contains(&Cost::PatchFirst)
+    }
+
     /// Keeps the actions only for the simulation.
     pub(crate) fn without_commands(self) -> Self {
         Self { stand_in: Some(self.simulated_actions().to_vec()), actions: Vec::new(), ..self }
@@ -285,7 +300,13 @@ impl Fix {
         }
         self.undo.extend(first.undo);
         self.values.extend(first.values);
+        // The values alone would make only a part of the change.
+        if first.other_values.is_empty() && self.costs.contains(&Cost::AssumesTopChart) {
+            self.other_values.clear();
+            self.costs.retain(|cost| *cost != Cost::AssumesTopChart);
+        }
         self.other_values.extend(first.other_values);
+        self.goals.extend(first.goals);
         self.costs.extend(first.costs);
         self
     }
@@ -303,7 +324,11 @@ impl Fix {
         self.costs.retain(|cost| {
             !matches!(
                 cost,
-                Cost::Helm(..) | Cost::TakenFromHelm(_) | Cost::Manifest(_) | Cost::PatchFirst
+                Cost::Helm(..)
+                    | Cost::TakenFromHelm(_)
+                    | Cost::Manifest(_)
+                    | Cost::PatchFirst
+                    | Cost::AssumesTopChart
             )
         });
         Self { is_temporary: true, ..self }

@@ -6,12 +6,15 @@
 use std::fmt;
 
 use serde::{Serialize, Serializer};
+use serde_json::Value;
 
 use crate::text::scalar::{Scalar, resolve};
 
 /// A Helm value. Maps preserve insertion order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HelmValue {
+    /// Removes a default of the chart.
+    Null,
     /// `true` or `false`.
     Bool(bool),
     /// A non-negative integer.
@@ -48,9 +51,28 @@ impl<T: Into<Self>> From<Vec<T>> for HelmValue {
     }
 }
 
+impl From<&Value> for HelmValue {
+    fn from(value: &Value) -> Self {
+        match value {
+            Value::Null => Self::Null,
+            Value::Bool(flag) => Self::Bool(*flag),
+            Value::Number(number) => number
+                .to_string()
+                .parse()
+                .map_or_else(|_| Self::Text(number.to_string()), Self::Count),
+            Value::String(text) => Self::Text(text.clone()),
+            Value::Array(items) => Self::List(items.iter().map(Self::from).collect()),
+            Value::Object(fields) => {
+                Self::Map(fields.iter().map(|(key, value)| (key.clone(), value.into())).collect())
+            }
+        }
+    }
+}
+
 impl Serialize for HelmValue {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {
+            Self::Null => serializer.serialize_unit(),
             Self::Bool(flag) => serializer.serialize_bool(*flag),
             Self::Count(count) => serializer.serialize_u32(*count),
             Self::Text(text) => serializer.serialize_str(text),
@@ -110,7 +132,7 @@ impl HelmSetting {
     }
 
     /// Returns the value below a map for each key of the path.
-    fn nested(&self) -> HelmValue {
+    pub(crate) fn nested(&self) -> HelmValue {
         let keys = self.path.rsplit('.');
         keys.fold(self.value.clone(), |inner, key| ordered_map([(key, inner)]))
     }
@@ -164,6 +186,18 @@ impl ReleaseValues {
     }
 }
 
+/// Merges values as Helm merges its files. Unlike a merge patch, it keeps each `null`.
+pub(crate) fn overlay(values: &mut Value, other: &Value) {
+    match (values, other) {
+        (Value::Object(fields), Value::Object(others)) => {
+            for (key, value) in others {
+                overlay(fields.entry(key).or_insert(Value::Null), value);
+            }
+        }
+        (values, other) => values.clone_from(other),
+    }
+}
+
 /// Builds a map that keeps the given key order.
 pub(crate) fn ordered_map<'a>(
     entries: impl IntoIterator<Item = (&'a str, HelmValue)>,
@@ -174,6 +208,7 @@ pub(crate) fn ordered_map<'a>(
 /// Formats a value as single-line (flow style) YAML.
 pub(crate) fn to_flow_yaml(value: &HelmValue) -> String {
     match value {
+        HelmValue::Null => "null".to_owned(),
         HelmValue::Bool(flag) => flag.to_string(),
         HelmValue::Count(count) => count.to_string(),
         HelmValue::Text(text) => quote_if_needed(text),
@@ -199,7 +234,7 @@ pub(crate) fn quote_if_needed(text: &str) -> String {
         text.to_owned()
     } else if text.contains(char::is_control) {
         // A JSON string is valid YAML and can escape every control character.
-        serde_json::Value::from(text).to_string()
+        Value::from(text).to_string()
     } else {
         format!("'{}'", text.replace('\'', "''"))
     }

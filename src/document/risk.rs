@@ -383,9 +383,12 @@ pub struct Cure {
     /// The finding whose remedy it repeats, if it was not simulated.
     #[serde(skip)]
     pub advised_by: Option<FindingKey>,
-    /// Whether the commands are needed along with the Helm values.
+    /// The commands that are needed along with the Helm values.
     #[serde(skip)]
-    pub needs_commands: bool,
+    pub beside_values: Option<Script>,
+    /// The `costs` that arise only if a command stands in for the values.
+    #[serde(skip)]
+    pub stopgap_costs: Vec<String>,
     /// Whether it is the whole plan of a drain.
     #[serde(skip)]
     pub is_whole_plan: bool,
@@ -418,18 +421,29 @@ impl Cure {
             fixes.iter().filter(|fix| fix.settings().next().is_none() && !fix.names_conflict());
         // A harmless result for each of many workloads would bury the costs.
         let is_shown = |cost: &&Cost| fixes.len() == 1 || !matches!(cost, Cost::Result(_));
-        let mut costs = Cost::describe(
-            fixes.iter().flat_map(|it| &it.costs).filter(is_shown),
-            !shown.is_empty(),
-        );
+        let (mut costs, mut of_stopgaps) = (Vec::new(), Vec::new());
+        for fix in fixes {
+            for cost in fix.costs.iter().filter(is_shown) {
+                let is_stopgap = fix.is_made_by_values() && matches!(cost, Cost::Helm(..));
+                if is_stopgap { &mut of_stopgaps } else { &mut costs }.push(cost);
+            }
+        }
+        let mut costs = Cost::describe(costs, !shown.is_empty());
         costs.extend(kubectl.helm_conflict_warning(without_values.flat_map(|it| &it.actions)));
+        let mut stopgap_costs = Cost::describe(of_stopgaps, !shown.is_empty());
+        stopgap_costs.retain(|cost| !costs.contains(cost));
+        costs.extend_from_slice(&stopgap_costs);
+
+        let needed = fixes.iter().filter(|fix| !fix.is_made_by_values());
+        let needed = PlanAction::merge_all(needed.flat_map(|fix| fix.shown_actions().cloned()));
         Self {
             kind: if is_conditional { CureKind::IfSupported } else { CureKind::Proven },
             commands: PlanCommand::from_actions(kubectl, actions),
             values: fixes.iter().flat_map(|it| it.values.clone()).collect(),
             releases: ReleaseValues::merge(fixes.iter().flat_map(|fix| fix.settings())),
             costs,
-            needs_commands: fixes.iter().any(|fix| fix.costs.contains(&Cost::PatchFirst)),
+            stopgap_costs,
+            beside_values: script_of(kubectl, needed),
             label: fixes.first().map_or("", |fix| fix.kind.label()),
             shown: script_of(kubectl, shown),
             ..Self::in_words(describe_fixes(fixes))
@@ -445,6 +459,9 @@ impl Cure {
     pub(crate) fn sentence(&self) -> String {
         let commands = self.shown.iter().filter(|it| !it.is_read_only()).flat_map(Script::commands);
         let below = match commands.count() {
+            _ if !self.releases.is_empty() && self.beside_values.is_some() => {
+                " (Helm values and commands below)"
+            }
             _ if !self.releases.is_empty() => " (Helm values below)",
             0 => "",
             1 => " (command below)",

@@ -9,6 +9,7 @@ use crate::cluster::objects::{
 };
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction};
+use crate::document::chart_goal::ChartGoal;
 use crate::document::finding::ObjectRef;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::values;
@@ -210,7 +211,10 @@ pub(crate) fn allow_one_eviction(
     let spare = find_autoscaler(snapshot, key)
         .map_or(0, |scaler| (replicas - scaler.spec.min_replicas.unwrap_or(1)).max(0));
     let fewest = budget.status.expected_pods.max(replicas) - spare;
-    let mut fix = lasting_edit(snapshot, budget, &BudgetEdit::AllowOneOf(fewest))?;
+    let change = BudgetEdit::AllowOneOf(fewest);
+    let mut fix = lasting_edit(snapshot, budget, &change)?;
+    let (field, value) = change.threshold(budget);
+    fix.goals.push(ChartGoal::Threshold { budget: budget.metadata.name.clone(), field, value });
     if let Some(value) = helm_value(context, key, replicas) {
         fix.costs.retain(|cost| !matches!(cost, Cost::Helm(..)));
         fix.values.push(value);
@@ -265,14 +269,14 @@ pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, 
                 .to_owned(),
         ));
     }
+    let replicas = desired_replicas(snapshot, key).unwrap_or(1);
+    let fewest = find_autoscaler(snapshot, key)
+        .map_or(replicas, |scaler| scaler.spec.min_replicas.unwrap_or(1));
     Ok(Fix {
         costs,
         text: format!("add a PDB for {} that allows one eviction at a time", key.name),
-        values: Vec::from_iter(helm_value(
-            context,
-            key,
-            desired_replicas(snapshot, key).unwrap_or(1),
-        )),
+        values: Vec::from_iter(helm_value(context, key, replicas)),
+        goals: vec![ChartGoal::Budget(fewest)],
         ..create_named(key, "poddisruptionbudget", key.name.clone(), &selector.match_labels)
     })
 }

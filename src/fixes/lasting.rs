@@ -174,7 +174,8 @@ pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blo
     let is_server =
         matches!(serving::identify_component(snapshot, key), Some(ServingComponent::Server { .. }));
     let deployment = snapshot.deployments.find(&key.namespace, name);
-    let chart_value = pod_template(snapshot, key).and_then(scalable::value_that_scales);
+    let entry = pod_template(snapshot, key).and_then(scalable::find);
+    let chart_value = entry.and_then(|entry| Some((entry.key, entry.needed_effect?)));
     match (blocker, chart_value, Owner::of_workload(FixContext::new(snapshot, None), key)) {
         (Blocker::Operator { owner, .. } | Blocker::AutoscalerOwned(owner), ..) => {
             Remedy::new(format!("raise the replicas of {name} in {owner}, if it supports that"))

@@ -1,15 +1,18 @@
 //! Finds out who applies an object again, and so where a lasting change has to be made.
 
-use crate::catalog::operators;
+use crate::catalog::{operators, scalable};
 use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION, OwnedField};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::fix::NextApply;
+use crate::document::helm_values::ReleaseRef;
 use crate::gpustack::serving;
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{WorkloadKey, pod_template};
 
 use super::{Blocker, Cost, FixContext};
 
 const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";
+const RELEASE_NAMESPACE_ANNOTATION: &str = "meta.helm.sh/release-namespace";
+const CHART_LABEL: &str = "helm.sh/chart";
 
 /// The addon manager applies an object with this label every minute (kubernetes/kubernetes:
 /// `cluster/addons/addon-manager/README.md`).
@@ -113,4 +116,38 @@ pub(crate) fn check_not_reverted(
 /// Returns the name of the Helm release that a workload belongs to.
 pub(crate) fn helm_release<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a str> {
     operators::workload_metadata(snapshot, key)?.annotations.get_str(RELEASE_NAME_ANNOTATION)
+}
+
+/// Returns the release of an object. Argo CD stores none, and names it after its application.
+pub(crate) fn release_of(meta: &Meta) -> Option<ReleaseRef> {
+    let application = operators::gitops_application(meta).map(|(_, name)| name);
+    let name = match meta.annotations.get_str(RELEASE_NAME_ANNOTATION) {
+        None if meta.labels.contains_key(CHART_LABEL) => application?,
+        name => name?,
+    };
+    let namespace = meta.annotations.get_str(RELEASE_NAMESPACE_ANNOTATION);
+    let namespace = namespace.unwrap_or(&meta.namespace);
+    Some(ReleaseRef { name: name.to_owned(), namespace: namespace.to_owned() })
+}
+
+/// Returns the catalog's key for the replicas of a workload, if its release is of that chart.
+pub(super) fn known_replicas_key(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+) -> Option<(ReleaseRef, &'static str)> {
+    let entry = scalable::find(pod_template(snapshot, key)?)?;
+    let release = release_of(operators::workload_metadata(snapshot, key)?)?;
+
+    let namespace = &key.namespace;
+    let deployments = snapshot.deployments.loaded_in_namespace(namespace).iter();
+    let sets = snapshot.stateful_sets.loaded_in_namespace(namespace).iter();
+    let services = snapshot.services.loaded_in_namespace(namespace).iter();
+    let labels: Vec<&str> = deployments
+        .map(|deployment| &deployment.metadata)
+        .chain(sets.map(|set| &set.metadata))
+        .chain(services.map(|service| &service.metadata))
+        .filter(|meta| release_of(meta).as_ref() == Some(&release))
+        .filter_map(|meta| meta.labels.get_str(CHART_LABEL))
+        .collect();
+    entry.chart?.is_top_level(&labels).then_some((release, entry.key))
 }

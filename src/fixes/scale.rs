@@ -7,15 +7,16 @@ use crate::catalog::{operators, scalable};
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnedField, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
+use crate::document::chart_goal::ChartGoal;
 use crate::document::helm_values::{HelmSetting, ReleaseRef};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
-use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler};
+use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
 
 use super::extra_pod::{ExtraPodMethod, can_add_pod};
-use super::owner::{Owner, conflict_of_workload};
-use super::{Applicability, Blocker, Fix, FixContext, FixKind, patch};
+use super::owner::{self, Owner, conflict_of_workload};
+use super::{Applicability, Blocker, Cost, Fix, FixContext, FixKind, patch};
 
 /// Returns the change to `replicas`.
 ///
@@ -44,7 +45,19 @@ pub(crate) fn scale_if_supported(
     let Err(blocker) = can_add_pod(snapshot, key, ExtraPodMethod::Scale) else { return Ok(fix) };
     let is_gpustack = context.deployment(key).and_then(ComponentId::from_deployment).is_some()
         || serving::identify_component(snapshot, key).is_some();
+    let entry = pod_template(snapshot, key).and_then(scalable::find);
+    let effect = entry.and_then(|entry| entry.needed_effect);
     match blocker {
+        Blocker::NoEvidence | Blocker::Singleton(_)
+            if let Some(effect) = effect
+                && let Some(setting) = fix.other_values.first() =>
+        {
+            let text = format!(
+                "the value {} also {effect}, so do not scale {} with kubectl",
+                setting.path, key.name
+            );
+            fix.costs.push(Cost::Trade(text));
+        }
         // NFD's chart enables leader election with the second replica, and `kubectl scale` does not.
         Blocker::NoEvidence if !fix.values.is_empty() => {
             let is_nfd = matches!(context.component(key), Some((_, ComponentId::NfdMaster)));
@@ -99,19 +112,29 @@ fn through_owner(
         None => Fix {
             text: format!("run {replicas} replicas of {}", target.name),
             actions: set(replicas),
+            goals: vec![ChartGoal::Replicas(replicas)],
             undo: set(desired_replicas(snapshot, key).unwrap_or(1)),
             costs: Vec::from_iter(conflict_of_workload(snapshot, key, OwnedField::Replicas)),
             ..Fix::default()
         },
     };
-    let (value, other_value) = helm_values(context, key, replicas);
+    let (value, mut other_value) = helm_values(context, key, replicas);
+    let mut costs: Vec<Cost> = cost.into_iter().chain(change.costs).collect();
+    if let [ChartGoal::Replicas(_)] = change.goals.as_slice()
+        && let Some((release, path)) = owner::known_replicas_key(snapshot, key)
+        && let Ok(count) = u32::try_from(replicas)
+    {
+        other_value = Some(HelmSetting::new(path, count).in_release(release));
+        costs.push(Cost::AssumesTopChart);
+    }
+
     let fix = Fix {
         other_values: Vec::from_iter(other_value),
         plural: "run another replica of",
         kind: FixKind::Replicas,
         workload: Some(key.clone()),
         values: Vec::from_iter(value),
-        costs: cost.into_iter().chain(change.costs).collect(),
+        costs,
         ..change
     };
     Ok(match (find_autoscaler(snapshot, key), operators::workload_metadata(snapshot, key)) {
@@ -160,6 +183,7 @@ fn raise_minimum(scaler: &HorizontalPodAutoscaler, replicas: i64) -> Result<Fix,
         None => Ok(Fix {
             text: text(&meta.name),
             actions: raise,
+            goals: vec![ChartGoal::MinReplicas(replicas)],
             undo: bounds(spec.min_replicas, spec.max_replicas),
             ..Fix::default()
         }),

@@ -5,6 +5,7 @@ use serde_json::json;
 use super::next_apply::{self, Edit};
 use crate::cluster::objects::{OwnedField, Pod, TopologySpreadConstraint, from_json};
 use crate::document::action::PlanAction;
+use crate::document::chart_goal::ChartGoal;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::{self, HOSTNAME_LABEL};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
@@ -191,6 +192,7 @@ fn set(
             json!({"spec": {"template": template}}),
         )],
         values,
+        goals: vec![ChartGoal::Spread(json!(constraints))],
         costs: [rollout].into_iter().chain(cost).chain(conflict).collect(),
         ..Fix::default()
     };

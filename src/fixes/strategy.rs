@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::next_apply::{self, Edit};
 use crate::cluster::objects::OwnedField;
 use crate::document::action::PlanAction;
+use crate::document::chart_goal::ChartGoal;
 use crate::gpustack::values;
 use crate::kubernetes::surge;
 use crate::simulation::apply::edit::merge_patched;
@@ -48,6 +49,11 @@ impl Patch {
             Self::Recreate => json!({strategy: {"type": "Recreate", "rollingUpdate": null}}),
         };
         json!({"spec": spec})
+    }
+
+    fn goal(self, workload: &Workload) -> Option<ChartGoal> {
+        let spec = &self.to_json(workload)["spec"];
+        spec.get("strategy").or(spec.get("updateStrategy")).cloned().map(ChartGoal::Strategy)
     }
 
     fn action(self, workload: &Workload) -> PlanAction {
@@ -129,6 +135,7 @@ pub(crate) fn change(
         applicability,
         actions: vec![patch.action(workload)],
         values: Vec::from_iter(value),
+        goals: patch.goal(workload).into_iter().collect(),
         costs: cost.into_iter().chain(conflict).collect(),
         workload: Some(key),
         ..Fix::default()

@@ -47,4 +47,4 @@ pub(crate) mod surge;
 #[cfg(test)]
 pub(crate) mod testing;
 pub(crate) mod versions;
-pub(crate) mod workloads;
+pub mod workloads;

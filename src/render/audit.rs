@@ -1,7 +1,7 @@
 //! Renders the result of `audit`.
 
-use super::cures;
 use super::risks::{self, effect};
+use super::{cures, values_files};
 use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
 use crate::document::finding::ObjectRef;
 use crate::document::finding::{Finding, Severity, Verdict};
@@ -57,7 +57,9 @@ impl Audit {
             Some(risk) => Lead::of_risk(risk),
         };
         let mut headline = answer.opening(lead, wide);
-        if let Some(to_do) = &mut headline.to_do {
+        if let Some(upgrade) = self.values_files.as_deref().and_then(values_files::to_do) {
+            headline = headline.with_to_do(upgrade);
+        } else if let Some(to_do) = &mut headline.to_do {
             match (first, curable) {
                 (_, Some((index @ 1.., risk))) => {
                     to_do.text = format!("for risk {}, {}", index + 1, risk.cure.sentence());
@@ -227,7 +229,14 @@ impl Report for Audit {
         page.add_section("", [self.headline(wide).into()]);
         let [risks, cures, workloads] = PICTURED_SECTIONS;
         page.add_section(risks, self.risk_blocks(wide));
-        page.add_section(cures, self.cure_blocks(wide));
+        let files = self.values_files.as_deref();
+        if wide || files.and_then(values_files::to_do).is_none() {
+            page.add_section(cures, self.cure_blocks(wide));
+        }
+        if let Some(files) = files {
+            page.add_section("Values files", values_files::blocks(files, wide));
+            page.add_section("", values_files::notes(files, wide));
+        }
         page.add_section(workloads, wide.then(|| self.workload_table().into()));
         page.add_findings(self.findings.iter().filter(|_| wide), wide);
         let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);

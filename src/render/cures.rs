@@ -14,16 +14,22 @@ const MAX_COMMANDS: usize = 4;
 /// Returns the Helm values of a cure or else its commands, and its costs.
 pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     let mut blocks: Vec<Block> = cure.releases.iter().cloned().map(Block::Values).collect();
+    let mut hidden_costs: &[String] = &[];
     if blocks.is_empty() {
-        blocks = command_blocks(cure, wide);
-    } else if cure.needs_commands {
-        blocks.extend(command_blocks(cure, true));
-    } else if wide && cure.shown.is_some() {
+        blocks = command_blocks(cure.shown.as_ref(), wide);
+    } else {
+        blocks.extend(command_blocks(cure.beside_values.as_ref(), wide));
         // The next upgrade undoes a command, or fails on it, so people are shown the values first.
-        blocks.push(Prose::text(format!("{STOPGAP_LABEL}:")).into());
-        blocks.extend(command_blocks(cure, wide));
+        if wide && cure.shown != cure.beside_values {
+            blocks.push(Prose::text(format!("{STOPGAP_LABEL}:")).into());
+            blocks.extend(command_blocks(cure.shown.as_ref(), wide));
+        } else {
+            hidden_costs = &cure.stopgap_costs;
+        }
     }
-    blocks.extend(cure.costs.iter().map(|it| Prose::text(with_period(it)).into()));
+
+    let costs = cure.costs.iter().filter(|cost| !hidden_costs.contains(cost));
+    blocks.extend(costs.map(|cost| Prose::text(with_period(cost)).into()));
     match cure.other_steps.as_slice() {
         [] => {}
         steps if wide => {
@@ -39,15 +45,15 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     blocks
 }
 
-fn command_blocks(cure: &Cure, wide: bool) -> Vec<Block> {
-    let commands = cure.shown.as_ref().map_or(&[][..], |script| script.commands());
+fn command_blocks(script: Option<&Script>, wide: bool) -> Vec<Block> {
+    let commands = script.map_or(&[][..], |script| script.commands());
     if !wide && commands.len() > MAX_COMMANDS {
         return vec![Prose::text(format!("-o wide has the {} commands.", commands.len())).into()];
     }
 
     let mut blocks = plans::chain_commands(commands, None);
     if let Some(Block::Command { label, .. }) = blocks.first_mut()
-        && cure.shown.as_ref().is_some_and(Script::is_read_only)
+        && script.is_some_and(Script::is_read_only)
     {
         "Details".clone_into(label);
     }

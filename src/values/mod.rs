@@ -17,6 +17,7 @@
 //! files, and all remedies that change Helm values, are built from settings.
 
 pub mod chart;
+pub(crate) mod cure_file;
 mod embedded;
 pub mod fix;
 pub mod generate;

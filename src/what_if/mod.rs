@@ -35,6 +35,9 @@ mod waiting;
 
 pub use actions::{apply_actions, is_simulatable_change};
 pub use helm::flags::{HELM_FLAGS, HelmFlag};
+pub(crate) use helm::search::Effects;
+pub use helm::search::{ChartSearch, FoundKeys, Renderer};
+pub(crate) use helm::values_upgrade::ValuesUpgrade;
 
 use crate::checks::change::{Comparison, references};
 use crate::cluster::change_lookups::{HelmUpgrade, NamesByKind, ObjectId};

@@ -94,6 +94,7 @@ fn main() {
         (upgrades::HELM_ENV_VAR, upgrades::run_trial),
         (next_apply::APPLIER_ENV_VAR, next_apply::run_trial),
         (real_chart::HELM_ENV_VAR, real_chart::run_trial),
+        (real_chart::VALUES_ENV_VAR, real_chart::run_values_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),

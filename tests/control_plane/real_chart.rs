@@ -1,34 +1,60 @@
 //! Tests with GPUStack's real charts, which `package` takes from GPUStack's Python package.
 //!
 //! `journey` follows a user from the default values to a drained cluster, while `runtime` simulates
-//! the chart's processes. `lint` compares `values lint` with what Helm renders for each key.
+//! the chart's processes. `values_files` follows one from the audit to the upgrades of three releases.
+//! `lint` compares `values lint` with what Helm renders for each key.
 
 mod journey;
 mod lint;
 mod package;
 mod runtime;
+mod values_files;
 
 use std::path::Path;
 
 use libtest_mimic::Trial;
 
 use crate::harness::{self, Harness};
+use crate::sample;
 use crate::third_party::HELMS;
 
 /// The variable that names the Helm binary in the trial's own process.
 pub const HELM_ENV_VAR: &str = "CONTROL_PLANE_REAL_CHART";
 
+/// The same, for the trial of `values_files`.
+pub const VALUES_ENV_VAR: &str = "CONTROL_PLANE_VALUES_FILES";
+
 pub fn trials() -> Vec<Trial> {
-    let journeys = HELMS.iter().map(|helm| {
-        Trial::test(format!("real-chart-{}", helm.name), || {
-            package::ensure_downloaded()?;
-            harness::run_isolated_trial(&[(HELM_ENV_VAR, &helm.binary()?)])
-        })
-    });
-    journeys.chain(lint::trials()).collect()
+    let mut trials = Vec::new();
+    for (name, variable) in [("real-chart", HELM_ENV_VAR), ("values-files", VALUES_ENV_VAR)] {
+        trials.extend(HELMS.iter().map(|helm| {
+            Trial::test(format!("{name}-{}", helm.name), move || {
+                package::ensure_downloaded()?;
+                harness::run_isolated_trial(&[(variable, &helm.binary()?)])
+            })
+            // The search is the same for both versions, and takes minutes.
+            .with_ignored_flag(
+                variable == VALUES_ENV_VAR && helm.name == "helm3" && !sample::is_exhaustive(),
+            )
+        }));
+    }
+    trials.extend(lint::trials());
+    trials
 }
 
 pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
+    run_as_user(helm, components, journey::run)
+}
+
+pub fn run_values_trial(helm: &Path, components: &Path) -> Vec<String> {
+    run_as_user(helm, components, values_files::run)
+}
+
+fn run_as_user(
+    helm: &Path,
+    components: &Path,
+    steps: fn(&journey::User<'_>) -> journey::Step,
+) -> Vec<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let state = root.join("tests/control_plane/real_chart/cluster.yaml");
     let charts = package::ensure_downloaded().expect("the charts");
@@ -36,7 +62,7 @@ pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
     Harness::run(&state, components, |harness| {
         runtime::with_processes(&harness.cluster, || {
             let user = journey::User::new(harness, components, helm, &charts.operator);
-            Vec::from_iter(journey::run(&user).err())
+            Vec::from_iter(steps(&user).err())
         })
     })
 }

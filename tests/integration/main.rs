@@ -29,5 +29,6 @@ mod schema;
 mod snapshot;
 mod tables;
 mod values;
+mod values_files;
 mod verdicts;
 mod wording;

@@ -124,6 +124,16 @@ pub trait ReadOnlyCommand {
         connection: &ConnectionFlags,
     ) -> impl Future<Output = Result<Snapshot, Failure>>;
 
+    /// Writes the files that the user asked for, and adds them to the result.
+    fn write_files(
+        &self,
+        _document: &mut Self::Document,
+        _connection: &ConnectionFlags,
+        _request: &ViewOptions,
+    ) -> impl Future<Output = Result<(), Failure>> {
+        async { Ok(()) }
+    }
+
     /// Returns the namespace to search for the installation, or `None` for all namespaces.
     fn namespace(&self, snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
         reading::views::search_namespace(snapshot, connection)
@@ -183,7 +193,8 @@ pub async fn run<C: ReadOnlyCommand>(
     if flags.watch {
         return watch::run(command, connection, &request).await;
     }
-    let (document, verdict) = read_and_assess(command, connection, &request, &mut None).await?;
+    let (mut document, verdict) = read_and_assess(command, connection, &request, &mut None).await?;
+    command.write_files(&mut document, connection, &request).await?;
     if let Some(target) = flags.metrics_to {
         metrics::deliver(&document, C::NAME, target).await?;
     }
@@ -325,7 +336,7 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
     assess_with_changes(command, snapshot, with, connection, request, chosen)
 }
 
-fn sends_dry_runs<C: ReadOnlyCommand>(command: &C) -> bool {
+pub(crate) fn sends_dry_runs<C: ReadOnlyCommand>(command: &C) -> bool {
     let CommonFlags { with, dry_run, .. } = command.common_flags();
     dry_run.map_or(C::APPLIES_CHANGES || what_if::runs_helm(with), |it| it == DryRunMode::Server)
 }

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::cluster::connect::Environment;
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
@@ -36,14 +37,11 @@ pub(crate) fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> I
     Invocation::new(namespace, connection.namespace.clone())
 }
 
-/// Reads the cluster, and what Helm and, with `asks_server`, the API server say about the changes.
-/// With `namespace_applies_to_commands`, the plugin's `-n` is the default of kubectl commands.
-pub(super) async fn read_cluster(
+/// Reads the cluster, and what Helm says about the changes.
+pub(crate) async fn read_with_dry_runs(
     connection: &ConnectionFlags,
     changes: &[String],
-    asks_server: bool,
-    namespace_applies_to_commands: bool,
-) -> Result<Snapshot, Failure> {
+) -> Result<(ApiReader, Snapshot), Failure> {
     let (reader, mut snapshot) = all_kinds::read_and_keep_reader(connection).await?;
     let by_flag = invocation(&snapshot, connection).with_default_command_namespace();
     let upgrades = what_if::dry_run_helm(changes, connection, &snapshot, by_flag.namespace()).await;
@@ -52,9 +50,23 @@ pub(super) async fn read_cluster(
     let namespaces = upgrades.values().map(|it| it.namespace.clone()).collect();
     all_kinds::read_forbidden_kinds(&reader, &mut snapshot, &namespaces).await?;
     Arc::make_mut(&mut snapshot.change_lookups).upgrades = upgrades;
+    Ok((reader, snapshot))
+}
+
+/// Like [`read_with_dry_runs`], and with `asks_server` also adds what the API server says.
+/// With `namespace_applies_to_commands`, the plugin's `-n` is the default of kubectl commands.
+pub(super) async fn read_cluster(
+    connection: &ConnectionFlags,
+    changes: &[String],
+    asks_server: bool,
+    namespace_applies_to_commands: bool,
+) -> Result<Snapshot, Failure> {
+    let (reader, mut snapshot) = read_with_dry_runs(connection, changes).await?;
     if asks_server {
-        let invocation =
-            if namespace_applies_to_commands { by_flag } else { invocation(&snapshot, connection) };
+        let mut invocation = invocation(&snapshot, connection);
+        if namespace_applies_to_commands {
+            invocation = invocation.with_default_command_namespace();
+        }
         snapshot.change_lookups = invocation.ask_server(&reader, &snapshot, changes).await.into();
     }
     Ok(snapshot)

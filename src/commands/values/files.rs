@@ -64,7 +64,7 @@ pub(super) fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
 ///
 /// # Errors
 /// Fails if the file cannot be written.
-pub(super) fn replace_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+pub(crate) fn replace_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     write_and_rename(path, bytes).map_err(|error| write_error(path, &error))
 }
 

@@ -4,7 +4,7 @@
 //! `files` do their I/O. The rules themselves are in `crate::values`.
 
 mod cluster;
-mod files;
+pub(super) mod files;
 mod fix;
 mod generate;
 mod lint;

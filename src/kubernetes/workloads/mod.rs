@@ -64,7 +64,7 @@ pub struct WorkloadKey {
 }
 
 impl WorkloadKey {
-    pub(crate) fn new(kind: &str, namespace: &str, name: &str) -> Self {
+    pub fn new(kind: &str, namespace: &str, name: &str) -> Self {
         Self { kind: kind.into(), namespace: namespace.to_owned(), name: name.to_owned() }
     }
 

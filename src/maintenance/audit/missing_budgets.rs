@@ -7,7 +7,7 @@ use crate::document::audit::EventKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Severity};
 use crate::document::phrasing::{abbreviated_sentence_list, distinct_names};
-use crate::document::risk::{Cause, Cure, CureKind, Risk};
+use crate::document::risk::{Cause, ChosenFix, Cure, CureKind, Risk};
 use crate::fixes::owner::Owner;
 use crate::fixes::{Fix, FixContext, budget};
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas};
@@ -64,7 +64,15 @@ pub(super) fn risk<'k>(
         ),
         workloads: problems.iter().map(|problem| problem.subject.clone()).collect(),
         cure: Cure { kind: CureKind::Manual, ..Cure::from_fixes(&fixes, &options.kubectl) },
+        fixes: fixes
+            .iter()
+            .zip(&problems)
+            .map(|(fix, problem)| ChosenFix {
+                fix: (*fix).clone(),
+                prevents: vec![problem.clone()],
+                is_simulated: false,
+            })
+            .collect(),
         problems,
-        fixes: Vec::new(),
     })
 }

@@ -1,11 +1,14 @@
 //! `audit`: evaluates every drain, rollout and node failure, and searches for permanent fixes.
 //!
 //! `remediation::lasting` evaluates the events and finds the fixes, and `cells` splits their results
-//! by workload.
+//! by workload. For `--values-to`, `values_files` sorts the cures by Helm release, and `upgrade_proof`
+//! simulates the upgrade with their values.
 
 mod cells;
 mod missing_budgets;
 mod self_admission;
+pub(crate) mod upgrade_proof;
+mod values_files;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -43,6 +46,8 @@ pub(crate) struct AuditScope {
     pub workloads: Vec<ObjectRef>,
     /// Whether to skip the search for fixes, which takes most of the time.
     pub skips_fixes: bool,
+    /// Whether to sort the cures by Helm release, for `--values-to`.
+    pub lists_values: bool,
 }
 
 impl AuditScope {
@@ -155,6 +160,7 @@ pub(crate) fn assess(
         header: results::build_header("Audit", snapshot, evaluator.install),
         verdict: Verdict::from_findings(&findings),
         is_blocked: problems.iter().any(|it| it.blocks && it.finding.affects_verdict()),
+        values_files: scope.lists_values.then(|| values_files::collect(snapshot, &risks, &fixes)),
         helm_values: fix_list::merge_values(&fixes),
         risks,
         workloads: table.into_rows(),

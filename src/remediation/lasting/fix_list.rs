@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::audit::PermanentFix;
-use crate::document::fix::FixId;
 use crate::document::helm_values::ReleaseValues;
 use crate::document::risk::{ChosenFix, Cure, Risk};
 use crate::what_if;
@@ -23,7 +22,6 @@ pub(crate) fn build(simulation: &Simulation<'_>, risks: &[Risk]) -> Vec<Permanen
     let kubectl = &simulation.evaluator.options.kubectl;
     // Each fix has the position of its risk.
     let mut fixes: Vec<(usize, PermanentFix)> = Vec::new();
-    let mut ids: Vec<FixId> = Vec::new();
     for (position, risk) in risks.iter().enumerate() {
         for ChosenFix { fix, prevents, .. } in
             risk.fixes.iter().filter(|chosen| chosen.is_simulated)
@@ -32,16 +30,13 @@ pub(crate) fn build(simulation: &Simulation<'_>, risks: &[Risk]) -> Vec<Permanen
             prevents.sort_by_key(|problem| Reverse(problem.rank()));
             let Cure { text, commands, values, costs: warnings, .. } =
                 Cure::from_fixes(&[fix], kubectl);
-            let mut listed = ids.iter().zip(&mut fixes);
-            match listed.find(|(id, (_, known))| **id == fix.id() && known.commands == commands) {
-                Some((_, (_, same))) => same.prevents.append(&mut prevents),
-                None => {
-                    ids.push(fix.id());
-                    fixes.push((
-                        position,
-                        PermanentFix { text, commands, values, warnings, prevents },
-                    ));
-                }
+            let id = fix.id();
+            match fixes.iter_mut().find(|(_, known)| known.id == id && known.commands == commands) {
+                Some((_, same)) => same.prevents.append(&mut prevents),
+                None => fixes.push((
+                    position,
+                    PermanentFix { text, commands, values, warnings, prevents, id },
+                )),
             }
         }
     }

@@ -21,7 +21,7 @@ use crate::what_if;
 use super::events::{Depth, Evaluator, Event, Outcomes, is_lasting};
 
 /// In a cluster of up to this many pods, each cure is checked against all events.
-const SMALL_CLUSTER: usize = 1000;
+pub(crate) const SMALL_CLUSTER: usize = 1000;
 
 /// The number of placements of new pods with which a fix must work.
 const SEEDS: usize = 3;

@@ -11,12 +11,27 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::text::duration::parse_go_duration;
 use crate::what_if::input::MAX_BYTES;
 
-use super::flags::{self, Argument, REMOVE_DRY_RUN, Treatment};
+use super::flags::{self, Argument, HelmFlag, REMOVE_DRY_RUN, Treatment};
 use super::mask;
 
 /// It must directly follow `upgrade`. Further back, a flag that lacks its value would take it as
 /// that, and Helm would really upgrade.
 const DRY_RUN: &str = "--dry-run=server";
+
+/// The flags whose values may be secret. An answer that repeats a command omits them.
+const PRIVATE_FLAGS: [&str; 11] = [
+    "description",
+    "kube-token",
+    "labels",
+    "password",
+    "post-renderer-args",
+    "set",
+    "set-file",
+    "set-json",
+    "set-literal",
+    "set-string",
+    "username",
+];
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(300);
 
@@ -29,7 +44,7 @@ pub(in crate::what_if) fn is_helm(line: &str) -> bool {
 }
 
 /// A `helm upgrade` command without a dry-run flag.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(in crate::what_if) struct HelmCommand {
     program: String,
     /// All arguments except `upgrade`.
@@ -176,6 +191,63 @@ impl HelmCommand {
         values
     }
 
+    /// Adds a flag after the others. Behind `--` it would be a positional argument.
+    fn push_flag(&mut self, name: &str, value: Option<&str>) {
+        let end = self.args.iter().position(|argument| argument.to_word() == "--");
+        let end = end.unwrap_or(self.args.len());
+        self.args.splice(end..end, Argument::flag(name, value));
+    }
+
+    /// Makes the command keep the values of the release, unless it has a flag that decides that.
+    /// Helm otherwise drops them as soon as it gets any others (`pkg/action/upgrade.go`, reuseValues).
+    pub(super) fn keeping_values(mut self, namespace: &str, forces_conflicts: bool) -> Self {
+        if self.namespace().is_none() {
+            self.push_flag("namespace", Some(namespace));
+        }
+        let choices = ["reset-then-reuse-values", "reset-values", "reuse-values"];
+        if !choices.iter().any(|name| self.is_set(name)) {
+            self.push_flag(choices[0], None);
+        }
+        if forces_conflicts && !self.is_set("force-conflicts") {
+            self.push_flag("force-conflicts", None);
+        }
+        self
+    }
+
+    /// Returns the command with this as its last file of values.
+    pub(super) fn with_values_file(&self, path: &str) -> Self {
+        let mut command = self.clone();
+        let same = Argument::flag("values", Some(path));
+        command.args.retain(|argument| Some(argument) != same.as_ref());
+        command.push_flag("values", Some(path));
+        command
+    }
+
+    /// Returns the words of the command that an answer may repeat, and the names of the other flags.
+    pub(super) fn public_words(&self) -> (Vec<String>, Vec<String>) {
+        let mut words = vec![self.program.clone(), "upgrade".to_owned()];
+        let mut omitted: Vec<String> = self.unchecked_flags().collect();
+        for argument in &self.args {
+            match argument {
+                Argument::Unknown(_) => {}
+                Argument::Flag(flag, _) if flag.treatment == Treatment::Dropped => {}
+                Argument::Flag(flag, _) if PRIVATE_FLAGS.contains(&flag.name) => {
+                    omitted.push(format!("--{}", flag.name));
+                }
+                Argument::Flag(
+                    HelmFlag { short: Some(short), takes_value: true, .. },
+                    Some(value),
+                ) => {
+                    words.extend([format!("-{short}"), without_credentials(value)]);
+                }
+                _ => words.push(without_credentials(&argument.to_word())),
+            }
+        }
+        omitted.sort();
+        omitted.dedup();
+        (words, omitted)
+    }
+
     /// Returns the arguments of the dry run.
     pub(super) fn dry_run_args(&self, connection: &[String]) -> Vec<String> {
         let first = ["upgrade", DRY_RUN, "--output=json"];
@@ -239,6 +311,14 @@ impl HelmCommand {
         let passed = passed.into_iter().chain(groups);
         Ok(passed.filter_map(|(flag, value)| Some(format!("{flag}={}", value?))).collect())
     }
+}
+
+/// Removes the user, the password and the query from a URL.
+fn without_credentials(word: &str) -> String {
+    let Some((scheme, rest)) = word.split_once("://") else { return word.to_owned() };
+    let rest = rest.split('?').next().unwrap_or_default();
+    let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+    format!("{scheme}://{}{path}", authority.rsplit('@').next().unwrap_or_default())
 }
 
 /// Follows Go's `strconv.ParseBool`.
@@ -325,5 +405,20 @@ mod tests {
     fn an_unknown_flag_is_named_without_its_value() {
         let command = command("--wait --new=hunter2 -zhunter2").unwrap();
         assert_eq!(Vec::from_iter(command.unchecked_flags()), ["--new", "-z"]);
+    }
+
+    #[test]
+    fn a_printed_upgrade_keeps_the_values_and_repeats_none() {
+        let print = |flags| {
+            let command =
+                command(flags).unwrap().keeping_values("ns", false).with_values_file("a.yaml");
+            let (words, omitted) = command.public_words();
+            (words[4..].join(" "), omitted)
+        };
+        assert_eq!(print("").0, "-n ns --reset-then-reuse-values -f a.yaml");
+
+        let flags = "-f a.yaml -f b.yaml --set a=hunter2 --repo https://me:hunter2@host/x?k=hunter2 --reuse-values -nx";
+        let expected = "-f b.yaml --repo=https://host/x --reuse-values -n x -f a.yaml";
+        assert_eq!(print(flags), (expected.to_owned(), vec!["--set".to_owned()]));
     }
 }

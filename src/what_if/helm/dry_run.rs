@@ -18,7 +18,7 @@ use crate::what_if::validation::{is_label_value, is_qualified_name};
 
 use super::command::HelmCommand;
 use super::mask::mask;
-use super::process::{self, RunError};
+use super::process::{self, Job, RunError};
 
 /// Size limit of the Secret or the ConfigMap that holds a release.
 const MAX_RELEASE_BYTES: usize = 1 << 20;
@@ -86,12 +86,22 @@ pub(in crate::what_if) async fn dry_run(
     }
 }
 
+/// Runs the user's Helm with these arguments.
+pub(super) async fn run_helm(
+    helm: &HelmCommand,
+    flags: &ConnectionFlags,
+    args: &[String],
+    job: Job,
+) -> Result<String, RunError> {
+    let mut command = Command::new(helm.program());
+    command.args(args).env_remove("HELM_KUBEAPISERVER").env_remove("HELM_DEBUG");
+    command.envs(flags.token.iter().map(|token| ("HELM_KUBETOKEN", token)));
+    process::run(command, job, process::deadline(flags.request_timeout.0)).await
+}
+
 impl Helm<'_> {
     async fn run(&self, args: &[String]) -> Result<String, RunError> {
-        let mut command = Command::new(self.command.program());
-        command.args(args).env_remove("HELM_KUBEAPISERVER").env_remove("HELM_DEBUG");
-        command.envs(self.flags.token.iter().map(|token| ("HELM_KUBETOKEN", token)));
-        process::run(command, process::deadline(self.flags.request_timeout.0)).await
+        run_helm(self.command, self.flags, args, Job::default()).await
     }
 
     /// Runs a subcommand that reads a release.
@@ -114,10 +124,7 @@ impl Helm<'_> {
 
     /// Adds the previous manifest or the definitions to the output of a dry run.
     async fn complete(&self, output: String) -> Result<HelmUpgrade, RunError> {
-        // Helm prints its downloads above the release.
-        let start = output.rfind("\n{\"").map_or(0, |at| at + 1);
-        let mut values = serde_json::Deserializer::from_str(&output[start..]).into_iter();
-        let printed: Printed = values.next().and_then(Result::ok).unwrap_or_default();
+        let printed: Printed = super::output::printed_release(&output).unwrap_or_default();
         let Printed { name, namespace, version, apply_method, chart } = printed;
         let options = self.command.options(apply_method.is_some());
         let mut upgrade = HelmUpgrade { output, options, ..HelmUpgrade::default() };

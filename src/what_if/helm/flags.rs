@@ -140,7 +140,7 @@ pub(in crate::what_if) fn coverage(flag: &str) -> Coverage {
 }
 
 /// One parsed argument.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Argument {
     Flag(&'static HelmFlag, Option<String>),
     /// A flag without a row, as it was given.
@@ -149,6 +149,11 @@ pub(super) enum Argument {
 }
 
 impl Argument {
+    /// Builds a flag of the table.
+    pub(super) fn flag(name: &str, value: Option<&str>) -> Option<Self> {
+        Some(Self::Flag(find(name)?, value.map(str::to_owned)))
+    }
+
     /// Formats the argument as one word, so that no flag can take its neighbor as a value.
     pub(super) fn to_word(&self) -> String {
         match self {

@@ -1,5 +1,5 @@
 //! Helm releases: runs `helm upgrade` as a dry run, reads what it prints, and finds what an upgrade
-//! deletes.
+//! deletes. `search` finds the values that make a fix, and `values_upgrade` renders them.
 
 pub(super) mod command;
 pub(super) mod dry_run;
@@ -7,6 +7,8 @@ pub(super) mod flags;
 mod mask;
 pub(super) mod output;
 mod process;
+pub(super) mod search;
+pub(super) mod values_upgrade;
 
 use serde_json::{Value, json};
 

@@ -3,6 +3,7 @@
 //!
 //! Charts contain Secrets, so no error from this module quotes its input.
 
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use serde_saphyr::options::DuplicateKeyPolicy;
@@ -50,6 +51,12 @@ pub(in crate::what_if) fn parse_upgrade(upgrade: &HelmUpgrade) -> Result<Input, 
     // Helm 3 does not print the method.
     release.applies_on_server.get_or_insert(false);
     Ok(input)
+}
+
+/// Parses the JSON of a dry run. Helm prints its downloads above it.
+pub(super) fn printed_release<T: DeserializeOwned>(output: &str) -> Option<T> {
+    let start = output.rfind("\n{\"").map_or(0, |at| at + 1);
+    serde_json::Deserializer::from_str(&output[start..]).into_iter().next()?.ok()
 }
 
 /// Returns the dotted keys that only the old values have. A map that is gone counts as one key.
@@ -206,7 +213,7 @@ impl<'de> Deserialize<'de> for Document {
 }
 
 /// Parses JSON values or YAML documents, and flattens lists. `offset` lines precede the text.
-fn parse_objects(text: &str, offset: usize) -> Result<Vec<Value>, String> {
+pub(super) fn parse_objects(text: &str, offset: usize) -> Result<Vec<Value>, String> {
     let json: Result<Vec<Document>, _> =
         serde_json::Deserializer::from_str(text).into_iter().collect();
     let mut objects = Vec::new();

@@ -4,7 +4,7 @@ use std::process::{ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 use std::{future, io};
 
-use tokio::io::{AsyncRead, AsyncReadExt};
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
 use tokio::process::{Child, Command};
 use tokio::time::sleep;
 
@@ -32,6 +32,25 @@ pub(super) enum RunError {
     Aborted(String),
 }
 
+/// The input of a run, and its status line.
+#[derive(Debug)]
+pub(super) struct Job {
+    pub input: Option<String>,
+    pub progress: String,
+    /// The time from which the status line counts.
+    pub started: Instant,
+}
+
+impl Default for Job {
+    fn default() -> Self {
+        Self {
+            input: None,
+            progress: "waiting for Helm's dry run".to_owned(),
+            started: Instant::now(),
+        }
+    }
+}
+
 /// Returns the time that one run of Helm may take.
 pub(super) fn deadline(request_timeout: Option<Duration>) -> Option<Duration> {
     request_timeout.map(|it| it.saturating_mul(TIMEOUTS_PER_RUN).max(MIN_DEADLINE))
@@ -40,9 +59,11 @@ pub(super) fn deadline(request_timeout: Option<Duration>) -> Option<Duration> {
 /// Runs a command, and returns its standard output.
 pub(super) async fn run(
     mut command: Command,
+    job: Job,
     deadline: Option<Duration>,
 ) -> Result<String, RunError> {
-    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
+    let stdin = if job.input.is_some() { Stdio::piped() } else { Stdio::null() };
+    command.stdin(stdin).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
     // Plugins and post-renderers are children of Helm, and must end with it.
     #[cfg(unix)]
     command.process_group(0);
@@ -50,9 +71,9 @@ pub(super) async fn run(
         let program = command.as_std().get_program().display();
         RunError::Aborted(format!("cannot run {program}: {error}; install Helm 3.13 or later"))
     })?;
-    let _progress = ProgressLine::new("waiting for Helm's dry run", Instant::now());
+    let _progress = ProgressLine::new(job.progress, job.started);
     let (status, output, errors) = tokio::select! {
-        result = collect(&mut child) => result.map_err(|it| RunError::Aborted(it.to_string()))?,
+        result = collect(&mut child, job.input.unwrap_or_default()) => result.map_err(|it| RunError::Aborted(it.to_string()))?,
         why = expire(deadline) => return Err(RunError::Aborted(why)),
     };
     match status.code() {
@@ -62,8 +83,17 @@ pub(super) async fn run(
     }
 }
 
-async fn collect(child: &mut Child) -> io::Result<(ExitStatus, String, String)> {
-    let (output, errors) = tokio::try_join!(
+async fn collect(child: &mut Child, input: String) -> io::Result<(ExitStatus, String, String)> {
+    let stdin = child.stdin.take();
+    let write = async {
+        if let Some(mut pipe) = stdin {
+            // Helm may fail before it reads, and its own message then tells more.
+            let _ = pipe.write_all(input.as_bytes()).await;
+        }
+        Ok(())
+    };
+    let ((), output, errors) = tokio::try_join!(
+        write,
         read_limited(child.stdout.take(), MAX_BYTES),
         read_limited(child.stderr.take(), MAX_ERROR_BYTES)
     )?;
@@ -105,7 +135,7 @@ mod tests {
     async fn run_script(script: &str, deadline: Option<Duration>) -> Result<String, RunError> {
         let mut command = Command::new("sh");
         command.args(["-c", script]);
-        run(command, deadline).await
+        run(command, Job::default(), deadline).await
     }
 
     fn aborts_with(result: &Result<String, RunError>, text: &str) -> bool {

@@ -17,7 +17,7 @@ use crate::{observed, settling};
 
 use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
 
-const UPGRADE: &str = "helm upgrade gpustack-operator ./chart -n gpustack-system";
+pub const UPGRADE: &str = "helm upgrade gpustack-operator ./chart -n gpustack-system";
 
 /// The example of GPUStack's page on high availability.
 const DOCUMENTED_VALUES: &str = include_str!("../../values/lint/clean-three-nodes.yaml");
@@ -28,7 +28,7 @@ const REBOOT: &str = r#"kubectl patch node "$NODE" --subresource=status --type=m
 /// More rounds of values than the chart has components.
 const MAX_ROUNDS: usize = 7;
 
-type Step = Result<(), String>;
+pub type Step = Result<(), String>;
 
 pub fn run(user: &User<'_>) -> Step {
     user.succeed(&format!("{UPGRADE} --install --create-namespace"))?;
@@ -161,7 +161,7 @@ fn run_drain_plan(user: &User<'_>) -> Step {
     Ok(())
 }
 
-fn ensure(holds: bool, problem: &str) -> Step {
+pub fn ensure(holds: bool, problem: &str) -> Step {
     if holds { Ok(()) } else { Err(problem.to_owned()) }
 }
 
@@ -192,13 +192,13 @@ fn ready_nodes(api: &Api) -> BTreeMap<String, BTreeSet<String>> {
 pub struct User<'a> {
     api: &'a Api,
     kubeconfig: &'a Path,
-    folder: PathBuf,
+    pub folder: PathBuf,
 }
 
-struct Answer {
-    exit: Option<i32>,
+pub struct Answer {
+    pub exit: Option<i32>,
     /// Standard output and standard error.
-    page: String,
+    pub page: String,
 }
 
 impl<'a> User<'a> {
@@ -216,7 +216,7 @@ impl<'a> User<'a> {
         Self { api: &harness.api, kubeconfig: &harness.cluster.kubeconfig, folder }
     }
 
-    fn run_silently(&self, line: &str) -> Answer {
+    pub fn run_silently(&self, line: &str) -> Answer {
         let path = std::env::var("PATH").unwrap_or_default();
         let output = Command::new("sh")
             .args(["-c", &format!("exec 2>&1; {line}")])
@@ -230,18 +230,18 @@ impl<'a> User<'a> {
         Answer { exit: output.status.code(), page: String::from_utf8_lossy(&output.stdout).into() }
     }
 
-    fn run(&self, line: &str) -> Answer {
+    pub fn run(&self, line: &str) -> Answer {
         let answer = self.run_silently(line);
         println!("$ {line}\n{}", answer.page);
         answer
     }
 
-    fn document(&self, line: &str) -> Result<Value, String> {
+    pub fn document(&self, line: &str) -> Result<Value, String> {
         let answer = self.run_silently(&format!("{line} -o json 2> /dev/null")).page;
         serde_json::from_str(&answer).map_err(|_| answer)
     }
 
-    fn succeed(&self, line: &str) -> Result<String, String> {
+    pub fn succeed(&self, line: &str) -> Result<String, String> {
         let Answer { exit, page } = self.run(line);
         ensure(exit == Some(0), &format!("`{line}` exits {exit:?}")).map(|()| page)
     }
@@ -256,7 +256,7 @@ impl<'a> User<'a> {
         )
     }
 
-    fn wait_until_settled(&self) {
+    pub fn wait_until_settled(&self) {
         let is_ready = |pod: &Value| !settling::is_active(pod) || has_condition(pod, "Ready");
         settling::settle(self.api, Duration::from_secs(20), Duration::from_secs(120), || {
             self.api.list_cached("/api/v1/pods").iter().all(|pod| is_ready(pod))

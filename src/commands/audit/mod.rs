@@ -1,5 +1,9 @@
 //! `audit`: says how resilient a cluster is, and what to fix first.
 
+mod chart_search;
+mod values_to;
+
+use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
@@ -37,6 +41,13 @@ pub struct AuditArgs {
     /// With -n, only the workloads of that namespace are reported.
     #[arg(value_name = "KIND/NAME")]
     pub workloads: Vec<String>,
+
+    /// Write a values file for each Helm release
+    ///
+    /// Each is DIR/NAMESPACE.RELEASE.yaml, and keeps what it has. With --with 'helm upgrade …', that
+    /// chart is searched for its keys.
+    #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
+    pub values_to: Option<PathBuf>,
 
     /// Threshold: at-risk, unsafe, blocked, new, never
     #[arg(long, value_parser = flags::fail_on_except(&[]), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
@@ -118,6 +129,20 @@ impl ReadOnlyCommand for AuditArgs {
         all_kinds::read(connection).await
     }
 
+    async fn write_files(
+        &self,
+        document: &mut Audit,
+        connection: &ConnectionFlags,
+        options: &ViewOptions,
+    ) -> Result<(), Failure> {
+        match &self.values_to {
+            Some(directory) => {
+                values_to::write(self, directory, document, connection, options).await
+            }
+            None => Ok(()),
+        }
+    }
+
     /// `-n` selects the workloads to report on, so GPUStack may be in any namespace.
     fn namespace(&self, _: &Snapshot, _: &ConnectionFlags) -> Option<String> {
         None
@@ -142,8 +167,9 @@ impl ReadOnlyCommand for AuditArgs {
         let named =
             resolve_workloads(snapshot, &built_in, invocation.namespace(), namespace.is_none())?;
         workloads.extend(named.iter().map(workload_ref));
-        let scope =
-            AuditScope { namespace, workloads, skips_fixes: !self.output.output.shows_plans() };
+        let lists_values = self.values_to.is_some();
+        let skips_fixes = !self.output.output.shows_plans() && !lists_values;
+        let scope = AuditScope { namespace, workloads, skips_fixes, lists_values };
         let evaluator = Evaluator::new(options, installations.single(), self.downtime.max_downtime);
         let document =
             audit::assess(&evaluator, snapshot, &nodes::resolve(&[], None, snapshot)?, &scope);

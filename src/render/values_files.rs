@@ -1,0 +1,97 @@
+//! Renders the files of `audit --values-to`, each with its upgrade.
+
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize, with_period,
+};
+use crate::document::values_file::{KeyStatus, ValuesFile};
+
+use super::page::{Block, Prose};
+
+/// Returns the to-do, if a file sets a key.
+pub(super) fn to_do(files: &[ValuesFile]) -> Option<String> {
+    let is_ready = |file: &&ValuesFile| {
+        file.path.is_some() && file.cures_with(KeyStatus::Set).next().is_some()
+    };
+    let ready: Vec<&ValuesFile> = files.iter().filter(is_ready).collect();
+    match ready.as_slice() {
+        [] => None,
+        [one] => {
+            Some(format!("upgrade release {} with its values file (below).", one.release.name))
+        }
+        all => Some(format!("upgrade {} releases with their values files (below).", all.len())),
+    }
+}
+
+/// Returns whether there is more to say about a release than that no key is known.
+fn is_listed(file: &ValuesFile) -> bool {
+    file.is_searched || file.path.is_some() || !file.notes.is_empty()
+}
+
+pub(super) fn blocks(files: &[ValuesFile], wide: bool) -> Vec<Block> {
+    files.iter().filter(|file| is_listed(file)).flat_map(|file| file_blocks(file, wide)).collect()
+}
+
+/// Returns the notes about all files.
+pub(super) fn notes(files: &[ValuesFile], wide: bool) -> Vec<Block> {
+    let (known, unknown): (Vec<&ValuesFile>, Vec<&ValuesFile>) =
+        files.iter().partition(|file| is_listed(file));
+
+    let mut notes = Vec::new();
+    if files.is_empty() {
+        notes.push("No file was written, because no cure is for a Helm release.".to_owned());
+    }
+    if known.iter().any(|file| !file.is_searched && file.upgrade.is_some()) {
+        notes.push(
+            "Replace CHART and VERSION with those that are installed. If your own chart wraps one, \
+                put its values below its name."
+                .to_owned(),
+        );
+    }
+    if !unknown.is_empty() {
+        let names: Vec<String> = unknown.iter().map(|file| file.release.name.clone()).collect();
+        let names =
+            abbreviated_sentence_list(&names, if wide { names.len() } else { MAX_LISTED_NAMES });
+        notes.push(format!("No key is known for the cures of {names}."));
+    }
+    if files
+        .iter()
+        .any(|file| !file.is_searched && file.cures_with(KeyStatus::NotFound).next().is_some())
+    {
+        notes.push("To search a chart for its keys, add `--with 'helm upgrade RELEASE CHART -n NAMESPACE'`.".to_owned());
+    }
+    notes.into_iter().map(|note| Prose::text(note).into()).collect()
+}
+
+fn file_blocks(file: &ValuesFile, wide: bool) -> Vec<Block> {
+    let count = |status| file.cures_with(status).count();
+    let conditional = count(KeyStatus::CommentedOut) + count(KeyStatus::ByHand);
+    let mut sentences = vec![match (&file.path, conditional) {
+        (None, _) => format!("Release {} gets no file", file.release.name),
+        (Some(path), _) if count(KeyStatus::Set) == 0 => {
+            format!("{path} has {} only in its comments", pluralize(conditional, "cure"))
+        }
+        (Some(path), 0) => format!("{path} has {}", pluralize(count(KeyStatus::Set), "cure")),
+        (Some(path), _) => {
+            format!(
+                "{path} has {}, and {conditional} more in its comments",
+                pluralize(count(KeyStatus::Set), "cure")
+            )
+        }
+    }];
+
+    let missing: Vec<String> =
+        file.cures_with(KeyStatus::NotFound).map(|cure| cure.text.clone()).collect();
+    if !missing.is_empty() {
+        let is = if file.is_searched { "was found" } else { "is known" };
+        let shown = if wide { missing.len() } else { 1 };
+        let more = missing.len().saturating_sub(shown);
+        let more = if more > 0 { format!(". -o wide has {more} more") } else { String::new() };
+        sentences.push(format!("No key {is} to {}{more}", missing[..shown].join(", or to ")));
+    }
+    sentences.extend_from_slice(&file.notes);
+
+    let text: Vec<String> = sentences.iter().map(|sentence| with_period(sentence)).collect();
+    let command =
+        file.upgrade.clone().map(|command| Block::Command { label: String::new(), command });
+    std::iter::once(Prose::text(text.join(" ")).into()).chain(command).collect()
+}
