@@ -1,4 +1,4 @@
-//! Reports the Services that lose clients outside the cluster (`pkg/registry/core/service/strategy.go`,
+//! Reports the Services that lose their selector, or clients outside the cluster (`pkg/registry/core/service/strategy.go`,
 //! dropTypeDependentFields).
 
 use std::net::IpAddr;
@@ -15,7 +15,10 @@ pub(super) fn check(facts: &ChangeFacts<'_>, report: &mut FieldReport) {
     for service in facts.of_kinds(&["Service"]) {
         let Some((old, new)) = service.pair() else { continue };
         let (old, new) = (&old["spec"], &new["spec"]);
-        let losses = outside_losses(old, new);
+        let mut losses = outside_losses(old, new);
+        if loses_selector(old, new) {
+            losses.push("loses its selector, so nothing maintains its endpoints".to_owned());
+        }
         let (namespace, name) = (&service.key.namespace, &service.key.name);
         let is_routed =
             backends.iter().any(|backend| (&backend.namespace, &backend.name) == (namespace, name));
@@ -27,6 +30,13 @@ pub(super) fn check(facts: &ChangeFacts<'_>, report: &mut FieldReport) {
         report.findings.extend(clients_cut_off(&service.key, &losses, "keep the old value"));
     }
     report.assume("no client needs {}", &internal, "only routes name their ports");
+}
+
+/// The controller ignores a Service without a selector (`pkg/controller/endpointslice`, syncService).
+fn loses_selector(old: &Value, new: &Value) -> bool {
+    let has_selector =
+        |spec: &Value| spec["selector"].as_object().is_some_and(|labels| !labels.is_empty());
+    has_selector(old) && !has_selector(new) && service_type(new) != "ExternalName"
 }
 
 fn service_type(spec: &Value) -> &str {
@@ -160,6 +170,19 @@ mod tests {
         assert_eq!(
             outside_losses(&old, &service(json!({"port": 80, "nodePort": 30081}))),
             ["loses the node port of its port 80"]
+        );
+    }
+
+    #[test]
+    fn an_empty_selector_is_a_lost_one() {
+        let spec = |selector| serde_json::json!({"selector": selector});
+        let old = spec(serde_json::json!({"app": "web"}));
+        assert!(
+            loses_selector(&old, &spec(Value::Null))
+                && loses_selector(&old, &spec(serde_json::json!({})))
+        );
+        assert!(
+            !loses_selector(&old, &old) && !loses_selector(&spec(Value::Null), &spec(Value::Null))
         );
     }
 }
