@@ -1,9 +1,10 @@
-# Says on every pull request what draining each node would do, and fails where a drain would not succeed. For a repository
-# that holds `cluster.json`, as `kubectl gpustack-ha snapshot -O cluster.json` writes it. Copy to .github/workflows/. It
-# needs no access to the cluster and no secret.
+# Checks the manifests of every pull request: does the change go through, and does it make a later drain or failure worse?
+# It fails only for what the change adds. The repository holds the manifests in `deploy/`, and `cluster.json` as
+# `kubectl gpustack-ha snapshot -O cluster.json` writes it, so the job needs no access to the cluster and no secret.
+# Copy this to .github/workflows/. docs/gates.md has the steps that render a chart, or an application of Argo CD or Flux.
 #
 # The address in the install step is a placeholder. docs/install.md says how to build and publish the archive.
-name: drain preflight
+name: preflight
 on: pull_request
 permissions:
   contents: read
@@ -12,11 +13,11 @@ jobs:
     runs-on: ubuntu-24.04
     env:
       VERSION: v0.1.0
+      CHANGE: deploy
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-          fetch-depth: 2
       - name: Install
         run: |
           archive=kubectl-gpustack_ha-$VERSION-linux-amd64.tar.gz
@@ -24,11 +25,8 @@ jobs:
           curl --fail --location --remote-name-all "$page/$archive" "$page/checksums.txt"
           sha256sum --check --ignore-missing checksums.txt
           sudo tar --extract --gzip --file "$archive" --directory /usr/local/bin kubectl-gpustack_ha
-      - name: Audit
-        # Fails only on what the pull request adds, so old problems do not block it.
-        run: |
-          git show HEAD^1:cluster.json > "$RUNNER_TEMP/base.json"
-          kubectl gpustack-ha audit -f cluster.json --since "$RUNNER_TEMP/base.json" --fail-on new --accept by-design -o github
-      - name: Preflight
-        shell: bash
-        run: kubectl gpustack-ha drain-preflight --each -f cluster.json -o markdown --fail-on unsafe | tee "$GITHUB_STEP_SUMMARY"
+      - name: Does the change go through?
+        # A single replica is down in every rollout. The next step fails if the change adds that.
+        run: kubectl gpustack-ha rollout-preflight -f cluster.json --with "$CHANGE" --accept by-design,single-replica -o github
+      - name: Does it make a drain or a failure worse?
+        run: kubectl gpustack-ha audit -f cluster.json --with "$CHANGE" --since cluster.json --fail-on new -o github

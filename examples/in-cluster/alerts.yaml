@@ -1,4 +1,4 @@
-# Rules for Prometheus, for the metrics of `drain-preflight --each` and `verify`. With the Prometheus operator they are the
+# Rules for Prometheus, for the metrics of metrics.yaml. With the Prometheus operator they are the
 # `spec` of a PrometheusRule. If you change `--by` in metrics.yaml, change it here too.
 groups:
 - name: gpustack-ha

@@ -15,7 +15,7 @@ kubectl --context "$MANAGEMENT" get machines.cluster.x-k8s.io -n "$NAMESPACE" \
     # A rollout has added the new node before it deletes the old one, so this predicts a drain that adds none.
     # Without a node there is nothing to drain: it never joined, or is gone (exit code 2).
     if [ -z "$node" ] ||
-      kubectl gpustack-ha drain-preflight "$node" --by cluster-api-scale-in --context "$WORKLOAD" --fail-on unsafe < /dev/null ||
+      kubectl gpustack-ha drain-preflight "$node" --by cluster-api-scale-in --context "$WORKLOAD" --fail-on blocked < /dev/null ||
       [ $? -eq 2 ]; then
       kubectl --context "$MANAGEMENT" annotate machines.cluster.x-k8s.io "$machine" -n "$NAMESPACE" "$hook-" < /dev/null
     fi

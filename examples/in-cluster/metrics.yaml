@@ -1,7 +1,7 @@
-# Asks every hour what kured's drain of each node would do, and puts the answer to a Pushgateway:
+# Predicts kured's drain of each node every hour, runs `verify` and `audit`, and sends their metrics to a Pushgateway:
 #
 #   kubectl apply -f metrics.yaml
-#   kubectl create job now --from=cronjob/gpustack-ha -n gpustack-ha && kubectl logs -f job/now -n gpustack-ha
+#   kubectl create job now --from=cronjob/gpustack-ha -n gpustack-ha && kubectl logs -f job/now -n gpustack-ha --all-containers
 #
 # Have Prometheus scrape the Pushgateway with `honor_labels: true`. alerts.yaml has rules for it.
 apiVersion: v1
@@ -15,7 +15,7 @@ metadata:
   name: gpustack-ha
   namespace: gpustack-ha
 ---
-# What `kubectl gpustack-ha drain-preflight --explain-rbac` prints.
+# The output of `kubectl gpustack-ha drain-preflight --explain-rbac`. It also covers `verify` and `audit`.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -210,7 +210,8 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           containers:
-          - name: preflight
+          - &command
+            name: preflight
             image: registry.example.invalid/kubectl-gpustack-ha:v0.1.0
             args:
             - drain-preflight
@@ -229,3 +230,9 @@ spec:
               readOnlyRootFilesystem: true
               capabilities:
                 drop: [ALL]
+          - <<: *command
+            name: verify
+            args: [verify, --fail-on=never, --metrics-to=http://pushgateway.monitoring:9091]
+          - <<: *command
+            name: audit
+            args: [audit, --fail-on=never, --output=name, --metrics-to=http://pushgateway.monitoring:9091]

@@ -18,7 +18,7 @@ spec:
     args:
     - drain-preflight
     - $(SYSTEM_UPGRADE_NODE_NAME)
-    - --fail-on=unsafe
+    - --fail-on=blocked
     # As the controller's own drain. A pod without a controller, such as a model of GPUStack, stops both. To evict such
     # pods, add --force here and `force: true` to `drain`.
     - --pod-selector=!upgrade.cattle.io/controller

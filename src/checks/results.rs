@@ -369,7 +369,7 @@ fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) ->
         ),
         None if gap.missing.is_some() => "run the check again when the cluster answers".to_owned(),
         None if gap.resolved_by_dry_run => "ask the API server with a dry run".to_owned(),
-        None => format!("check by hand {}", gap.what),
+        None => gap.step.clone().unwrap_or_else(|| format!("check by hand {}", gap.what)),
     };
     if gap.resolved_by_dry_run {
         finding.remedy.command =

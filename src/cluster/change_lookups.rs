@@ -18,11 +18,14 @@ pub struct ChangeLookups {
     pub(crate) presence: BTreeMap<ObjectId, Presence>,
     /// The whole pods of each namespace in which a release drops a ConfigMap, or drops or changes a Secret.
     pub(crate) pods: BTreeMap<String, Vec<Value>>,
-    /// The objects that the changes name, as the files of `-f` have them.
+    /// The rejected objects that were validated as new ones, because a force option deletes them.
+    pub(crate) recreated: BTreeSet<ObjectId>,
+    /// The objects that the changes name, as the files of `-f` have them. It also has the resources of
+    /// Argo CD and Flux that they belong to, and some of their other members.
     pub(crate) whole_objects: BTreeMap<ObjectId, Value>,
 }
 
-/// The names of some objects, by kind.
+/// The names of some objects, by kind. An empty set stands for all objects of its kind.
 pub type NamesByKind = BTreeMap<String, BTreeSet<String>>;
 
 impl ChangeLookups {
@@ -259,9 +262,25 @@ pub enum RejectionCause {
     HelmFlag,
     /// Helm cannot store the release.
     HelmStorage,
+    /// The annotation of a client-side apply cannot hold the manifest.
+    TooLargeForClient,
 }
 
 impl RejectionCause {
+    /// Returns whether the server answers with `Invalid` or `Conflict`, which a force option overrides.
+    pub(crate) const fn is_invalid_object(self) -> bool {
+        matches!(
+            self,
+            Self::Invalid
+                | Self::InvalidMetadata
+                | Self::Immutable
+                | Self::Selector
+                | Self::ClaimTemplates
+                | Self::Conflict
+                | Self::LeftoverRollingUpdate
+        )
+    }
+
     /// Classifies the rejection of a field.
     pub(crate) fn of_field(kind: &str, field: &str) -> Self {
         match (kind, field) {

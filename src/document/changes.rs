@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use crate::document::finding::{ObjectRef, Severity};
+use crate::document::outcome::BLOCKING_CODES;
 
 /// The characters that the API server uses in generated names
 /// (`k8s.io/apimachinery/pkg/util/rand/rand.go`, alphanums).
@@ -96,6 +97,7 @@ impl ResultDiff {
             finding.severity != Severity::Unknown
                 && !now.has_same_cause(finding)
                 && now.proves_resolved(finding)
+                && !now.newly_blocks(before, finding)
         });
         Self {
             since: before.observed_at.clone(),
@@ -144,6 +146,15 @@ impl ComparableResult {
             self.findings_above_info().filter(|finding| finding.severity == Severity::Unknown);
         was_checked
             && !unknowns.any(|finding| finding.node.is_none() || finding.node == earlier.node)
+    }
+
+    /// Returns whether a new problem blocks the drain of a finding's node, and so may hide it.
+    fn newly_blocks(&self, before: &Self, earlier: &ComparableFinding) -> bool {
+        self.findings_above_info().any(|finding| {
+            finding.node == earlier.node
+                && BLOCKING_CODES.iter().any(|code| code.as_str() == finding.code)
+                && !before.has_same_cause(finding)
+        })
     }
 
     fn row_with_certain_outcome(&self, node: &str) -> Option<&ComparableNode> {

@@ -50,6 +50,8 @@ pub struct Gap {
     /// moment later.
     pub pod: Option<(String, String)>,
     pub subjects: GapSubjects,
+    /// The step that settles it, if there is a better one than to check by hand.
+    pub step: Option<String>,
 }
 
 impl Gap {
@@ -64,6 +66,19 @@ impl Gap {
             resolved_by_dry_run: false,
             pod: None,
             subjects: GapSubjects::Stopped,
+            step: None,
+        }
+    }
+
+    pub(crate) fn with_step(self, step: String) -> Self {
+        Self { step: Some(step), ..self }
+    }
+
+    /// Returns the fact, and the reason together with the step.
+    pub(crate) fn into_what_and_why(self) -> (String, String) {
+        match self.step {
+            Some(step) => (self.what, format!("{}. To settle that, {step}", self.why)),
+            None => (self.what, self.why),
         }
     }
 
@@ -78,6 +93,7 @@ impl Gap {
             resolved_by_dry_run: false,
             pod: None,
             subjects: GapSubjects::Stopped,
+            step: None,
         }
     }
 

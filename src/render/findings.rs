@@ -4,7 +4,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::document::codes::Code;
+use crate::document::finding::ObjectRef;
 use crate::document::finding::{Finding, FindingKey, Location, Remedy, Severity};
+use crate::document::fix::FixKind;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, format_finding_subject, format_object,
     with_period,
@@ -23,6 +25,7 @@ pub struct FindingItem {
     /// Whether the finding was accepted, and so is excluded from the verdict.
     pub accepted: bool,
     pub code: Code,
+    pub object: ObjectRef,
     /// The title, which usually names the affected object.
     pub subject: String,
     /// The position in an input file that the finding refers to.
@@ -33,6 +36,8 @@ pub struct FindingItem {
     pub sentence: String,
     /// The recommended fix.
     pub remedy: Remedy,
+    /// The fix in words, for a change that causes the finding and is not applied yet.
+    pub correction: Option<String>,
     /// Whether the command of the fix only imitates its Helm values.
     pub is_stopgap: bool,
     pub why: String,
@@ -51,6 +56,8 @@ impl FindingItem {
             severity: finding.severity,
             accepted: finding.accepted,
             code: finding.code,
+            object: finding.object.clone(),
+            correction: correction(finding),
             subject,
             location: None,
             message: String::new(),
@@ -61,6 +68,15 @@ impl FindingItem {
             facts: Vec::new(),
             meaning: None,
             explain: None,
+        }
+    }
+
+    /// Replaces a fix for the cluster with one for the change that causes the finding.
+    pub(crate) fn advise_on_change(&mut self) {
+        if let Some(text) = self.correction.take()
+            && !self.remedy.text.is_empty()
+        {
+            self.remedy = Remedy { text, command: None, undo: None, ..self.remedy.clone() };
         }
     }
 
@@ -75,6 +91,21 @@ impl FindingItem {
     pub(crate) fn command_lines(&self) -> Vec<String> {
         self.remedy.command.iter().map(|script| script.to_string()).collect()
     }
+}
+
+/// Returns `None` if the remedy changes no cluster, and so holds for a change, too.
+fn correction(finding: &Finding) -> Option<String> {
+    let step = match finding.fix.as_deref() {
+        Some(fix) if !fix.is_temporary => fix.describe(),
+        Some(fix) if fix.kind == FixKind::LooserBudget => {
+            "let that PDB allow an eviction".to_owned()
+        }
+        Some(_) => {
+            return Some("correct the change, or use --accept if that is intended".to_owned());
+        }
+        None => finding.remedy.mutating_command().map(|_| finding.remedy.text.clone())?,
+    };
+    Some(format!("correct the change: {step}"))
 }
 
 /// Groups findings by code and severity, in order of first appearance.

@@ -18,6 +18,10 @@ use crate::text::escape;
 /// # Errors
 /// Fails if writing to `out` fails.
 pub(crate) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
+    // Without it, a job that passes despite its verdict would show nothing.
+    if let Some(headline) = page.headline().filter(|headline| headline.is_passed) {
+        writeln!(out, "::notice title=passed::{}", escape_data(&headline.text))?;
+    }
     for block in page.sections.iter().flat_map(|section| &section.blocks) {
         if let Block::Findings(items) = block {
             items

@@ -173,6 +173,8 @@ pub struct Headline {
     pub accepted: bool,
     /// Whether there was nothing to check. A `safe` verdict is then not called safe.
     pub is_skipped: bool,
+    /// Whether a gate passes, although the verdict is not `safe`.
+    pub is_passed: bool,
     /// The worst risk with its cause, and the reason for the verdict if that is another one.
     pub text: String,
     /// The findings whose messages `text` states, so that the page does not repeat them.
@@ -192,8 +194,8 @@ impl Headline {
     /// Creates a headline without a to-do and without notes.
     pub(crate) fn new(verdict: Verdict, findings: &[Finding], text: String) -> Self {
         let accepted = accepted_findings(findings).next().is_some();
-        let (is_skipped, stated, to_do, plan, notes) = Default::default();
-        Self { verdict, accepted, is_skipped, text, stated, to_do, plan, notes }
+        let (is_skipped, is_passed, stated, to_do, plan, notes) = Default::default();
+        Self { verdict, accepted, is_skipped, is_passed, text, stated, to_do, plan, notes }
     }
 
     pub(crate) fn with_to_do(self, text: impl Into<Option<String>>) -> Self {
@@ -224,9 +226,12 @@ impl Headline {
 
     /// Returns the uppercase verdict label that starts the headline.
     pub fn label(&self) -> String {
-        match self.is_empty_pass() {
-            true => "SKIPPED".to_owned(),
-            false => accepted::verdict_label(self.verdict, self.accepted).to_uppercase(),
+        if self.is_passed {
+            "PASSED".to_owned()
+        } else if self.is_empty_pass() {
+            "SKIPPED".to_owned()
+        } else {
+            accepted::verdict_label(self.verdict, self.accepted).to_uppercase()
         }
     }
 }
@@ -315,6 +320,16 @@ impl Page {
         let mut blocks = self.sections.iter().flat_map(|section| &section.blocks);
         if blocks.any(|block| matches!(block, Block::Table(table) if table.omits_rows())) {
             self.add_section("", [Prose::text("-o wide has every row.").into()]);
+        }
+    }
+
+    /// Opens the page with `PASSED` instead of its verdict.
+    pub(crate) fn mark_as_passed(&mut self) {
+        let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
+        if let Some(Block::Headline(headline)) =
+            blocks.into_iter().find(|block| matches!(block, Block::Headline(_)))
+        {
+            headline.is_passed = true;
         }
     }
 

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use crate::document::finding::Severity;
+use crate::document::finding::Verdict;
 use crate::document::helm_values::ReleaseValues;
 use crate::render::findings::FindingItem;
 use crate::render::helm_values;
@@ -113,6 +114,7 @@ pub(crate) const fn severity_tint(severity: Severity) -> Tint {
 pub(crate) fn headline_tint(headline: &Headline) -> Tint {
     match headline.is_empty_pass() {
         true => Tint::Unknown,
+        false if headline.is_passed => Tint::for_verdict(Verdict::Safe, true),
         false => Tint::for_verdict(headline.verdict, headline.accepted),
     }
 }

@@ -4,19 +4,22 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
+use super::gitops::deployers;
 use crate::checks::change::references::{self, Reference};
 use crate::checks::change::{Before, Comparison, secrets};
-use crate::checks::rollout::{Deletion, DeletionCause, Hook, LateWrite, SideEffects, Usage};
+use crate::checks::rollout::{
+    Deleter, Deletion, DeletionCause, Deployer, Hook, LateWrite, SideEffects, Usage,
+};
 use crate::checks::workload_ref;
 use crate::cluster::change_lookups::{NotValidated, ObjectId, Presence, ServerAnswer};
 use crate::cluster::objects::from_json;
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
 use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
 use crate::document::helm_values::ReleaseRef;
 use crate::document::rollout::ChangeSummary;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::apply::edit::{ObjectEdit, str_or_empty};
+use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 use crate::simulation::apply::store_all;
 
 use super::deletions::{self, Deleted, key_of_id};
@@ -47,10 +50,22 @@ pub(super) struct Account {
     pub unread_users: Vec<String>,
     /// The deleted objects whose resource policy is known only from their manifest.
     pub unread_policies: Vec<String>,
+    /// The pruned objects that may have an option against that.
+    pub unread_options: Vec<String>,
+    /// The assumptions about Argo CD, Flux and omitted members.
+    pub assumptions: Vec<Assumption>,
 }
 
 fn answer<'a>(snapshot: &'a Snapshot, object: &Value) -> Option<&'a ServerAnswer> {
     snapshot.change_lookups.answers.get(&ObjectId::of(object))
+}
+
+fn is_applied_by_flux(snapshot: &Snapshot, object: &Value) -> bool {
+    let Some(ServerAnswer::Stored { live: Some(live), .. }) = answer(snapshot, object) else {
+        return false;
+    };
+    let mut entries = array_items(&live["metadata"]["managedFields"]).iter();
+    entries.any(|entry| entry["manager"] == server::HELM_CONTROLLER)
 }
 
 /// Returns whether more than an object's metadata may change.
@@ -122,7 +137,8 @@ pub(super) fn unchecked_parts(manifests: &Manifests, snapshot: &Snapshot) -> BTr
         kind_coverage(&id, changes(manifests, snapshot, it) && !other_kinds::is_unknown(&id))
     });
     let objects = admission.chain(kinds).filter_map(|it| it.gap().cloned());
-    objects.chain(manifests.releases.iter().flat_map(|it| it.gaps())).collect()
+    let of_releases = manifests.releases.iter().flat_map(|release| release.gaps());
+    objects.chain(of_releases).chain(manifests.sync_gaps((snapshot, snapshot))).collect()
 }
 
 /// Says which key a workload newly needs, although its Secret or ConfigMap lacks it. One that the old
@@ -167,6 +183,11 @@ impl Account {
         manifests.others.iter().for_each(|object| self.add_other(manifests, before, object));
         self.add_deletions(manifests, deleted, (before, after));
         self.add_needed_config(manifests, deleted, before);
+
+        self.gaps.extend(manifests.sync_gaps((before, after)));
+        self.assumptions.extend(manifests.syncs.iter().flat_map(|sync| sync.assumptions.clone()));
+        self.effects.stalled_waves.extend(manifests.stalled_waves(before));
+
         let mut compared = manifests.compare(before, after);
         compared.retain(|object| {
             !deleted.iter().any(|gone| gone.is_final() && key_of_id(&gone.id) == object.key)
@@ -176,6 +197,16 @@ impl Account {
         self.compared.append(&mut compared);
         for release in &manifests.releases {
             self.gaps.extend(release.gaps());
+            if manifests.documents().any(|object| is_applied_by_flux(before, object)) {
+                self.assumptions.push(Assumption {
+                    what: format!(
+                        "Flux upgrades release {}, and overwrites edits by hand",
+                        release.name
+                    ),
+                    why: "its helm-controller has applied the release".to_owned(),
+                    basis: AssumptionBasis::Unknowable,
+                });
+            }
             self.summary.dropped_values.extend_from_slice(&release.dropped_values);
             self.effects.releases.extend(waiting::helm_run(manifests, release, after));
         }
@@ -186,8 +217,21 @@ impl Account {
         let (id, changes) = (ObjectId::of(object), changes(manifests, snapshot, object));
         if other_kinds::runs_pods(snapshot, object) {
             self.summary.custom_resources += 1;
-            self.effects.custom.extend(changes.then(|| key_of(object)));
+            match deployers::of_changed_resource(object) {
+                _ if !changes => {}
+                Some(deployer) => self.add_deployer(deployer),
+                None => self.effects.custom.push(key_of(object)),
+            }
         } else {
+            let is_same = snapshot
+                .change_lookups
+                .whole_object(&id)
+                .is_some_and(|live| secrets::entries(live) == secrets::entries(object));
+            if changes && !is_same {
+                deployers::reading(snapshot, manifests, &id)
+                    .into_iter()
+                    .for_each(|deployer| self.add_deployer(deployer));
+            }
             self.summary.without_pods += 1;
             self.record(&kind_coverage(&id, changes && !other_kinds::is_unknown(&id)));
             if other_kinds::is_harmless(&id) && !other_kinds::has_rows(&id) {
@@ -209,6 +253,12 @@ impl Account {
         }
     }
 
+    fn add_deployer(&mut self, deployer: Deployer) {
+        if self.effects.deployers.iter().all(|known| known.key != deployer.key) {
+            self.effects.deployers.push(deployer);
+        }
+    }
+
     /// Adds deleted objects, and what depends on them.
     pub(super) fn add_deletions(
         &mut self,
@@ -225,11 +275,20 @@ impl Account {
                 let is_config = id.is_secret() || id.kind == "ConfigMap";
                 let has_pods = before.change_lookups.pods.contains_key(&id.namespace);
                 self.unread_users.extend((is_config && !has_pods).then(|| id.to_string()));
-                self.unread_policies
-                    .extend(deletions::presence(before, id).is_none().then(|| id.to_string()));
+                if deletions::presence(before, id).is_none() {
+                    match manifests.deleter() {
+                        Deleter::Helm => self.unread_policies.push(id.to_string()),
+                        Deleter::ArgoCd | Deleter::Flux => self.unread_options.push(id.to_string()),
+                    }
+                }
             }
             match remaining.usage(it) {
-                Ok(usage) => found.push(Deletion { key, cause: it.cause.clone(), usage }),
+                Ok(usage) => found.push(Deletion {
+                    key,
+                    cause: it.cause.clone(),
+                    usage,
+                    deleter: manifests.deleter(),
+                }),
                 Err(coverage) => {
                     self.record(&coverage);
                     // Other roles or policies may have to replace what it allowed.

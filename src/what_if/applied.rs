@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::gitops::Recreation;
+use crate::checks::rollout::DeletionCause;
 use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause, ServerAnswer};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -46,6 +48,9 @@ impl Manifests {
         applied.rejected.extend(failures);
         for (document, result) in self.store_objects(snapshot, omitted)? {
             match result {
+                Ok(_) if let Some(rejection) = self.check_last_applied(snapshot, document) => {
+                    applied.rejected.push(self.masked(document, rejection));
+                }
                 Ok(edit) => applied.edits.push(edit),
                 Err(rejection) => applied.rejected.push(self.masked(document, rejection)),
             }
@@ -59,8 +64,24 @@ impl Manifests {
                     self.imitate_other(snapshot, object).err()
                 }
             };
+            let rejection = rejection.or_else(|| self.check_last_applied(snapshot, object));
             applied.rejected.extend(rejection.map(|it| self.masked(object, it)));
         }
+
+        // An object that is deleted first stays deleted if its manifest is invalid.
+        for deleted in
+            applied.deleted.iter_mut().filter(|deleted| deleted.cause == DeletionCause::Forced)
+        {
+            let key = deletions::key_of_id(&deleted.id);
+            let recreation =
+                self.last_known_manifest(&deleted.id).map(|object| self.recreation(object));
+            if recreation != Some(Recreation::IfRejectedOrRestore)
+                && applied.rejected.iter().any(|(own, _)| *own == key)
+            {
+                deleted.cause = DeletionCause::ForcedAndRejected;
+            }
+        }
+
         let Applied { edits, deleted, .. } = &mut applied;
         let gone = Vec::from_iter(
             deleted.iter().filter(|it| it.is_final()).map(|it| deletions::key_of_id(&it.id)),

@@ -72,13 +72,14 @@ impl Manifests {
                     unknown_field = unknown_field.and(Some(UnknownField::Dropped));
                 }
             }
-            let is_validated = stored.is_some();
+            // Any field of an object may change if that is created again.
+            let is_validated = stored.is_some() || self.is_recreated(manifest);
             all.push(Comparison {
                 key: key_of(manifest),
                 old,
                 new,
                 is_validated,
-                shows_removals: is_validated || self.previous_manifest(manifest).is_some(),
+                shows_removals: stored.is_some() || self.previous_manifest(manifest).is_some(),
                 unknown_field,
             });
         }

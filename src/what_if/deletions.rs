@@ -70,7 +70,7 @@ pub(super) fn presence(snapshot: &Snapshot, id: &ObjectId) -> Option<Presence> {
 impl Deleted {
     /// Returns whether the object is missing after the change.
     pub(super) fn is_final(&self) -> bool {
-        self.cause != DeletionCause::Recreated
+        !self.cause.is_recreation()
     }
 
     /// Returns the edit that removes the object from a snapshot that has it.
@@ -82,7 +82,7 @@ impl Deleted {
 }
 
 impl Manifests {
-    /// Returns the objects that the releases drop, and the hooks that are deleted.
+    /// Returns the objects that are dropped or pruned, and those that are deleted to be created again.
     pub(super) fn deletions(&self, snapshot: &Snapshot) -> Vec<Deleted> {
         // Helm deletes an object that becomes a hook, unless it creates that hook afterwards.
         let kept = self
@@ -92,6 +92,7 @@ impl Manifests {
         let dropped = self.releases.iter().flat_map(|it| it.deletions(snapshot, &kept));
         let mut deleted =
             Vec::from_iter(dropped.map(|id| Deleted { id, cause: DeletionCause::Requested }));
+        deleted.extend(self.pruned());
         for object in self.documents() {
             let id = ObjectId::of(object);
             let cause = match self.lifecycle(object) {
@@ -100,6 +101,7 @@ impl Manifests {
                 Some(hook) if hook.is_recreated && exists(snapshot, &id) => {
                     DeletionCause::Recreated
                 }
+                None if self.recreated.contains(&id) => DeletionCause::Forced,
                 _ => continue,
             };
             deleted.push(Deleted { id, cause });

@@ -9,9 +9,9 @@ use super::{definitions, helm};
 
 pub(super) const HELM_HOOK: &str = "helm.sh/hook";
 
-const ARGO_HOOK: &str = "argocd.argoproj.io/hook";
+pub(super) const ARGO_HOOK: &str = "argocd.argoproj.io/hook";
 
-const DELETE_POLICIES: [&str; 2] =
+pub(super) const DELETE_POLICIES: [&str; 2] =
     ["helm.sh/hook-delete-policy", "argocd.argoproj.io/hook-delete-policy"];
 
 /// When a hook is created.

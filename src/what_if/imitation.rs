@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
+use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause, ServerAnswer};
 use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::ObjectEdit;
 
@@ -16,6 +16,9 @@ impl Manifests {
         match self.applier(object) {
             Applier::Server { .. } => Strictness::FieldsAndKeys,
             Applier::KubectlClient if self.kubectl.is_some() => Strictness::Fields,
+            _ if self.sync_request(object).is_some_and(|request| request.is_strict) => {
+                Strictness::Fields
+            }
             Applier::KubectlClient | Applier::HelmClient => Strictness::Lenient,
         }
     }
@@ -29,8 +32,7 @@ impl Manifests {
         omitted: OmittedFields,
     ) -> Result<Stored, String> {
         let document = manifest.object.as_ref().unwrap_or(&Value::Null);
-        let (release, hook) = (self.release_of(document), self.lifecycle(document));
-        let is_recreated = hook.is_some_and(|it| it.is_recreated);
+        let (release, is_recreated) = (self.release_of(document), self.is_recreated(document));
         let checked = validation::check_manifest(manifest)
             .and_then(|()| schema::check(document, self.strictness(document)))
             .and_then(|()| match &current {
@@ -51,12 +53,36 @@ impl Manifests {
         if let Err(rejection) = checked {
             return Ok(Err(rejection));
         }
+        let mut current = current;
+        if let (Some(request), Some(live)) = (self.sync_request(document), &mut current) {
+            let is_replaced = request.is_put || is_recreated;
+            merge::reset_for_sync(snapshot, manifest, live, is_replaced);
+        }
         let object = merge::with_current(snapshot, manifest, current, release, omitted)?;
         let edit = ObjectEdit { object: Some(object), ..manifest.clone() };
         Ok(match is_recreated {
             true => validation::admit_recreated(snapshot, edit),
             false => validation::admit(snapshot, edit),
         })
+    }
+
+    /// Returns the rejection of an object that the server has not answered for.
+    pub(super) fn imitated_rejection(
+        &self,
+        snapshot: &Snapshot,
+        object: &Value,
+    ) -> Option<Rejection> {
+        let answer = snapshot.change_lookups.answers.get(&ObjectId::of(object));
+        if matches!(answer, Some(ServerAnswer::Stored { .. } | ServerAnswer::Rejected(_))) {
+            return None;
+        }
+        match self.objects.iter().find(|edit| edit.object.as_ref() == Some(object)) {
+            Some(edit) => self
+                .imitate(snapshot, edit, edit.current_object(snapshot), OmittedFields::Removed)
+                .ok()?
+                .err(),
+            None => self.imitate_other(snapshot, object).err(),
+        }
     }
 
     /// Validates a hook that runs a pod, or an object of a kind that is not simulated.
@@ -66,7 +92,7 @@ impl Manifests {
         object: &Value,
     ) -> Result<(), Rejection> {
         let id = ObjectId::of(object);
-        let is_recreated = self.lifecycle(object).is_some_and(|it| it.is_recreated);
+        let is_recreated = self.is_recreated(object);
         let previous = self.previous_manifest(object).or(snapshot.change_lookups.whole_object(&id));
         let previous = if is_recreated { None } else { previous };
         match (deletions::kind_of(&id), id.kind.as_str()) {

@@ -6,12 +6,16 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
 use serde_json::Value;
 
+use super::other_tools;
+use crate::cluster::change_lookups::ObjectId;
+use crate::document::finding::{Location, ObjectRef};
+use crate::text::excerpt::Excerpt;
 use crate::values::source::SourceFile;
 
 use super::helm::{Release, output};
@@ -41,12 +45,15 @@ pub(super) struct ManifestCache {
 pub(super) struct Input {
     pub objects: Vec<Value>,
     pub releases: Vec<Release>,
+    /// Whether it has the `# Source:` lines of `helm template`.
+    pub is_rendered_by_helm: bool,
 }
 
 impl Input {
     pub(super) fn extend(&mut self, other: Self) {
         self.objects.extend(other.objects);
         self.releases.extend(other.releases);
+        self.is_rendered_by_helm |= other.is_rendered_by_helm;
     }
 }
 
@@ -98,24 +105,71 @@ fn read_manifest_directory(directory: &Path, recursive: bool) -> Result<Input, S
             ));
         }
     }
-    let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
-    let mut entries = entries.map_err(|error| format!("cannot read {shown}: {error}"))?;
-    entries.sort_by_key(fs::DirEntry::file_name);
-    // macOS stores the attributes of `web.yaml` in `._web.yaml`.
-    entries.retain(|it| !it.file_name().to_string_lossy().starts_with("._"));
     let mut objects = Input::default();
-    for entry in entries {
-        let path = entry.path();
-        // `file_type` does not follow symbolic links, so a link cannot cause a loop.
-        if entry.file_type().is_ok_and(|it| it.is_dir()) {
-            if recursive {
-                objects.extend(read_manifest_directory(&path, true)?);
-            }
-        } else if path.extension().is_some_and(|it| it == "yaml" || it == "yml" || it == "json") {
+    for (path, is_directory) in
+        manifest_entries(directory).map_err(|error| format!("cannot read {shown}: {error}"))?
+    {
+        if !is_directory {
             objects.extend(read_manifest_file(&path.to_string_lossy())?);
+        } else if recursive {
+            objects.extend(read_manifest_directory(&path, true)?);
         }
     }
     Ok(objects)
+}
+
+/// Lists the manifests and the subdirectories of a directory, each with whether it is the latter.
+fn manifest_entries(directory: &Path) -> io::Result<Vec<(PathBuf, bool)>> {
+    let mut entries = Vec::new();
+    for entry in fs::read_dir(directory)? {
+        let entry = entry?;
+        // `file_type` does not follow symbolic links, so a link cannot cause a loop.
+        let (path, is_directory) =
+            (entry.path(), entry.file_type().is_ok_and(|kind| kind.is_dir()));
+        let is_manifest =
+            path.extension().is_some_and(|end| end == "yaml" || end == "yml" || end == "json");
+        // macOS stores the attributes of `web.yaml` in `._web.yaml`.
+        if (is_directory || is_manifest) && !entry.file_name().to_string_lossy().starts_with("._") {
+            entries.push((path, is_directory));
+        }
+    }
+    entries.sort();
+    Ok(entries)
+}
+
+/// Returns the first line of each object in a file or a directory. A pipe has no lines to point to.
+pub(super) fn locate_objects(path: &Path) -> Vec<(ObjectRef, Location)> {
+    if path.is_dir() {
+        let entries = manifest_entries(path).unwrap_or_default();
+        return entries.iter().flat_map(|(path, _)| locate_objects(path)).collect();
+    }
+    let file = path.strip_prefix(".").unwrap_or(path).to_string_lossy().into_owned();
+    let bytes = if path.is_file() { read_bytes(&path.to_string_lossy()).ok() } else { None };
+    let Some(source) = bytes.and_then(|bytes| SourceFile::decode(&file, &bytes).ok()) else {
+        return Vec::new();
+    };
+
+    let lines: Vec<(usize, &str)> = (1..).zip(source.text.lines()).collect();
+    let mut found = Vec::new();
+    for document in lines.split(|(_, text)| text.starts_with("---")) {
+        let is_content =
+            |(_, text): &&(usize, &str)| !text.trim().is_empty() && !text.starts_with('#');
+        let Some((line, _)) = document.iter().find(is_content) else { continue };
+        let text: Vec<&str> = document.iter().map(|(_, text)| *text).collect();
+        for object in output::parse(&text.join("\n")).map(|input| input.objects).unwrap_or_default()
+        {
+            let ObjectId { kind, namespace, name, .. } = ObjectId::of(&object);
+            let namespace = if namespace.is_empty() { None } else { Some(namespace) };
+            let location = Location {
+                file: file.clone(),
+                line: *line,
+                column: 1,
+                excerpt: Excerpt::default(),
+            };
+            found.push((ObjectRef { kind, namespace, name }, location));
+        }
+    }
+    found
 }
 
 fn read_manifest_file(path: &str) -> Result<Input, String> {
@@ -125,6 +179,9 @@ fn read_manifest_file(path: &str) -> Result<Input, String> {
         SourceFile::decode(name, &bytes).map_err(|error| format!("{name}: {}", error.message))?;
     let input = output::parse(&source.text).map_err(|why| format!("cannot read {name}: {why}"))?;
     match input.objects.iter().position(|object| !object["kind"].is_string()) {
+        Some(index) if input.objects[index]["terraform_version"].is_string() => {
+            Err(other_tools::TERRAFORM.to_owned())
+        }
         Some(index) => {
             Err(format!("object {} of {name} is no manifest: it has no kind", index + 1))
         }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::gitops::Sync;
 use crate::cluster::change_lookups::{ObjectId, Presence};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::HELM;
@@ -110,6 +111,10 @@ pub(super) struct Manifests {
     pub is_install: bool,
     /// The applier that the marks of the existing objects suggest.
     pub likely_applier: Applier,
+    /// The applications and releases that the objects belong to, if no command applies them.
+    pub syncs: Vec<Sync>,
+    /// The objects that an option of Argo CD or Flux deletes, and creates again.
+    pub recreated: Vec<ObjectId>,
 }
 
 /// Returns the name of an object of any kind.
@@ -118,7 +123,7 @@ pub(super) fn key_of(object: &Value) -> WorkloadKey {
 }
 
 /// Returns a manifest with `namespace`, unless it names its own.
-fn placed(document: &Value, namespace: &str) -> Value {
+pub(super) fn placed(document: &Value, namespace: &str) -> Value {
     let mut object = document.clone();
     if str_or_empty(&document["metadata"]["namespace"]).is_empty() {
         json_patch::merge(&mut object, &serde_json::json!({"metadata": {"namespace": namespace}}));
@@ -235,10 +240,13 @@ impl Manifests {
         self.release_of(object)?.previous_manifest(&ObjectId::of(object))
     }
 
-    /// Returns the previous manifest of an object, or else the new one.
+    /// Returns the previous manifest of an object, or else the new one, or else the live object.
     pub(super) fn last_known_manifest(&self, id: &ObjectId) -> Option<&Value> {
         let previous = self.releases.iter().find_map(|it| it.previous_manifest(id));
-        previous.or_else(|| self.documents().find(|it| ObjectId::of(it).is_same(id)))
+        let omitted = self.syncs.iter().flat_map(|sync| &sync.omitted);
+        previous.or_else(|| {
+            self.documents().chain(omitted).find(|object| ObjectId::of(object).is_same(id))
+        })
     }
 
     /// Returns whether an object is known not to exist yet.
@@ -264,8 +272,18 @@ impl Manifests {
         Some(Lifecycle { is_recreated: hook.is_recreated || was_deleted, ..hook })
     }
 
+    /// Returns whether an existing object is deleted before it is written.
+    pub(super) fn is_recreated(&self, object: &Value) -> bool {
+        self.lifecycle(object).is_some_and(|hook| hook.is_recreated)
+            || self.recreated.contains(&ObjectId::of(object))
+    }
+
     /// Returns who writes an object, as far as the input and the snapshot tell.
     pub(super) fn applier(&self, object: &Value) -> Applier {
+        if let Some(applier) = self.sync_request(object).and_then(|request| request.applier.clone())
+        {
+            return applier;
+        }
         let release = self.release_of(object);
         let force = release.is_some_and(|it| it.options.force_conflicts) && !hooks::is_hook(object);
         match (self.kubectl, release.and_then(|it| it.applies_on_server)) {

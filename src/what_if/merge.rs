@@ -147,6 +147,31 @@ fn replicas_fall_back_to_one(
             || helm::is_managed(live) && describes_whole_workload(edit) && by_helm())
 }
 
+/// Removes from a live workload what a sync of Argo CD or Flux does not keep. `is_replaced` is for a
+/// PUT, and for a new object in its place.
+pub(super) fn reset_for_sync(
+    snapshot: &Snapshot,
+    edit: &ObjectEdit,
+    live: &mut Value,
+    is_replaced: bool,
+) {
+    if !describes_whole_workload(edit) {
+        return;
+    }
+    let is_autoscaled = find_autoscaler(snapshot, &edit.workload_key()).is_some();
+    let was_set = managers(live).creator_owns_replicas().unwrap_or(!is_autoscaled);
+    if edit.kind != Kind::DaemonSet && (is_replaced || was_set) {
+        json_patch::merge(live, &json!({"spec": {"replicas": 1}}));
+    }
+    if is_replaced {
+        let template = json!({"metadata": {"annotations": {RESTARTED_AT: null}}});
+        json_patch::merge(
+            live,
+            &json!({"spec": {"selector": null, "template": template}, "metadata": {"managedFields": null}}),
+        );
+    }
+}
+
 /// Lets a workload's autoscaler restore the replicas that a manifest overwrites.
 pub(super) fn restore_autoscaled_replicas(snapshot: &Snapshot, edit: &mut ObjectEdit) {
     let key = edit.workload_key();

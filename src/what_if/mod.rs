@@ -2,7 +2,8 @@
 //!
 //! Each change passes through three stages, and the next change starts from the result:
 //!
-//! 1. `kubectl`, `helm` and `manifest` turn a command or a file into object edits.
+//! 1. `kubectl`, `helm` and `manifest` turn a command or a file into object edits. For a file, `gitops`
+//!    first does what Argo CD or Flux would.
 //! 2. `server` asks the API server what it would store. Without its answer, `imitation` decides.
 //!    `deletions` adds what Helm and the garbage collector delete.
 //! 3. [`apply`] stores them, and runs the controllers and the scheduler until nothing moves.
@@ -15,15 +16,18 @@ mod comparison;
 mod config;
 mod definitions;
 mod deletions;
+mod gitops;
 mod helm;
 mod hooks;
 mod imitation;
 mod input;
 mod kubectl;
+mod last_applied;
 mod manifest;
 mod merge;
 mod namespaces;
 mod other_kinds;
+mod other_tools;
 mod patch;
 mod routes;
 mod schema;
@@ -44,9 +48,13 @@ use crate::cluster::change_lookups::{HelmUpgrade, NamesByKind, ObjectId};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
+use crate::document::finding::{Location, ObjectRef};
+use crate::document::gap::Gap;
 use crate::simulation::apply::apply;
 use crate::simulation::apply::edit::ObjectEdit;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::rc::Rc;
 
 use helm::command::{HelmCommand, is_helm};
 use input::ManifestCache;
@@ -82,7 +90,7 @@ impl<'a> Step<'a> {
 /// The effect of a step on the cluster.
 enum Effect {
     Edits(Vec<ObjectEdit>),
-    Apply(Manifests),
+    Apply(Box<Manifests>),
 }
 
 /// Returns a change without its credentials, for use in an answer.
@@ -110,8 +118,15 @@ pub fn named_objects(changes: &[String]) -> NamesByKind {
         {
             names.entry(id.kind).or_default().insert(id.name);
         }
+        names.extend(gitops::RESOURCE_KINDS.map(|kind| (kind.to_owned(), BTreeSet::new())));
     }
     names
+}
+
+/// Returns the file and the line of each object in the files of the changes.
+pub(crate) fn locate_objects(changes: &[String]) -> Vec<(ObjectRef, Location)> {
+    let paths = changes.iter().filter(|change| input::is_path_argument(change));
+    paths.flat_map(|path| input::locate_objects(Path::new(path))).collect()
 }
 
 /// Returns whether any of the changes is a Helm command.
@@ -134,7 +149,9 @@ pub(crate) async fn dry_run_helm(
         let Step::Helm(line) = &step else { continue };
         let command = HelmCommand::parse(line).map_err(|why| step.error(&why))?;
         let upgrade = helm::dry_run::dry_run(&command, connection, cluster, default_namespace);
-        upgrades.insert(line.clone(), upgrade.await.map_err(|why| step.error(&why))?);
+        let hint = || gitops::hint_for_failed_upgrade(cluster, command.release_name()?);
+        let failure = |why: String| step.error(&format!("{why}{}", hint().unwrap_or_default()));
+        upgrades.insert(line.clone(), upgrade.await.map_err(failure)?);
     }
     Ok(upgrades)
 }
@@ -200,6 +217,10 @@ impl Invocation {
         self.context_namespace.as_deref().unwrap_or("default")
     }
 
+    fn namespace_of_manifests(&self) -> &str {
+        self.manifest_namespace.as_deref().unwrap_or(self.namespace())
+    }
+
     /// Reads a step. Its edits are not validated yet.
     fn effect(&self, snapshot: &Snapshot, step: &Step<'_>) -> Result<Effect, String> {
         let input = match step {
@@ -218,12 +239,12 @@ impl Invocation {
                 helm::output::parse_upgrade(upgrade)?.into()
             }
         };
-        let namespace = self.manifest_namespace.as_deref().unwrap_or(self.namespace());
-        let mut manifests = Manifests::new(snapshot, &input, namespace)?;
+        let input = namespaces::by_release(snapshot, &input).map_or(input, Rc::new);
+        let mut manifests = Manifests::of_owners(snapshot, &input, self.namespace_of_manifests())?;
         if self.manifest_namespace.is_some() {
             manifests.without_namespace.clear();
         }
-        Ok(Effect::Apply(manifests))
+        Ok(Effect::Apply(manifests.into()))
     }
 
     fn run_command(
@@ -285,7 +306,8 @@ fn apply_manifests(
     }
     skipped.add(&manifests.skipped);
     let gaps = account::unchecked_parts(manifests, &snapshot).into_iter();
-    snapshot.unchecked_changes.extend(gaps.map(|gap| (gap.what, gap.why)));
+    snapshot.unchecked_changes.extend(gaps.map(Gap::into_what_and_why));
+    snapshot.assumptions.extend(manifests.syncs.iter().flat_map(|sync| sync.assumptions.clone()));
     // If this rollout stalls, the old pods stay, which is the outcome of `OmittedFields::Kept`.
     if seed % 2 == 1
         && let Ok(changed) =

@@ -1,13 +1,17 @@
 //! Checks that the namespaces of manifests exist, and are the intended ones.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde_json::Value;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::fixes::owner;
 use crate::simulation::apply::edit::{ObjectEdit, str_or_empty, was_read};
 
 use super::hooks::Phase;
-use super::manifest::Manifests;
+use super::input::Input;
+use super::manifest::{Manifests, placed};
 
 impl Manifests {
     /// Returns whether the namespace of an object is created before the object. Helm stores a
@@ -61,6 +65,68 @@ impl Manifests {
     }
 }
 
+/// Gives the objects of several releases the namespaces of those, as `helmfile template` needs it. One
+/// `-n` would fit only one of them. Returns `None` unless the releases are in different namespaces.
+pub(super) fn by_release(snapshot: &Snapshot, input: &Input) -> Option<Input> {
+    if !input.is_rendered_by_helm || !input.releases.is_empty() {
+        return None;
+    }
+    let mut installed: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for kind in [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet] {
+        for release in snapshot.objects.metas(kind).filter_map(owner::release_of) {
+            installed.entry(release.name).or_default().insert(release.namespace);
+        }
+    }
+    let namespace_of = |object: &Value| {
+        let all =
+            installed.get(object["metadata"]["labels"]["app.kubernetes.io/instance"].as_str()?)?;
+        if all.len() == 1 { all.first() } else { None }
+    };
+    if input.objects.iter().filter_map(namespace_of).collect::<BTreeSet<_>>().len() < 2 {
+        return None;
+    }
+
+    let place = |object: &Value| match namespace_of(object) {
+        Some(namespace) => placed(object, namespace),
+        None => object.clone(),
+    };
+    Some(Input {
+        objects: input.objects.iter().map(place).collect(),
+        is_rendered_by_helm: true,
+        releases: Vec::new(),
+    })
+}
+
 fn is_namespace(object: &Value, name: &str) -> bool {
     object["kind"] == "Namespace" && object["metadata"]["name"] == name
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn several_releases_get_their_own_namespaces() {
+        let installed = ["a", "b"].map(|name| {
+            format!("{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: of-{name}, annotations: {{meta.helm.sh/release-name: {name}}}}}}}")
+        });
+        let cluster = crate::kubernetes::testing::snapshot(&installed.join("\n---\n"));
+        let placed = |releases: &[&str]| {
+            let object = |name| serde_json::json!({"metadata": {"labels": {"app.kubernetes.io/instance": name}}});
+            let objects = releases.iter().map(object).collect();
+            let input = by_release(
+                &cluster,
+                &Input { objects, is_rendered_by_helm: true, ..Input::default() },
+            )?;
+            Some(
+                input
+                    .objects
+                    .iter()
+                    .map(|object| object["metadata"]["namespace"].clone())
+                    .collect::<Vec<_>>(),
+            )
+        };
+        assert_eq!(placed(&["a", "b"]).unwrap(), ["of-a", "of-b"]);
+        assert_eq!(placed(&["a"]), None);
+    }
 }

@@ -49,7 +49,7 @@ struct Staging<'a> {
     /// The workloads whose manifest replaced their template.
     replaced: BTreeSet<WorkloadKey>,
     rejected: Vec<(WorkloadKey, Rejection)>,
-    /// The workloads whose pods Helm deletes itself.
+    /// The workloads whose pods are deleted, whatever their strategy.
     recreated: BTreeMap<WorkloadKey, PodDeletion>,
     /// The new webhooks and APIs.
     withheld: Vec<ObjectEdit>,
@@ -104,8 +104,14 @@ impl<'a> Staging<'a> {
                 self.recreated.insert(edit.workload_key(), PodDeletion::Flag);
             }
         }
-        let hooks = deleted.iter().filter(|it| it.cause == DeletionCause::Recreated);
-        self.recreated.extend(hooks.map(|it| (deletions::key_of_id(&it.id), PodDeletion::Hook)));
+        for Deleted { id, cause } in &deleted {
+            let deletion = match cause {
+                DeletionCause::Recreated => PodDeletion::Hook,
+                DeletionCause::Forced => PodDeletion::Forced,
+                _ => continue,
+            };
+            self.recreated.insert(deletions::key_of_id(id), deletion);
+        }
         self.store(&edits)?;
         self.account.add(manifests, &deleted, (&before, &self.snapshot));
         let dropped = deleted.iter().filter(|it| it.cause == DeletionCause::Requested);
@@ -211,6 +217,7 @@ impl<'a> Staging<'a> {
 
         let mut fields = self.assess_fields(&rollouts);
         let assumed = self.assumptions(&rollouts);
+        self.snapshot.assumptions.append(&mut self.account.assumptions);
         self.snapshot.assumptions.extend(assumed.into_iter().chain(fields.assumptions));
         let Account { summary, mut effects, mut gaps, .. } = self.account;
         gaps.append(&mut fields.gaps);
@@ -328,6 +335,11 @@ impl<'a> Staging<'a> {
             format_assumption_for_names(
                 &self.account.unread_policies,
                 "the resource policy of {} is that of the previous manifest",
+                "the live object was not read",
+            ),
+            format_assumption_for_names(
+                &self.account.unread_options,
+                "no option keeps {} from being pruned",
                 "the live object was not read",
             ),
             format_assumption_for_names(

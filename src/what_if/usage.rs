@@ -133,6 +133,7 @@ impl<'a> Remaining<'a> {
                     let cause = DeletionCause::Key(key.clone());
                     lost.push(Deletion {
                         key: key_of(object),
+                        deleter: self.manifests.deleter(),
                         cause,
                         usage: Usage::NeededBy(users),
                     });
@@ -152,11 +153,11 @@ impl<'a> Remaining<'a> {
             "Deployment" | "StatefulSet" | "DaemonSet" | "PersistentVolumeClaim" => {
                 Some(Usage::Simulated)
             }
-            "Service" if *cause == DeletionCause::Recreated => self.recreated_service_usage(id),
+            "Service" if cause.is_recreation() => self.recreated_service_usage(id),
             "Service" | "Node" => return Err(Coverage::Simulated),
             "Namespace" | definitions::KIND => Some(Usage::Container),
             "Pod" | "ReplicaSet" | "ReplicationController" => self.pods_usage(id),
-            "ServiceAccount" if *cause == DeletionCause::Recreated => self.token_usage(id),
+            "ServiceAccount" if cause.is_recreation() => self.token_usage(id),
             "PersistentVolume" => (self.before.volumes.find("", &id.name))
                 .and_then(|volume| volume.spec.claim_ref.as_ref())
                 .map(|claim| in_use(format!("claim {} is bound to it", claim.name))),

@@ -50,6 +50,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         let cause = r#"gpustack_ha_drain_cause{node="n1",code="pdb-blocks-drain",namespace="app",object="poddisruptionbudget/ledger"} 1"#;
 
         examples.check_metrics(&pod, &[drains, &drains.replace("n1", "n3")]);
+        examples.check_other_metrics(&pod);
         examples.set_min_available(2);
         examples.check_metrics(&pod, &[hangs, cause]);
         examples.check_mcp("UNSAFE: Draining n1 hangs");
@@ -183,6 +184,21 @@ impl Examples<'_> {
         if !output.status.success() || missing || metrics.contains("unknown") {
             let status = output.status;
             self.problems.push(format!("{status}, wanted {wanted:?}:\n{printed}\n{metrics}"));
+        }
+    }
+
+    /// Runs the containers for `verify` and `audit`, whose metrics have alerts, too.
+    fn check_other_metrics(&mut self, pod: &Value) {
+        for (index, wanted) in
+            [(1, "gpustack_ha_verify_verdict"), (2, "gpustack_ha_audit_workloads")]
+        {
+            let args = pod["spec"]["containers"][index]["args"].as_array().expect("arguments");
+            let args: Vec<&str> = args.iter().filter_map(Value::as_str).collect();
+            let output = self.run("gpustack-ha", str_at(pod, "/spec/serviceAccountName"), &args);
+            let metrics = self.pushed.recv_timeout(Duration::from_secs(5)).unwrap_or_default();
+            if !output.status.success() || !metrics.contains(wanted) {
+                self.problems.push(format!("{args:?} sends no {wanted}: {output:?}"));
+            }
         }
     }
 

@@ -15,6 +15,7 @@ mod drainers;
 mod dry_runs;
 mod durations;
 mod election;
+mod gitops;
 mod gpustack;
 mod harness;
 mod in_cluster;
@@ -95,6 +96,7 @@ fn main() {
         (next_apply::APPLIER_ENV_VAR, next_apply::run_trial),
         (real_chart::HELM_ENV_VAR, real_chart::run_trial),
         (real_chart::VALUES_ENV_VAR, real_chart::run_values_trial),
+        (gitops::HELM_ENV_VAR, gitops::run_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
@@ -134,6 +136,7 @@ fn main() {
         .into_iter()
         .chain([random::selftest(), outcome::selftest()])
         .chain(real_chart::trials())
+        .chain([gitops::trial()])
         .chain(next_apply::trials())
         .chain(node_failure::trials())
         .chain([durations::trial()])

@@ -4,7 +4,7 @@
 //! the chart's processes. `values_files` follows one from the audit to the upgrades of three releases.
 //! `lint` compares `values lint` with what Helm renders for each key.
 
-mod journey;
+pub mod journey;
 mod lint;
 mod package;
 mod runtime;

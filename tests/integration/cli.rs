@@ -1205,49 +1205,6 @@ fn documented_commands_parse() {
     }
 }
 
-/// Runs the last step of the example GitHub workflow on a snapshot of `example`, as a runner would.
-/// Returns its exit code and step summary, or `None` if bash is missing.
-#[cfg(unix)]
-fn run_workflow_step(example: &str) -> Option<(Option<i32>, String)> {
-    use std::os::unix::fs::PermissionsExt as _;
-    let workflow: Value =
-        serde_yaml::from_str(&read_repo_file("examples/preflight.github.yaml")).unwrap();
-    let step = workflow["jobs"]["preflight"]["steps"].as_array().unwrap().last().unwrap();
-    assert_eq!(step["shell"], "bash", "the shell that fails where a part of a pipe does");
-    let files = TempFiles::new();
-    let example = Path::new(env!("CARGO_MANIFEST_DIR")).join(example);
-    let snapshot = gpustack_ha::cluster::files::read(&[example], true).unwrap();
-    let mut text = Vec::new();
-    gpustack_ha::cluster::files::write(&snapshot, &mut text).unwrap();
-    files.write("cluster.json", text);
-    let plugin = format!(
-        "#!/bin/sh\n[ \"$1\" = gpustack-ha ] && shift && exec '{}' \"$@\"\n",
-        env!("CARGO_BIN_EXE_kubectl-gpustack_ha")
-    );
-    let kubectl = files.write("bin/kubectl", plugin);
-    fs::set_permissions(&kubectl, fs::Permissions::from_mode(0o755)).unwrap();
-    let path = format!("{}:{}", files.path("bin"), std::env::var("PATH").unwrap());
-    let status = Command::new("bash")
-        .args(["--noprofile", "--norc", "-eo", "pipefail", "-c", step["run"].as_str().unwrap()])
-        .current_dir(files.0.path())
-        .env("PATH", path)
-        .env("GITHUB_STEP_SUMMARY", files.path("summary.md"))
-        .stdout(Stdio::null())
-        .status()
-        .ok()?;
-    Some((status.code(), fs::read_to_string(files.path("summary.md")).unwrap()))
-}
-
-#[test]
-#[cfg(unix)]
-fn example_workflow_follows_the_verdict() {
-    let Some((passed, summary)) = run_workflow_step(HA_EXAMPLE) else { return };
-    assert_eq!(passed, Some(0), "{summary}");
-    assert!(summary.contains("| cp-1 |"), "{summary}");
-    let (failed, summary) = run_workflow_step(TWO_REPLICA_EXAMPLE).unwrap();
-    assert!(failed == Some(1) && summary.contains("kueue-manager-pdb"), "{summary}");
-}
-
 #[test]
 fn two_installs_are_both_named() {
     let second: Vec<String> = read_repo_file(HA_EXAMPLE)

@@ -32,3 +32,5 @@ mod values;
 mod values_files;
 mod verdicts;
 mod wording;
+#[cfg(unix)]
+mod workflow;

@@ -53,6 +53,9 @@ pub(crate) struct SideEffects {
     pub hooks: Vec<Hook>,
     /// The changed custom resources that run pods.
     pub custom: Vec<WorkloadKey>,
+    pub deployers: Vec<Deployer>,
+    /// The objects at which a sync of Argo CD stalls, each with the reason.
+    pub stalled_waves: Vec<(WorkloadKey, String)>,
     pub late_writes: Vec<LateWrite>,
     /// The webhook configurations that get another `caBundle`.
     pub new_bundles: Vec<String>,
@@ -68,11 +71,48 @@ pub(crate) struct Deletion {
     pub key: WorkloadKey,
     pub cause: DeletionCause,
     pub usage: Usage,
+    pub deleter: Deleter,
+}
+
+/// The program that applies a change, and so decides what spares an object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Deleter {
+    Helm,
+    ArgoCd,
+    Flux,
+}
+
+impl Deleter {
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Helm => "Helm",
+            Self::ArgoCd => "Argo CD",
+            Self::Flux => "Flux",
+        }
+    }
+
+    /// Returns the annotation with which an object survives its removal from the manifests.
+    pub(super) const fn keep_annotation(self) -> &'static str {
+        match self {
+            Self::Helm => "helm.sh/resource-policy=keep",
+            Self::ArgoCd => "argocd.argoproj.io/sync-options=Prune=false",
+            Self::Flux => "kustomize.toolkit.fluxcd.io/prune=disabled",
+        }
+    }
+}
+
+/// A resource of Argo CD or Flux that deploys other manifests after a change.
+#[derive(Debug)]
+pub(crate) struct Deployer {
+    pub key: WorkloadKey,
+    pub message: String,
+    /// The way to a prediction for those manifests.
+    pub step: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum DeletionCause {
-    /// A release drops it, or a command deletes it.
+    /// A release drops it, an application prunes it, or a command deletes it.
     Requested,
     /// It is a hook that is deleted after its phase.
     AfterHook,
@@ -84,6 +124,16 @@ pub(crate) enum DeletionCause {
     Key(String),
     /// It is the claim of a pod that a StatefulSet with `whenScaled: Delete` removes.
     ScaleDown,
+    /// A force option of Argo CD or Flux deletes it, and creates it again.
+    Forced,
+    /// The same, but the new object is rejected.
+    ForcedAndRejected,
+}
+
+impl DeletionCause {
+    pub(crate) const fn is_recreation(&self) -> bool {
+        matches!(self, Self::Recreated | Self::Forced)
+    }
 }
 
 /// The dependents of a deleted object.

@@ -22,31 +22,50 @@ impl Deletion {
         }
     }
 
+    fn advice_to_keep(&self) -> String {
+        format!(
+            "keep it in the change, or first annotate it with {}",
+            self.deleter.keep_annotation()
+        )
+    }
+
     /// Builds the finding. `what` names the object, and `advice` is for one that the change drops.
     fn finding(&self, what: &str, consequence: &str, advice: Option<&str>) -> Finding {
         const AS_HOOK: &str =
             "make it an ordinary object of the chart, or a hook of the install only";
         let dropped = advice
             .unwrap_or("keep it in the change, or use --accept change-deletes if that is intended");
+        let (deleter, keep) = (self.deleter.name(), self.deleter.keep_annotation());
         let (message, remedy) = match &self.cause {
             DeletionCause::Requested | DeletionCause::Key(_) => {
                 (format!("the change deletes {what}"), dropped.to_owned())
             }
+            DeletionCause::Forced => (
+                format!(
+                    "{deleter} deletes {what}, and creates it again because of its force option"
+                ),
+                "remove that option, and keep the immutable fields".to_owned(),
+            ),
+            DeletionCause::ForcedAndRejected => (
+                format!(
+                    "{deleter} deletes {what} because of its force option, and cannot create it again"
+                ),
+                "correct its manifest".to_owned(),
+            ),
             DeletionCause::ScaleDown => (
                 format!("the scale-down deletes {what}, because of whenScaled: Delete"),
                 "keep the replicas, or first set whenScaled to Retain".to_owned(),
             ),
             DeletionCause::AfterHook => {
-                (format!("Helm deletes {what}, because it is a hook"), AS_HOOK.to_owned())
+                (format!("{deleter} deletes {what}, because it is a hook"), AS_HOOK.to_owned())
             }
-            DeletionCause::Recreated => {
-                (format!("Helm deletes {what}, and creates it again as a hook"), AS_HOOK.to_owned())
-            }
+            DeletionCause::Recreated => (
+                format!("{deleter} deletes {what}, and creates it again as a hook"),
+                AS_HOOK.to_owned(),
+            ),
             DeletionCause::With(WorkloadKey { kind, name, .. }) => (
                 format!("the change deletes {what}, together with {kind} {name}"),
-                format!(
-                    "keep {kind} {name} in the change, or first annotate it with helm.sh/resource-policy=keep"
-                ),
+                format!("keep {kind} {name} in the change, or first annotate it with {keep}"),
             ),
         };
         new_finding(
@@ -60,8 +79,6 @@ impl Deletion {
         .with_remedy(Remedy::new(remedy))
     }
 }
-
-const KEEP: &str = "keep it in the change, or first annotate it with helm.sh/resource-policy=keep";
 
 impl Assessment<'_> {
     pub(super) fn add_deletions(&mut self, deletions: &[Deletion]) {
@@ -89,7 +106,12 @@ impl Assessment<'_> {
                     .filter(|it| *it > 0)?;
                 let what =
                     format!("{}, which has {}", deletion.name(), pluralize(ready, "Ready pod"));
-                let consequence = "its pods stop immediately. If it is renamed, nothing serves until a new pod is Ready";
+                let consequence = match deletion.cause {
+                    DeletionCause::Forced => "its pods stop immediately, whatever its strategy",
+                    _ => {
+                        "its pods stop immediately. If it is renamed, nothing serves until a new pod is Ready"
+                    }
+                };
                 let mut finding = deletion.finding(&what, consequence, None);
                 finding.harm.class = HarmClass::Outage;
                 if let Some((successor, claims)) = self.successor_without_data(&deletion.key) {
@@ -131,7 +153,7 @@ impl Assessment<'_> {
         let mut finding = deletion.finding(
             &format!("claim {name}"),
             &format!("volume {volume} {fate}"),
-            Some(KEEP),
+            Some(&deletion.advice_to_keep()),
         );
         (finding.severity, finding.harm.class) = (severity, HarmClass::DataLoss);
         Some(finding)
@@ -284,7 +306,7 @@ fn container_finding(container: &Deletion, contents: &[&Finding]) -> Finding {
     let mut finding = container.finding(
         &format!("{} and {all}{named}", container.name()),
         consequence,
-        Some(KEEP),
+        Some(&container.advice_to_keep()),
     );
     finding.harm.class = HarmClass::DataLoss;
     finding.severity = contents.iter().map(|it| it.severity).fold(finding.severity, Severity::max);

@@ -250,6 +250,9 @@ impl Assessment<'_> {
             (RejectionCause::WebhookDown, _) => {
                 "upgrade the webhook's workload first, and the objects that need it afterwards"
             }
+            (RejectionCause::TooLargeForClient, _) => {
+                "apply it on the server, with kubectl's --server-side or Argo CD's ServerSideApply=true"
+            }
             (RejectionCause::HelmFlag, _) => "remove that flag",
             (RejectionCause::HelmStorage, _) => {
                 "correct the labels, or exclude large files from the chart with .helmignore"

@@ -59,8 +59,8 @@ use super::results::{self, ViewOptions};
 use super::{object_ref, workload_ref};
 
 pub(crate) use change::{
-    Awaited, Change, Deletion, DeletionCause, HelmRun, Hook, LateWrite, LoweredReplicas,
-    LoweringCause, SideEffects, Usage,
+    Awaited, Change, Deleter, Deletion, DeletionCause, Deployer, HelmRun, Hook, LateWrite,
+    LoweredReplicas, LoweringCause, SideEffects, Usage,
 };
 pub(crate) use coverage::rollout_coverage;
 pub(crate) use findings::{describe_spread_violation, manual_remedy};
@@ -109,6 +109,8 @@ pub(crate) fn assess(
         lowered,
         hooks,
         custom,
+        deployers,
+        stalled_waves,
         late_writes,
         new_bundles,
         releases,
@@ -135,6 +137,8 @@ pub(crate) fn assess(
     }
     assessment.add_group(rollouts);
     assessment.findings.extend(custom.iter().map(side_effects::custom_resource_finding));
+    assessment.findings.extend(deployers.iter().map(side_effects::deployer_finding));
+    assessment.findings.extend(stalled_waves.iter().map(side_effects::stalled_wave_finding));
     hooks.iter().for_each(|hook| assessment.add_hook(hook));
     for (key, why) in &rejected {
         assessment.add_rejected(key, why);
@@ -561,7 +565,7 @@ fn count_range(range: &RangeInclusive<usize>) -> CountRange {
 fn describe_strategy(rollout: &Rollout, strategy: Strategy) -> String {
     match strategy {
         _ if rollout.previous.is_none() => "new".to_owned(),
-        _ if rollout.deleted_by.is_some() => "deleted by Helm".to_owned(),
+        _ if rollout.deleted_by.is_some() => "deleted first".to_owned(),
         Strategy::Rolling { surge, unavailable: 0 } => format!("surge {surge}"),
         Strategy::Rolling { surge: 0, unavailable }
         | Strategy::Ordered { partition: 0, unavailable } => {

@@ -137,7 +137,10 @@ impl<'a> Assessment<'a> {
         );
         let cause = match predicted.strategy {
             _ if rollout.deleted_by == Some(PodDeletion::Hook) => {
-                "it is a hook, which Helm deletes and creates again".to_owned()
+                "it is a hook, which is deleted and created again".to_owned()
+            }
+            _ if rollout.deleted_by == Some(PodDeletion::Forced) => {
+                "its force option deletes it, and creates it again".to_owned()
             }
             _ if rollout.deleted_by.is_some() => {
                 "--recreate-pods deletes all of its pods".to_owned()
@@ -156,12 +159,16 @@ impl<'a> Assessment<'a> {
         let ends = stays_down == Frequency::Never;
         let remedy = match (ends, rollout.deleted_by) {
             (true, Some(PodDeletion::Hook)) => Advice::from(Remedy::new(
-                "it is a hook, which Helm deletes first. Make it an ordinary object of the chart",
+                "it is a hook, which is deleted first. Make it an ordinary object of the chart",
             )),
             (true, Some(PodDeletion::Flag)) => {
                 Remedy::new("remove --recreate-pods, and use kubectl rollout restart afterwards")
                     .into()
             }
+            (true, Some(PodDeletion::Forced)) => Remedy::new(
+                "remove the force option that deletes it, and keep its immutable fields",
+            )
+            .into(),
             (true, None) => match self
                 .overlapping_rollout(rollout)
                 .map(|patched| self.remedy(rollout, &patched))

@@ -25,7 +25,7 @@ use crate::simulation::rollout::{
 };
 
 use super::findings::{manual_remedy, verb_for_certainty};
-use super::{Assessment, Hook};
+use super::{Assessment, Deployer, Hook};
 
 /// The port that a webhook or an API calls if it names none.
 const DEFAULT_PORT: i64 = 443;
@@ -46,6 +46,31 @@ pub(super) fn custom_resource_finding(key: &WorkloadKey) -> Finding {
     .with_remedy(Remedy::new(
         "check how its operator rolls out the change, and use --accept change-not-simulated",
     ))
+}
+
+pub(super) fn deployer_finding(Deployer { key, message, step }: &Deployer) -> Finding {
+    new_finding(
+        Code::ChangeNotSimulated,
+        Severity::AtRisk,
+        Certainty::Possible,
+        workload_ref(key),
+        message.clone(),
+    )
+    .with_consequence("its workloads may restart, stall or be deleted")
+    .with_remedy(Remedy::new(format!("{step}. Then use --accept change-not-simulated")))
+}
+
+pub(super) fn stalled_wave_finding((key, why): &(WorkloadKey, String)) -> Finding {
+    let message = format!("the sync stalls at {} {}: {why}", key.kind, key.name);
+    new_finding(
+        Code::RolloutStalls,
+        Severity::Unsafe,
+        Certainty::Certain,
+        workload_ref(key),
+        message,
+    )
+    .with_consequence("Argo CD waits for that wave without a timeout, and applies no later one")
+    .with_remedy(Remedy::new("give it the same sync-wave as the object that it needs"))
 }
 
 /// Returns the labels of the pod that replaces `pod`. It also gets those that `pod` did not get from its

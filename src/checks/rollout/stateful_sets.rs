@@ -2,6 +2,7 @@
 //! claims, and the Services that select one of them
 //! (`pkg/controller/statefulset/stateful_set_utils.go`).
 
+use super::Deleter;
 use crate::checks::{join_names, new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Pod, StatefulSet};
 use crate::document::codes::Code;
@@ -38,6 +39,7 @@ impl Assessment<'_> {
             if new.spec.persistent_volume_claim_retention_policy.when_scaled == "Delete" {
                 let claims = removed.iter().flat_map(|pod| claims_of(old, pod));
                 let deletions = claims.map(|claim| Deletion {
+                    deleter: Deleter::Helm,
                     key: WorkloadKey::new("PersistentVolumeClaim", namespace, &claim),
                     cause: DeletionCause::ScaleDown,
                     usage: Usage::Simulated,

@@ -525,7 +525,7 @@ impl<'a> Sink<'a> {
         if let Some(names) = self.wanted.get(head.kind())
             && object
                 .deserialize_part::<Named>()
-                .is_ok_and(|named| names.contains(&named.metadata.name))
+                .is_ok_and(|named| names.is_empty() || names.contains(&named.metadata.name))
             && let Ok(mut whole) = object.deserialize_part::<Value>()
         {
             // The items of a typed list lack these.

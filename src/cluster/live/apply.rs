@@ -143,9 +143,24 @@ impl ApiReader {
         }
     }
 
-    /// Lists the whole pods of a namespace. Returns `None` if they cannot be read.
-    pub(crate) async fn whole_pods(&self, namespace: &str) -> Option<Vec<Value>> {
-        let path = format!("/api/v1/namespaces/{}/pods", percent_encode(namespace));
+    /// Lists whole objects, in one namespace or with one name. Returns `None` if they cannot be read.
+    pub(crate) async fn whole_objects(
+        &self,
+        api_version: &str,
+        plural: &str,
+        namespace: Option<&str>,
+        name: Option<&str>,
+    ) -> Option<Vec<Value>> {
+        let root = if api_version.contains('/') { "apis" } else { "api" };
+        let namespace = namespace.map(|name| format!("/namespaces/{}", percent_encode(name)));
+        let query =
+            name.map(|name| format!("?fieldSelector=metadata.name%3D{}", percent_encode(name)));
+        let path = format!(
+            "/{root}/{api_version}{}/{plural}{}",
+            namespace.unwrap_or_default(),
+            query.unwrap_or_default()
+        );
+
         let mut list = self.get_optional(&path).await.ok()??;
         list.get_mut("items")?.as_array_mut().map(std::mem::take)
     }

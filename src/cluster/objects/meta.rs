@@ -30,6 +30,8 @@ pub(crate) const ACCEPT_ANNOTATION: &str = "gpustack-ha/accept";
 /// Annotations that the rules read. All others are dropped, because some contain whole manifests,
 /// including any sensitive values.
 const RETAINED_ANNOTATIONS: &[&str] = &[
+    "argocd.argoproj.io/hook",
+    "argocd.argoproj.io/sync-options",
     "argocd.argoproj.io/tracking-id",
     "batch.kubernetes.io/job-index-failure-count",
     "etcd.k3s.cattle.io/node-name",
@@ -45,6 +47,10 @@ const RETAINED_ANNOTATIONS: &[&str] = &[
     LAST_APPLIED_ANNOTATION,
     OPENSHIFT_RELEASE_ANNOTATION,
     "kubernetes.io/config.mirror",
+    "kustomize.toolkit.fluxcd.io/force",
+    "kustomize.toolkit.fluxcd.io/prune",
+    "kustomize.toolkit.fluxcd.io/reconcile",
+    "kustomize.toolkit.fluxcd.io/ssa",
     "machineconfiguration.openshift.io/desiredDrain",
     "machineconfiguration.openshift.io/lastAppliedDrain",
     "helm.sh/hook",

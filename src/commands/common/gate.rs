@@ -5,9 +5,13 @@ use std::time::Duration;
 
 use serde::{Serialize, Serializer};
 
+use crate::commands::common::flags::Format;
+use crate::commands::common::pipeline::CommonFlags;
 use crate::document::finding::{Finding, Verdict};
+use crate::document::finding::{Location, ObjectRef};
 use crate::render::page::{Gate, Page, Prose, Report};
 use crate::render::prometheus::Gauge;
+use crate::what_if;
 
 use super::flags::FailOn;
 
@@ -20,6 +24,53 @@ pub(super) struct Gated<'a, D> {
     pub max_downtime: Option<Duration>,
     /// The flags that select the cluster and its changes, quoted for a shell.
     pub source_args: &'a [String],
+    pub change: ProposedChange,
+}
+
+/// The change in `--with`, as far as a gate is about it.
+pub(super) struct ProposedChange {
+    /// Whether it causes every finding that is shown.
+    causes_all: bool,
+    /// Whether the fix for those is to correct it, because it is not applied yet.
+    is_reviewed: bool,
+    /// The places of its objects, for `-o github`.
+    locations: Vec<(ObjectRef, Location)>,
+}
+
+impl ProposedChange {
+    /// `is_assessed` is for a command whose subject is the change.
+    pub(super) fn new(flags: &CommonFlags<'_>, is_assessed: bool) -> Self {
+        let is_github = flags.output.output == Format::Github;
+        let causes_all = !flags.with.is_empty() && (is_assessed || flags.since.is_some());
+        Self {
+            causes_all,
+            is_reviewed: causes_all && (is_github || flags.since.is_some()),
+            locations: if is_github { what_if::locate_objects(flags.with) } else { Vec::new() },
+        }
+    }
+
+    /// Returns the place of an object's manifest. A deleted object has none, so a single file stands in.
+    fn locate(&self, object: &ObjectRef) -> Option<Location> {
+        let is_own = |own: &ObjectRef| {
+            let is_pod_of = object.kind == "Pod"
+                && own.is_workload()
+                && object.name.starts_with(&format!("{}-", own.name));
+            (is_pod_of || (&own.kind, &own.name) == (&object.kind, &object.name))
+                && (own.namespace.is_none() || own.namespace == object.namespace)
+        };
+        let own = self
+            .locations
+            .iter()
+            .filter(|(own, _)| is_own(own))
+            .max_by_key(|(own, _)| own.name.len());
+        let (_, first) = self.locations.first()?;
+        let is_one_file = self.locations.iter().all(|(_, location)| location.file == first.file);
+        match own {
+            Some((_, location)) => Some(location.clone()),
+            None if self.causes_all && is_one_file => Some(first.clone()),
+            None => None,
+        }
+    }
 }
 
 impl<D: Report> Gated<'_, D> {
@@ -58,7 +109,21 @@ impl<D: Report> Report for Gated<'_, D> {
     fn page(&self, wide: bool) -> Page {
         let mut page = self.document.page(wide);
         page.add_source_args(self.source_args);
-        let passed = self.why_passed().map(|why| format!("The gate passes, because {why}."));
+        for item in page.finding_items_mut() {
+            item.location = item.location.take().or_else(|| self.change.locate(&item.object));
+            if self.change.is_reviewed {
+                item.advise_on_change();
+            }
+        }
+
+        let verdict = self.verdict.as_str();
+        let passed = self
+            .why_passed()
+            .map(|why| format!("The gate passes, because {why}. The verdict is {verdict}."));
+        // `never` is no gate, so it keeps the verdict in front.
+        if passed.is_some() && self.fail_on != Some(FailOn::Never) {
+            page.mark_as_passed();
+        }
         page.gate = match self.fail_on {
             _ if passed.is_some() => Gate::Passed,
             Some(FailOn::Blocked) => Gate::Blocked,

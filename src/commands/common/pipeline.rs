@@ -23,7 +23,7 @@ use crate::render::page::{Page, Report};
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{DryRunMode, FailOn, OutputFlags, SourceFlags};
-use crate::commands::common::gate::Gated;
+use crate::commands::common::gate::{Gated, ProposedChange};
 use crate::commands::common::rbac::{self, Permissions};
 use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
@@ -182,6 +182,9 @@ pub async fn run<C: ReadOnlyCommand>(
         };
         let namespace = connection.namespace.as_deref();
         rbac::print_roles(C::NAME, &permissions, namespace, &kubectl)?;
+        if !flags.with.is_empty() {
+            rbac::print_gitops_role()?;
+        }
         return if sends_dry_runs(command) { rbac::print_dry_run_note() } else { Ok(0) };
     }
     if flags.fail_on == Some(FailOn::New) && flags.since.is_none() {
@@ -201,6 +204,7 @@ pub async fn run<C: ReadOnlyCommand>(
     let mut exit = exit_code(command, &document, verdict);
     let (fail_on, max_downtime) = (flags.fail_on, command.max_downtime());
     let source_args = &source_args(&flags, connection);
+    let change = ProposedChange::new(&flags, C::APPLIES_CHANGES);
     match flags.since {
         Some(file) => {
             let (changes, has_unknowns) =
@@ -214,12 +218,20 @@ pub async fn run<C: ReadOnlyCommand>(
             }
             let document = &DocumentWithDiff::new(&document, &changes);
             output::print(
-                &Gated { document, verdict, exit, fail_on, max_downtime, source_args },
+                &Gated { document, verdict, exit, fail_on, max_downtime, source_args, change },
                 flags.output,
             )?;
         }
         None => output::print(
-            &Gated { document: &document, verdict, exit, fail_on, max_downtime, source_args },
+            &Gated {
+                document: &document,
+                verdict,
+                exit,
+                fail_on,
+                max_downtime,
+                source_args,
+                change,
+            },
             flags.output,
         )?,
     }

@@ -95,6 +95,27 @@ pub(crate) fn print_roles(
     ))
 }
 
+/// Prints the role with which `--with` reads the options of Argo CD and Flux.
+///
+/// # Errors
+/// Fails if stdout cannot be written.
+pub(crate) fn print_gitops_role() -> Result<u8, Failure> {
+    let resources = [
+        ("argoproj.io", "applications"),
+        ("helm.toolkit.fluxcd.io", "helmreleases"),
+        ("kustomize.toolkit.fluxcd.io", "kustomizations"),
+    ];
+    let rules = resources.map(|(group, resource)| {
+        format!("- {{apiGroups: [{group}], resources: [{resource}], verbs: [list]}}")
+    });
+    exit_code_after_write(writeln!(
+        io::stdout().lock(),
+        "---\n# Optional, for Argo CD and Flux. Without it, their options are assumed. Grant it in the same way.\n\
+         apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata:\n  name: gpustack-ha-gitops\nrules:\n{}",
+        rules.join("\n")
+    ))
+}
+
 /// Prints the optional permissions of `--with`, as a comment. No role grants them, because they
 /// allow real writes, too.
 ///

@@ -37,7 +37,7 @@ pub(crate) fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> I
     Invocation::new(namespace, connection.namespace.clone())
 }
 
-/// Reads the cluster, and what Helm says about the changes.
+/// Reads the cluster, what Helm says about the changes, and the applications that they belong to.
 pub(crate) async fn read_with_dry_runs(
     connection: &ConnectionFlags,
     changes: &[String],
@@ -50,6 +50,7 @@ pub(crate) async fn read_with_dry_runs(
     let namespaces = upgrades.values().map(|it| it.namespace.clone()).collect();
     all_kinds::read_forbidden_kinds(&reader, &mut snapshot, &namespaces).await?;
     Arc::make_mut(&mut snapshot.change_lookups).upgrades = upgrades;
+    by_flag.read_owners(&reader, &mut snapshot, changes).await;
     Ok((reader, snapshot))
 }
 

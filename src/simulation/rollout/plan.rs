@@ -50,13 +50,15 @@ pub(crate) enum Replaces {
     All,
 }
 
-/// The reason why Helm deletes all pods of a workload, whatever its strategy.
+/// The reason why all pods of a workload are deleted, whatever its strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PodDeletion {
     /// The workload is a hook.
     Hook,
     /// `--recreate-pods`.
     Flag,
+    /// An option of Argo CD or Flux deletes the workload, and creates it again.
+    Forced,
 }
 
 /// A request to replace the pods of a workload.

@@ -120,7 +120,7 @@ impl HelmCommand {
         yaml.chain(self.values("set-file").flat_map(mask::assigned_values).map(|it| (false, it)))
     }
 
-    pub(super) fn release_name(&self) -> Option<&str> {
+    pub(in crate::what_if) fn release_name(&self) -> Option<&str> {
         self.args.iter().find_map(|argument| match argument {
             Argument::Positional(word) if word != "--" => Some(word.as_str()),
             _ => None,

@@ -17,8 +17,18 @@ use crate::what_if::input::Input;
 
 use super::{Release, mask};
 
-/// Lines that Helm prints between the manifests of several charts.
-const HELM_MESSAGES: [&str; 4] = ["Pulled: ", "Digest: ", "WARNING: ", "Release \""];
+/// Lines that Helm and helmfile print between the manifests of several charts.
+const HELM_MESSAGES: [&str; 6] = [
+    "Pulled: ",
+    "Digest: ",
+    "WARNING: ",
+    "Release \"",
+    "Building dependency ",
+    "Templating release=",
+];
+
+/// Lines with which helmfile starts its own text after a dry run (helmfile/helmfile: `pkg/helmexec/exec.go`).
+const HELMFILE_REPORTS: [&str; 3] = ["Listing releases", "UPDATED RELEASES:", "Upgrading release="];
 
 const WORKLOAD_LINES: [&str; 3] = ["kind: Deployment", "kind: StatefulSet", "kind: DaemonSet"];
 
@@ -111,6 +121,9 @@ pub(in crate::what_if) fn parse(text: &str) -> Result<Input, String> {
             Section::Logs if starts_manifest(trimmed) => Section::Manifests,
             Section::Header if is_title => Section::Manifests,
             Section::Manifests if release.is_some() && trimmed == "NOTES:" => Section::Notes,
+            Section::Manifests if HELMFILE_REPORTS.iter().any(|start| line.starts_with(start)) => {
+                Section::Notes
+            }
             Section::Notes if WORKLOAD_LINES.contains(&trimmed) => {
                 return Err(format!(
                     "line {} is a workload in Helm's notes; if it is a manifest, put `---` above it",
@@ -130,6 +143,7 @@ pub(in crate::what_if) fn parse(text: &str) -> Result<Input, String> {
         yaml.push('\n');
     }
     input.add(release, parse_objects(&yaml, start)?)?;
+    input.is_rendered_by_helm = lines.iter().any(|line| line.starts_with("# Source: "));
     Ok(input)
 }
 
@@ -280,5 +294,17 @@ mod tests {
         let mut keys = dropped_keys(&old, &new);
         keys.sort();
         assert_eq!(keys, ["auth", "image.registry", "replicas"]);
+    }
+
+    #[test]
+    fn helmfiles_reports_between_dry_runs_are_skipped() {
+        let release = |name| {
+            format!(
+                "Upgrading release={name}, chart=x\nNAME: {name}\nNAMESPACE: {name}\nREVISION: 2\nMANIFEST:\n---\nkind: ConfigMap\n\
+                Listing releases matching ^{name}$\n{name}\t{name}\t1\tdeployed\n"
+            )
+        };
+        let input = parse(&["a", "b"].map(release).concat()).unwrap();
+        assert_eq!((input.releases.len(), input.objects.len()), (2, 2));
     }
 }

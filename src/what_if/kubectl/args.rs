@@ -4,6 +4,7 @@ use clap::error::ErrorKind;
 use clap::{Args, Parser, Subcommand};
 
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::what_if::other_tools;
 use crate::what_if::patch::PatchType;
 
 const SUPPORTED_VERBS: &str = "scale, cordon, uncordon, delete, patch, label, annotate, taint, apply, \
@@ -23,6 +24,9 @@ pub(in crate::what_if) struct KubectlCommand {
 impl KubectlCommand {
     pub(in crate::what_if) fn from_line(line: &str) -> Result<Self, String> {
         let words = shlex::split(line).ok_or("a quote is not closed")?;
+        if let Some(advice) = other_tools::advice_for(&words) {
+            return Err(advice);
+        }
         if words.first().is_none_or(|word| word != "kubectl") {
             return Err("it is neither a file nor a kubectl command or `helm upgrade`".to_owned());
         }

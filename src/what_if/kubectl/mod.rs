@@ -140,13 +140,12 @@ pub(super) fn unvalidated_effect(
             let kubectl = Some(KubectlApply { server_side, force_conflicts });
             let manifests = Manifests { kubectl, ..read(&files)? };
             check_namespaces_exist(snapshot, &manifests)?;
-            return Ok(Effect::Apply(manifests));
+            return Ok(Effect::Apply(manifests.into()));
         }
         Verb::Create { object, files } => {
             let manifests = match object {
                 Some(CreateCommand::Budget(it)) => {
-                    let input =
-                        Input { objects: vec![budget_manifest(&it)?], releases: Vec::new() };
+                    let input = Input { objects: vec![budget_manifest(&it)?], ..Input::default() };
                     Manifests::new(snapshot, &input, targets.namespace)?
                 }
                 None => read(&files)?,
@@ -156,7 +155,7 @@ pub(super) fn unvalidated_effect(
                 Some(it) => {
                     Err(format!("{} \"{}\" already exists", it.kind.info().plural, it.name))
                 }
-                None => Ok(Effect::Apply(manifests)),
+                None => Ok(Effect::Apply(manifests.into())),
             };
         }
         Verb::Rollout(RolloutCommand::Restart(objects)) => {

@@ -11,6 +11,7 @@ use std::time::Duration;
 use futures::{Stream, StreamExt};
 use serde_json::Value;
 
+use super::gitops::Recreation;
 use crate::checks::change::{references, secrets};
 use crate::cluster::change_lookups::{
     ChangeLookups, NotValidated, ObjectId, Presence, ServerAnswer,
@@ -23,6 +24,7 @@ use crate::simulation::apply::edit::str_or_empty;
 use super::manifest::Manifests;
 use super::{Effect, Invocation, Step, definitions, patch, validation};
 
+pub(super) use request::HELM_CONTROLLER;
 use request::Request;
 
 const MAX_CONCURRENT_REQUESTS: usize = 16;
@@ -52,7 +54,7 @@ impl Invocation {
         let (mut all, mut edited) = (Vec::new(), Vec::new());
         for step in changes.iter().flat_map(|it| Step::split(it)) {
             match self.effect(snapshot, &step) {
-                Ok(Effect::Apply(manifests)) => all.push(manifests),
+                Ok(Effect::Apply(manifests)) => all.push(*manifests),
                 Ok(Effect::Edits(edits)) => edited.extend(edits.into_iter().map(|it| it.name)),
                 Err(_) => {}
             }
@@ -76,13 +78,45 @@ impl Invocation {
         let mut lookups = ChangeLookups::clone(&snapshot.change_lookups);
         lookups.answers = concurrently(answers).collect().await;
         cures::apply(snapshot, &all, &mut lookups.answers);
+        for (manifests, object, id) in &objects {
+            if let Some(ServerAnswer::Rejected(rejection)) = lookups.answers.get(id)
+                && rejection.cause.is_invalid_object()
+                && matches!(
+                    manifests.recreation(object),
+                    Recreation::IfRejected | Recreation::IfRejectedOrRestore
+                )
+                && let Some(answer) = server.ask_after_deletion(manifests, object).await
+            {
+                lookups.answers.insert(id.clone(), answer);
+                lookups.recreated.insert(id.clone());
+            }
+        }
+
         let found = concurrently(wanted.iter().map(async |it| server.presence(it).await));
-        lookups.presence = found.collect::<Vec<_>>().await.into_iter().flatten().collect();
+        lookups.presence.extend(found.collect::<Vec<_>>().await.into_iter().flatten());
         for namespace in all.iter().flat_map(namespaces_with_changed_config) {
-            lookups.pods.extend(reader.whole_pods(&namespace).await.map(|it| (namespace, it)));
+            let pods = reader.whole_objects("v1", "pods", Some(&namespace), None).await;
+            lookups.pods.extend(pods.map(|pods| (namespace, pods)));
         }
         lookups
     }
+}
+
+fn with_live(answer: ServerAnswer, live: Value) -> ServerAnswer {
+    match answer {
+        ServerAnswer::Stored { object, .. } => ServerAnswer::Stored { live: Some(live), object },
+        other => other,
+    }
+}
+
+/// Reads the live objects of some manifests. One that cannot be read is left out.
+pub(super) async fn read_objects(
+    reader: &ApiReader,
+    manifests: &[Value],
+) -> Vec<(ObjectId, Option<Value>)> {
+    let server = Server::discover(reader, manifests.iter()).await;
+    let found = concurrently(manifests.iter().map(async |manifest| server.read(manifest).await));
+    found.collect::<Vec<_>>().await.into_iter().flatten().collect()
 }
 
 /// Returns manifests of the objects whose existence matters: those that a release drops, hooks that
@@ -110,7 +144,8 @@ fn namespaces_with_changed_config(manifests: &Manifests) -> BTreeSet<String> {
         let old = manifests.previous_manifest(new).filter(|old| old["kind"] == "Secret");
         old.is_some_and(|old| !secrets::changed_keys(old, new).is_empty())
     });
-    let ids = manifests.dropped().into_iter().chain(changed).map(ObjectId::of);
+    let omitted = manifests.syncs.iter().flat_map(|sync| &sync.omitted);
+    let ids = manifests.dropped().into_iter().chain(changed).chain(omitted).map(ObjectId::of);
     ids.filter(|id| id.is_secret() || id.kind == "ConfigMap").map(|id| id.namespace).collect()
 }
 
@@ -131,9 +166,27 @@ impl<'a> Server<'a> {
             .and_then(|it| it.endpoint(object)))
     }
 
-    async fn presence(&self, object: &Value) -> Option<(ObjectId, Presence)> {
+    /// Returns the live object, if it exists. Returns `None` if it cannot be read.
+    async fn read(&self, object: &Value) -> Option<(ObjectId, Option<Value>)> {
         let live = self.reader.get_object(&self.endpoint(object).ok()??).await.ok()?;
-        Some((ObjectId::of(object), Presence::of(live.as_ref())))
+        Some((ObjectId::of(object), live))
+    }
+
+    async fn presence(&self, object: &Value) -> Option<(ObjectId, Presence)> {
+        let (id, live) = self.read(object).await?;
+        Some((id, Presence::of(live.as_ref())))
+    }
+
+    /// Validates an object as a new one. Returns `None` if there is no old one to delete.
+    async fn ask_after_deletion(
+        &self,
+        manifests: &Manifests,
+        object: &Value,
+    ) -> Option<ServerAnswer> {
+        let live = self.read(object).await?.1?;
+        let write = manifests.applier(object).create(&definitions::expanded(object));
+        let answer = self.ask_under_another_name(object, write).await.ok()?;
+        Some(with_live(answer, live))
     }
 
     async fn ask_with_retry(&self, manifests: &Manifests, object: &Value) -> ServerAnswer {
@@ -169,7 +222,14 @@ impl<'a> Server<'a> {
                 ServerAnswer::Stored { .. } => send(patch).await,
                 refused => refused,
             },
-            Request::Recreation(write) => self.ask_under_another_name(object, write).await?,
+            Request::Recreation(write) => {
+                let answer = self.ask_under_another_name(object, write).await?;
+                match live.clone() {
+                    // A hook has no past, but the clients of any other object remain.
+                    Some(live) if manifests.lifecycle(object).is_none() => with_live(answer, live),
+                    _ => answer,
+                }
+            }
         })
     }
 

@@ -10,8 +10,12 @@ use crate::cluster::live::apply::{Force, Write, WriteVerb};
 use crate::cluster::objects::{CLIENT_SIDE_APPLY, FieldSet, HELM, LAST_APPLIED_ANNOTATION};
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 use crate::what_if::deletions::kind_of;
+use crate::what_if::gitops::Recreation;
 use crate::what_if::manifest::{Applier, Manifests};
 use crate::what_if::{definitions, helm, hooks, other_kinds, patch, validation};
+
+/// The field manager of Flux's HelmReleases (fluxcd/helm-controller: `main.go`).
+pub(in crate::what_if) const HELM_CONTROLLER: &str = "helm-controller";
 
 /// The dry runs for one object.
 #[derive(Debug, PartialEq)]
@@ -40,7 +44,15 @@ fn has_helm_entry(live: &Value, operation: &str) -> bool {
 
 /// Returns who writes an object. What the input does not say follows from the live object.
 fn applier(manifests: &Manifests, object: &Value, live: Option<&Value>) -> Applier {
+    // A Helm command stands for the upgrade of its HelmRelease, and Flux always forces.
+    let is_of_flux =
+        |entry: &Value| entry["manager"] == HELM_CONTROLLER && entry["operation"] == "Apply";
+    if manifests.kubectl.is_none() && live.is_some_and(|live| managers(live).any(is_of_flux)) {
+        return Applier::Server { manager: HELM_CONTROLLER.to_owned(), force: true };
+    }
+
     let is_known = manifests.kubectl.is_some()
+        || manifests.sync_request(object).is_some_and(|request| request.applier.is_some())
         || manifests.release_of(object).is_some_and(|it| it.applies_on_server.is_some());
     let Some(live) = live.filter(|_| !is_known) else { return manifests.applier(object) };
     if has_helm_entry(live, "Apply") {
@@ -64,7 +76,7 @@ fn applier(manifests: &Manifests, object: &Value, live: Option<&Value>) -> Appli
 
 impl Applier {
     /// Returns the request that creates an object, which is also the apply of an existing one.
-    fn create(&self, object: &Value) -> Write {
+    pub(super) fn create(&self, object: &Value) -> Write {
         match self {
             // An apply needs a name.
             Self::Server { force, .. } if object["metadata"]["name"].is_string() => self.write(
@@ -104,8 +116,12 @@ pub(super) fn plan(manifests: &Manifests, object: &Value, live: Option<&Value>) 
     let unchanged = ServerAnswer::Stored { live: Some(live.clone()), object: live.clone() };
     let is_definition = manifests.definitions().any(|it| ObjectId::of(it) == id);
     let options = release.map(|it| it.options).unwrap_or_default();
+    let sync = manifests.sync_request(object);
     match (&applier, hook) {
         (_, Some(hook)) if hook.is_recreated => Request::Recreation(applier.create(object)),
+        _ if manifests.recreation(object) == Recreation::Always => {
+            Request::Recreation(applier.create(object))
+        }
         (Applier::HelmClient, Some(_)) if hooks::is_helm_hook(object) => {
             Request::Answered(ServerAnswer::Rejected(validation::leftover_hook(&id)))
         }
@@ -131,14 +147,14 @@ pub(super) fn plan(manifests: &Manifests, object: &Value, live: Option<&Value>) 
             }
         }
         (Applier::Server { .. }, _) => Request::Write(applier.create(object)),
-        _ if options.force_replace => {
+        _ if options.force_replace || sync.is_some_and(|request| request.is_put) => {
             let mut body = object.clone();
             json_patch::merge(
                 &mut body,
                 &json!({"metadata": {"resourceVersion": live["metadata"]["resourceVersion"]}}),
             );
             Request::Write(Write {
-                is_strict: options.is_helm4,
+                is_strict: sync.map_or(options.is_helm4, |request| request.is_strict),
                 ..applier.write(WriteVerb::Replace, body)
             })
         }
