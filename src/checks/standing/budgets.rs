@@ -18,6 +18,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::risk::Cause;
 use crate::fixes::budget::{self, BudgetEdit};
 use crate::fixes::lasting;
+use crate::fixes::owner::Owner;
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::disruption::BudgetStatus;
 use crate::kubernetes::pdb_analysis::{self, BestCase, PdbAnalysis};
@@ -290,6 +291,11 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 "a drain may evict all replicas on its nodes together, before their \
                 replacements are Ready",
             );
+            if let Owner::Platform(owner) = Owner::of_workload(facts.fixes(), &workload.key) {
+                return finding.with_remedy(Remedy::no_fix(format!(
+                    "nothing, as {owner} decides about its PDBs"
+                )));
+            }
             let fix = budget::create(facts.fixes(), &workload.key).ok();
             finding.with_remedy(Advice::fix_or(fix, Remedy::new("allow one eviction at a time")))
         })

@@ -11,7 +11,7 @@ use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{ObjectRef, Severity};
 use crate::document::risk::Cause;
-use crate::fixes::{Cost, Fix, lasting};
+use crate::fixes::{Cost, Fix, FixKind, lasting};
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::remediation::risks::Hazard;
 use crate::remediation::risks::text::{MANY_EVENTS, describe_occasion};
@@ -161,13 +161,21 @@ impl<'a> Simulation<'a> {
         if !is_strict {
             return quick(0);
         }
-        for seed in (1..SEEDS).filter(|_| self.is_small()) {
-            quick(seed)?;
-        }
+
         let cluster = self.apply(attempts, 0)?;
         let mut events = self.affected_events(attempts, &cluster);
-        // New pods take room that the workloads of any other node may need.
-        events.extend(self.asked.iter().filter(|_| self.is_small()).cloned());
+        // A strategy that moves no pod has no other placements, and affects no other workload.
+        let is_contained =
+            attempts.iter().all(|attempt| attempt.current.fix.kind == FixKind::Strategy)
+                && cluster.pods.loaded().iter().eq(self.snapshot.pods.loaded().iter());
+        if self.is_small() && !is_contained {
+            for seed in 1..SEEDS {
+                quick(seed)?;
+            }
+            // New pods take room that the workloads of any other node may need.
+            events.extend(self.asked.iter().cloned());
+        }
+
         let after = self.evaluator.evaluate(&cluster, &events, Depth::Full).0;
         self.check_cured(attempts, &after)?;
         events.retain(|it| !self.before.contains_key(it));
