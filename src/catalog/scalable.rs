@@ -25,7 +25,7 @@ pub(crate) struct Scalable {
     pub chart: Option<&'static Chart>,
     /// The chart's key for the replicas.
     pub key: &'static str,
-    /// What else that key does, if the application scales only with that.
+    /// The other effect of that key, if the application scales only with it.
     pub needed_effect: Option<&'static str>,
 }
 

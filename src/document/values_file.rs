@@ -25,7 +25,7 @@ pub struct ValuesFile {
     /// Without a search, it has the placeholders `CHART` and `VERSION`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub upgrade: Option<String>,
-    /// What else the upgrade changes, and what is left to do, one sentence each.
+    /// The other effects of the upgrade and the remaining steps, one sentence each.
     pub notes: Vec<String>,
     /// The GitOps controller that applies the release.
     #[serde(skip)]

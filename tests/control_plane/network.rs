@@ -51,7 +51,8 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
     let has = |variable| environment.iter().any(|(name, _)| *name == variable);
     let is_long = std::env::var_os("TIMERS").is_some()
         || has(crate::real_nodes::IMAGE_ENV_VAR)
-        || has(crate::real_chart::HELM_ENV_VAR);
+        || has(crate::real_chart::HELM_ENV_VAR)
+        || has(crate::real_chart::VALUES_ENV_VAR);
     let deadline = if is_long { DEADLINE * 4 } else { DEADLINE };
     let is_upgrade = has(crate::upgrades::HELM_ENV_VAR);
     let deadline = if is_upgrade { deadline + crate::upgrades::extra_time() } else { deadline };

@@ -26,7 +26,7 @@ use crate::simulation::apply::edit::str_or_empty;
 use super::input::Input;
 use super::manifest::{Applier, Manifests, placed};
 use super::schema::{self, Strictness};
-use super::{definitions, deletions};
+use super::{definitions, deletions, hooks};
 use owner::{INSTANCE, TRACKING_ID, live_object, mark};
 
 pub(super) use lookups::RESOURCE_KINDS;
@@ -84,6 +84,11 @@ pub(super) struct Sync {
     gaps: Vec<Gap>,
 }
 
+/// Helm does not mark its hooks, and Argo CD marks neither a definition nor a namespace that it creates.
+fn may_lack_marks(object: &Value) -> bool {
+    hooks::is_hook(object) || object["kind"] == "Namespace" || object["kind"] == definitions::KIND
+}
+
 /// Sorts the objects of an input by owner, each as its index. A new object goes with the others if
 /// they all have the same one.
 fn group_by_owner(
@@ -98,10 +103,7 @@ fn group_by_owner(
         let of_live = live.as_ref().and_then(|live| Owner::of_live(snapshot, live));
         match Owner::of(object).or(of_live) {
             Some(owner) => groups.entry(owner).or_default().push(index),
-            // Helm does not mark its hooks.
-            None if live.is_some() && !super::hooks::is_hook(object) => {
-                has_unowned |= object["kind"] != "Namespace" && object["kind"] != definitions::KIND
-            }
+            None if live.is_some() && !may_lack_marks(object) => has_unowned = true,
             None => new.push(index),
         }
     }

@@ -19,7 +19,18 @@ fn name(object: &Value) -> &str {
     str_at(object, "/metadata/name")
 }
 
+/// A PDB without a threshold expects no pods, but still protects those that it selects.
+fn allows_evictions(status: &Value) -> bool {
+    let selects_nothing = status["expectedPods"] == 0 && status["currentHealthy"] == 0;
+    selects_nothing || status["disruptionsAllowed"] != 0
+}
+
 impl Release<'_> {
+    fn exists(&self, target: &Value) -> bool {
+        let (kind, name) = (str_at(target, "/kind").to_lowercase(), str_at(target, "/name"));
+        self.api.get(&format!("/apis/apps/v1/namespaces/{}/{kind}s/{name}", self.namespace)).is_ok()
+    }
+
     fn list(&self, api: &str, plural: &str) -> Vec<Value> {
         let mut all = self.api.list(&format!("{api}/namespaces/{}/{plural}", self.namespace));
         all.retain(|object| object["metadata"]["deletionTimestamp"].is_null());
@@ -42,10 +53,12 @@ impl Release<'_> {
             ));
         }
         let budgets = self.list("/apis/policy/v1", "poddisruptionbudgets");
-        if budgets.iter().all(|pdb| {
-            pdb["status"]["expectedPods"] == 0 || pdb["status"]["disruptionsAllowed"] != 0
-        }) {
+        if budgets.iter().all(|pdb| allows_evictions(&pdb["status"])) {
             offers.insert("evictions".to_owned());
+        }
+        let autoscalers = self.list("/apis/autoscaling/v2", "horizontalpodautoscalers");
+        if autoscalers.iter().all(|hpa| self.exists(&hpa["spec"]["scaleTargetRef"])) {
+            offers.insert("a target for each autoscaler".to_owned());
         }
         if keeps_image {
             self.add_access(&pods, &mut offers);

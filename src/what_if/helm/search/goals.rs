@@ -72,7 +72,7 @@ pub(super) fn is_collateral(
     id.kind == BUDGET && budgets_of(key, rendering).iter().all(|(own, _)| *own != id)
 }
 
-/// Returns what a chart renders along with a second replica that shows that it expects one.
+/// Returns the evidence that a chart expects a second replica, if it renders any with one.
 pub(super) fn evidence_for_scaling(
     key: &WorkloadKey,
     old: &Rendering,

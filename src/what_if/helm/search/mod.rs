@@ -43,7 +43,7 @@ pub struct FoundKeys {
     pub is_in_list: bool,
     /// The paths of those lists of the user's.
     pub own_lists: Vec<String>,
-    /// What the chart renders along with a second replica that shows that it expects one.
+    /// The evidence that the chart expects a second replica, such as a flag for leader election.
     pub evidence: Option<&'static str>,
     state: State,
 }
