@@ -275,7 +275,7 @@ pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, 
     Ok(Fix {
         costs,
         text: format!("add a PDB for {} that allows one eviction at a time", key.name),
-        values: Vec::from_iter(helm_value(context, key, replicas)),
+        values: helm_value(context, key, replicas).into_iter().collect(),
         goals: vec![ChartGoal::Budget(fewest)],
         ..create_named(key, "poddisruptionbudget", key.name.clone(), &selector.match_labels)
     })

@@ -127,8 +127,22 @@ impl<'a> Remaining<'a> {
             };
             let needed =
                 self.needs.iter().filter(|(_, it)| it.id == id).flat_map(|(_, it)| &it.keys);
+            // The API server moves `stringData` to `data`, where a patch of the former leaves it.
+            let is_patched = !self.manifests.is_recreated(object)
+                && self
+                    .manifests
+                    .release_of(object)
+                    .is_some_and(|release| !release.options.force_replace);
+            let stays = |key: &str| {
+                is_patched
+                    && previous["data"].get(key).is_none()
+                    && previous["stringData"].get(key).is_some()
+            };
             for key in BTreeSet::from_iter(needed) {
-                if references::has_key(previous, key) && !references::has_key(object, key) {
+                if references::has_key(previous, key)
+                    && !references::has_key(object, key)
+                    && !stays(key)
+                {
                     let users = self.users(|it| it.id == id && it.keys.contains(key));
                     let cause = DeletionCause::Key(key.clone());
                     lost.push(Deletion {

@@ -87,7 +87,7 @@ pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
             problems.extend(check_scenarios(&site, is_helm4));
         }
         // Each version of Helm gets its own sample.
-        let mut upgrades = derive::all(8 + u64::from(is_helm4), &help);
+        let mut upgrades = derive::all(12 + u64::from(is_helm4), &help);
         upgrades.retain(|it| {
             only.as_ref().is_none_or(|only| only.split('|').any(|part| it.title.contains(part)))
         });

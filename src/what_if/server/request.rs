@@ -159,11 +159,20 @@ pub(super) fn plan(manifests: &Manifests, object: &Value, live: Option<&Value>) 
             })
         }
         _ => match client_patch(manifests, object, live, &applier) {
-            Ok(body) if body == json!({}) => Request::Answered(unchanged),
+            Ok(body) if body == json!({}) && !always_patches(&applier, &id) => {
+                Request::Answered(unchanged)
+            }
             Ok(body) => Request::Write(applier.write(WriteVerb::MergePatch, body)),
             Err(answer) => Request::Answered(*answer),
         },
     }
+}
+
+/// Returns whether an unchanged object is patched too, which calls its webhooks. Helm compares the
+/// two manifests of a custom resource, and only the new one has its ownership metadata
+/// (`setMetadataVisitor` in `pkg/action/upgrade.go`).
+fn always_patches(applier: &Applier, id: &ObjectId) -> bool {
+    *applier == Applier::HelmClient && other_kinds::is_custom_resource(id)
 }
 
 /// Returns what the owner applied last, as far as that is known.
@@ -276,7 +285,14 @@ mod tests {
         let request = |spec| planned(false, HelmOptions::default(), &resource(&spec), Some(&live));
         let (verb, _, body) = written(request(json!({"size": 2, "color": "red"})));
         assert_eq!((verb, body), (WriteVerb::MergePatch, json!({"spec": {"size": 2}})));
-        assert!(matches!(request(json!({"size": 1, "color": "red"})), Request::Answered(_)));
+    }
+
+    #[test]
+    fn the_client_patches_an_unchanged_custom_resource() {
+        let object = resource(&json!({"size": 1, "color": "red"}));
+        let (verb, _, body) =
+            written(planned(false, HelmOptions::default(), &object, Some(&object)));
+        assert_eq!((verb, body), (WriteVerb::MergePatch, json!({})));
     }
 
     #[test]

@@ -120,8 +120,13 @@ fn is_in_use(object: &Value, is_gone: bool, remaining: &[Value]) -> bool {
         .iter()
         .filter(|it| it["kind"] != object["kind"])
         .any(|other| values_of(other, &["name", "priorityClassName"]).contains(&name));
-    ALWAYS_IN_USE.contains(&str_at(object, "/kind"))
-        || is_gone && (is_named || matches!(str_at(object, "/kind"), "Ingress" | "RoleBinding"))
+    // Helm creates a renamed binding before it deletes the old one, so no permission is ever lost.
+    let is_renamed = remaining.iter().any(|other| {
+        ["kind", "roleRef", "subjects"].iter().all(|field| other[field] == object[field])
+    });
+    let kind = str_at(object, "/kind");
+    ALWAYS_IN_USE.contains(&kind)
+        || is_gone && (is_named || kind == "Ingress" || kind == "RoleBinding" && !is_renamed)
 }
 
 /// Upgrades the release.

@@ -133,9 +133,17 @@ fn a_successor_replaces_only_a_route_with_the_same_hosts_and_no_address() {
 
 #[test]
 fn a_dropped_key_counts_like_its_secret() {
+    let mut upgrade =
+        Upgrade::new(USES_SECRET, &[&SECRET.replace("stringData: {a: b}", "data: {a: Yg==}")]);
+    upgrade.new[1]["data"] = json!({"renamed": "Yg=="});
+    assert!(first_message(&upgrade.predict()).contains("key a of Secret login"));
+}
+
+#[test]
+fn a_key_of_string_data_stays_in_the_secret() {
     let mut upgrade = Upgrade::new(USES_SECRET, &[SECRET]);
     upgrade.new[1]["stringData"] = json!({"renamed": "b"});
-    assert!(first_message(&upgrade.predict()).contains("key a of Secret login"));
+    assert_eq!(upgrade.predict().verdict, Verdict::Safe);
 }
 
 #[test]

@@ -77,7 +77,8 @@ impl Rendering {
     /// Returns the fields in which another rendering differs.
     pub(super) fn difference(&self, other: &Self) -> BTreeSet<Field> {
         let mut fields = BTreeSet::new();
-        for id in BTreeSet::from_iter(self.objects.keys().chain(other.objects.keys())) {
+        let ids: BTreeSet<_> = self.objects.keys().chain(other.objects.keys()).collect();
+        for id in ids {
             match (self.objects.get(id), other.objects.get(id)) {
                 (Some((_, old)), Some((_, new))) => {
                     let patch = json_patch::diff(old, new);
