@@ -112,6 +112,18 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - inference.networking.k8s.io
+  resources:
+  - inferencepools
+  verbs:
+  - list
+- apiGroups:
+  - inference.networking.x-k8s.io
+  resources:
+  - inferencepools
+  verbs:
+  - list
+- apiGroups:
   - karpenter.sh
   resources:
   - nodeclaims

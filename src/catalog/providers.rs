@@ -8,7 +8,7 @@ use crate::cluster::objects::{PersistentVolume, Pod, Service, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::autoscaling::{self, NodeAutoscaler};
 use crate::kubernetes::endpoints::PodRoute;
-use crate::kubernetes::host_ports;
+use crate::kubernetes::{host_ports, inference_pools};
 
 const NFS_PORT: i64 = 2049;
 
@@ -40,9 +40,13 @@ pub(crate) enum Provider {
     /// It promotes a replica (cloudnative-pg/cloudnative-pg, `docs/src/failover.md`).
     PostgresOperator,
     PostgresPrimary,
+    /// A prefill pod of llm-d, without which a model still serves.
+    Prefill,
 }
 
-const LABELS: [(&str, &str, Provider); 12] = [
+pub(crate) const LLM_D_ROLE: &str = "llm-d.ai/role";
+
+const LABELS: [(&str, &str, Provider); 13] = [
     ("k8s-app", "kube-dns", Provider::Dns),
     ("k8s-app", "coredns", Provider::Dns),
     ("app", "rook-ceph-mon", Provider::CephMonitor),
@@ -55,6 +59,7 @@ const LABELS: [(&str, &str, Provider); 12] = [
     ("longhorn.io/component", "share-manager", Provider::LonghornShareManager),
     ("app.kubernetes.io/name", "cloudnative-pg", Provider::PostgresOperator),
     ("cnpg.io/instanceRole", "primary", Provider::PostgresPrimary),
+    (LLM_D_ROLE, "prefill", Provider::Prefill),
 ];
 
 impl Provider {
@@ -133,11 +138,35 @@ pub(crate) fn is_shared_by(volume: &PersistentVolume, manager: &Pod) -> bool {
     volume.spec.csi.as_ref().is_some_and(|it| Some(it.volume_handle.as_str()) == name)
 }
 
-/// Returns the address of a volume's NFS server.
-pub(crate) fn nfs_address(volume: &PersistentVolume) -> Option<&str> {
-    let of_driver = volume.spec.csi.as_ref().map(|csi| &csi.volume_attributes.server);
-    let server = volume.spec.nfs.as_ref().map(|nfs| &nfs.server).or(of_driver)?;
-    (!server.is_empty()).then_some(server)
+/// Returns the protocol of a volume and the address of its server, if it has only one.
+///
+/// The attributes are those of kubernetes-csi's csi-driver-nfs, csi-driver-smb and csi-driver-iscsi.
+pub(crate) fn volume_server(volume: &PersistentVolume) -> Option<(&'static str, &str)> {
+    let spec = &volume.spec;
+    let (protocol, address) = if let Some(nfs) = &spec.nfs {
+        ("NFS", nfs.server.as_str())
+    } else if let Some(iscsi) = spec.iscsi.as_ref().filter(|iscsi| iscsi.portals.is_empty()) {
+        ("iSCSI", without_port(&iscsi.target_portal))
+    } else {
+        let attributes = &spec.csi.as_ref()?.volume_attributes;
+        match attributes.source.strip_prefix("//") {
+            Some(share) => ("SMB", share.split('/').next()?),
+            None if attributes.target_portal.is_empty() => ("NFS", attributes.server.as_str()),
+            None => ("iSCSI", without_port(&attributes.target_portal)),
+        }
+    };
+    (!address.is_empty()).then_some((protocol, address))
+}
+
+fn without_port(portal: &str) -> &str {
+    match portal.strip_prefix('[') {
+        Some(ipv6) => ipv6.split(']').next().unwrap_or(ipv6),
+        None => portal.split(':').next().unwrap_or(portal),
+    }
+}
+
+pub(crate) fn server_address(volume: &PersistentVolume) -> Option<&str> {
+    volume_server(volume).map(|(_, address)| address)
 }
 
 /// Returns the addresses of the NFS servers that a pod mounts without a claim.
@@ -181,9 +210,9 @@ fn has_nfs_port(service: &Service) -> bool {
     service.spec.ports.iter().any(|port| port.port == NFS_PORT)
 }
 
-/// The owner of an NFS server's address.
+/// The owner of the address of an NFS, SMB or iSCSI server.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum NfsServer {
+pub(crate) enum StorageServer {
     Service {
         namespace: String,
         name: String,
@@ -193,7 +222,7 @@ pub(crate) enum NfsServer {
     Other,
 }
 
-impl NfsServer {
+impl StorageServer {
     fn at(snapshot: &Snapshot, address: &str) -> Self {
         if let Some(Service { metadata, .. }) = service_at(snapshot, address) {
             let (namespace, name) = (metadata.namespace.to_string(), metadata.name.clone());
@@ -233,8 +262,8 @@ fn service_at<'a>(snapshot: &'a Snapshot, address: &str) -> Option<&'a Service> 
 /// The providers that take a search of the whole cluster to find.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProviderIndex {
-    /// The addresses under which pods mount each NFS server.
-    pub nfs_servers: BTreeMap<NfsServer, BTreeSet<String>>,
+    /// The addresses under which pods mount each server.
+    pub storage_servers: BTreeMap<StorageServer, BTreeSet<String>>,
     /// The nodes of the Ready pods that mount a volume that was not read.
     pub nodes_with_unread_volumes: BTreeSet<String>,
     pub autoscalers: Vec<NodeAutoscaler>,
@@ -243,11 +272,11 @@ pub(crate) struct ProviderIndex {
 impl ProviderIndex {
     pub(crate) fn new(snapshot: &Snapshot) -> Self {
         let inline = snapshot.pods.loaded().iter().flat_map(inline_nfs_addresses);
-        let addresses = snapshot.volumes.loaded().iter().filter_map(nfs_address).chain(inline);
-        let mut nfs_servers: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        let addresses = snapshot.volumes.loaded().iter().filter_map(server_address).chain(inline);
+        let mut storage_servers: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for address in BTreeSet::from_iter(addresses) {
-            let server = NfsServer::at(snapshot, address);
-            nfs_servers.entry(server).or_default().insert(address.to_owned());
+            let server = StorageServer::at(snapshot, address);
+            storage_servers.entry(server).or_default().insert(address.to_owned());
         }
         let nodes = users_of_unread_volumes(snapshot).filter_map(Pod::node).map(str::to_owned);
         let autoscalers = [
@@ -255,7 +284,7 @@ impl ProviderIndex {
             autoscaling::detect_cluster_autoscaler(snapshot),
         ];
         Self {
-            nfs_servers,
+            storage_servers,
             nodes_with_unread_volumes: nodes.collect(),
             autoscalers: autoscalers.into_iter().flatten().collect(),
         }
@@ -266,11 +295,12 @@ impl ProviderIndex {
         let namespace = pod.key().0;
         let mut autoscalers = self.autoscalers.iter().flat_map(|it| &it.workload);
         let has_storage =
-            !self.nfs_servers.is_empty() || !self.nodes_with_unread_volumes.is_empty();
+            !self.storage_servers.is_empty() || !self.nodes_with_unread_volumes.is_empty();
         Provider::of(pod).is_some()
             || autoscalers.any(|key| key.namespace == namespace)
-            || self.nfs_servers.keys().any(
-                |server| matches!(server, NfsServer::Service { namespace: own, .. } if own == namespace),
+            || inference_pools::in_namespace(snapshot, namespace).next().is_some()
+            || self.storage_servers.keys().any(
+                |server| matches!(server, StorageServer::Service { namespace: own, .. } if own == namespace),
             )
             || has_storage && looks_like_nfs_server(snapshot, pod)
             || self.has_unresolved_server_in(namespace)
@@ -278,7 +308,7 @@ impl ProviderIndex {
 
     /// Returns whether an NFS address names a Service of this namespace that was not found.
     pub(crate) fn has_unresolved_server_in(&self, namespace: &str) -> bool {
-        let addresses = self.nfs_servers.get(&NfsServer::Other).into_iter().flatten();
+        let addresses = self.storage_servers.get(&StorageServer::Other).into_iter().flatten();
         addresses.filter_map(|it| parse_service_name(it)).any(|(own, _)| own == namespace)
     }
 }
@@ -296,7 +326,8 @@ pub(crate) fn users_of_unread_volumes(snapshot: &Snapshot) -> impl Iterator<Item
 
 /// Returns the Ready pods that mount an export of any NFS server.
 pub(crate) fn users_of_nfs(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
-    let volumes = snapshot.volumes.loaded().iter().filter(|volume| nfs_address(volume).is_some());
+    let volumes =
+        snapshot.volumes.loaded().iter().filter(|volume| server_address(volume).is_some());
     let claims = volumes.filter_map(|volume| volume.spec.claim_ref.as_ref());
     let claims = BTreeSet::from_iter(claims.map(|it| (it.namespace.as_str(), it.name.as_str())));
     snapshot.pods.loaded().iter().filter(|pod| pod.is_ready()).filter(move |pod| {
@@ -319,14 +350,14 @@ mod tests {
 ---
 {apiVersion: v1, kind: Service, metadata: {name: nfs, namespace: a}, spec: {clusterIP: 10.96.0.9, externalIPs: [192.0.2.1], ports: [{port: 2049}]}}",
         );
-        let service = NfsServer::Service { namespace: "a".to_owned(), name: "nfs".to_owned() };
+        let service = StorageServer::Service { namespace: "a".to_owned(), name: "nfs".to_owned() };
         for address in ["nfs.a", "nfs.a.svc.cluster.local", "10.96.0.9", "192.0.2.1"] {
-            assert_eq!(NfsServer::at(&cluster, address), service, "{address}");
+            assert_eq!(StorageServer::at(&cluster, address), service, "{address}");
         }
         for address in ["10.0.0.1", "n1", "n1.example.com"] {
-            assert_eq!(NfsServer::at(&cluster, address), NfsServer::Node("n1".to_owned()));
+            assert_eq!(StorageServer::at(&cluster, address), StorageServer::Node("n1".to_owned()));
         }
-        assert_eq!(NfsServer::at(&cluster, "nas.example.com"), NfsServer::Other);
+        assert_eq!(StorageServer::at(&cluster, "nas.example.com"), StorageServer::Other);
     }
 
     #[test]
@@ -349,6 +380,24 @@ mod tests {
                 "volumeAttributes": {"clusterID": id}, "nodeStageSecretRef": {"namespace": secret}}}});
             let volume = serde_json::from_value(volume).unwrap();
             assert_eq!(is_ceph_volume(&volume, "rook"), expected, "{id} {secret}");
+        }
+    }
+
+    #[test]
+    fn finds_the_server_of_each_protocol() {
+        for (spec, expected) in [
+            ("nfs: {server: a}", Some(("NFS", "a"))),
+            ("csi: {volumeAttributes: {source: //a/share}}", Some(("SMB", "a"))),
+            (
+                "csi: {volumeAttributes: {targetPortal: '[fd00::1]:3260'}}",
+                Some(("iSCSI", "fd00::1")),
+            ),
+            ("iscsi: {targetPortal: 'a:3260'}", Some(("iSCSI", "a"))),
+            ("iscsi: {targetPortal: a, portals: [b]}", None),
+            ("csi: {driver: other}", None),
+        ] {
+            let volume = serde_yaml::from_str(&format!("spec: {{{spec}}}")).unwrap();
+            assert_eq!(volume_server(&volume), expected, "{spec}");
         }
     }
 }

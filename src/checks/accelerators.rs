@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::models::group_peers;
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
@@ -170,7 +171,7 @@ fn workloads_using_accelerators(
                     asks: requested.clone(),
                     room_elsewhere: room,
                     ends: describe_interruption(snapshot, pod),
-                    model: models::parse_model_pod(pod).map(|pod| pod.model.to_owned()),
+                    model: models::name_and_role(snapshot, pod).map(|(name, _)| name.to_owned()),
                     replicas_on: models::parse_model_pod(pod).and_then(|_| {
                         models::nodes_with_other_instances(snapshot, pod, &[node]).ok()
                     }),
@@ -306,7 +307,7 @@ fn model_fits_elsewhere(
     let mut others = placement.nodes().filter(|node| {
         Some(node.name()) != pod.node() && models::worker_on_node(snapshot, node.name()).is_some()
     });
-    let spread = !models::instance_peers(snapshot, pod).is_empty();
+    let spread = !group_peers(snapshot, pod).is_empty();
     match others.any(|node| has_free_accelerators(node, requested)) {
         true if requested.is_empty() || spread => "perhaps",
         true => "yes",
@@ -325,9 +326,8 @@ fn describe_interruption(snapshot: &Snapshot, pod: &Pod) -> String {
             Err(_) => "a replica, until GPUStack has loaded it again".to_owned(),
         };
     }
-    if let Ok(members) = crate::gpustack::tenants::replica_peers(snapshot, pod)
-        && !members.is_empty()
-    {
+    let members = group_peers(snapshot, pod);
+    if !members.is_empty() {
         let names: Vec<String> =
             members.iter().map(|member| member.metadata.name.clone()).collect();
         return format!("its whole replica: {} too", join_names(&names));

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::models::ModelPods;
 use crate::cluster::objects::{DaemonSet, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
@@ -85,6 +86,13 @@ fn component_placement<'a>(
     let ready = workload.pods.iter().filter(|pod| facts.is_ready(pod)).count();
     let on_nodes = count_ready_by_domain(facts, workload, &|pod| pod.node());
     let in_zones = count_ready_by_domain(facts, workload, &zone_of);
+    let model = workload.pods.first().and_then(|pod| ModelPods::of(facts.snapshot, pod));
+    let model = model.map(ModelPods::assume_ready_pods_serve);
+    let count_left = |ready_there: usize, is_lost: &dyn Fn(&Pod) -> bool| {
+        let is_up = |pod| facts.is_ready(pod) && !is_lost(pod);
+        let serving = model.as_ref().and_then(|model| model.count_serving_in_all_roles(is_up));
+        serving.unwrap_or_else(|| saturating_i64(ready - ready_there))
+    };
     ComponentPlacement {
         name: workload.key.name.clone(),
         kind: workload.key.kind.to_string(),
@@ -102,7 +110,7 @@ fn component_placement<'a>(
             .into_iter()
             .map(|(node, ready_there)| LossOfNode {
                 node: node.to_owned(),
-                left: saturating_i64(ready - ready_there),
+                left: count_left(ready_there, &|pod| pod.node() == Some(node)),
                 outage: None,
                 unserved: extensions_without_endpoints(facts, workload, &|pod| {
                     pod.node() == Some(node)
@@ -113,7 +121,7 @@ fn component_placement<'a>(
             .into_iter()
             .map(|(lost, ready_there)| LossOfZone {
                 zone: lost.to_owned(),
-                left: saturating_i64(ready - ready_there),
+                left: count_left(ready_there, &|pod| zone_of(pod) == Some(lost)),
                 unserved: extensions_without_endpoints(facts, workload, &|pod| {
                     zone_of(pod) == Some(lost)
                 }),

@@ -73,6 +73,9 @@ macro_rules! kind_table {
             Ingress => ingresses: Ingress, ("networking.k8s.io", "v1", "ingresses", "Ingress", true);
             HttpRoute => http_routes: GatewayRoute, ("gateway.networking.k8s.io", "v1", "httproutes", "HTTPRoute", true);
             GrpcRoute => grpc_routes: GatewayRoute, ("gateway.networking.k8s.io", "v1", "grpcroutes", "GRPCRoute", true);
+            InferencePool => inference_pools: InferencePool, ("inference.networking.k8s.io", "v1", "inferencepools", "InferencePool", true);
+            /// The experimental API, which the Inference Extension removed in 1.5.
+            AlphaInferencePool => alpha_inference_pools: InferencePool, ("inference.networking.x-k8s.io", "v1alpha2", "inferencepools", "InferencePool", true);
         }
     };
 }
@@ -135,10 +138,17 @@ impl Kind {
             || self.is_route()
     }
 
-    /// Returns whether the kind leads outside clients to a Service. No verdict depends on these
-    /// kinds, and changes to them are not simulated.
+    /// Returns whether the kind leads outside clients to pods. An answer can do without these kinds,
+    /// and changes to them are not simulated.
     pub fn is_route(self) -> bool {
-        matches!(self, Self::Ingress | Self::HttpRoute | Self::GrpcRoute)
+        matches!(
+            self,
+            Self::Ingress
+                | Self::HttpRoute
+                | Self::GrpcRoute
+                | Self::InferencePool
+                | Self::AlphaInferencePool
+        )
     }
 
     /// Returns whether an add-on defines the kind. Such kinds are listed only if the cluster shows
@@ -154,6 +164,8 @@ impl Kind {
                 | Self::LonghornSetting
                 | Self::HttpRoute
                 | Self::GrpcRoute
+                | Self::InferencePool
+                | Self::AlphaInferencePool
         )
     }
 

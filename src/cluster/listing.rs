@@ -10,6 +10,7 @@ use foldhash::HashMap;
 use super::coverage::{NotRead, NotReadReason, Scope};
 use super::derived_cache::DerivedCache;
 use super::kinds::Kind;
+use super::objects::InferencePool;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
     DeviceClass, EndpointSlice, EtcdMember, GatewayRoute, HorizontalPodAutoscaler, Ingress, Job,
@@ -55,6 +56,7 @@ objects!(
     EtcdMember,
     GatewayRoute,
     HorizontalPodAutoscaler,
+    InferencePool,
     Ingress,
     Job,
     Lease,

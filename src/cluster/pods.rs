@@ -101,7 +101,22 @@ impl Listing<Pod> {
         &self,
         filter: F,
     ) -> impl Iterator<Item = &Pod> + use<'_, F> {
-        let range = self.namespace_range("kube-system");
+        self.cached_in(self.namespace_range("kube-system"), filter)
+    }
+
+    /// Like [`Self::cached_system_pods`], for all namespaces.
+    pub(crate) fn cached_pods<F: Fn(&Pod) -> bool + Copy + 'static>(
+        &self,
+        filter: F,
+    ) -> impl Iterator<Item = &Pod> + use<'_, F> {
+        self.cached_in(0..self.storage.items.len(), filter)
+    }
+
+    fn cached_in<F: Fn(&Pod) -> bool + Copy + 'static>(
+        &self,
+        range: Range<usize>,
+        filter: F,
+    ) -> impl Iterator<Item = &Pod> + use<'_, F> {
         let stored = self.storage.derived.get_or_compute::<F, Vec<usize>>(|| {
             range.clone().filter(|index| filter(&self.storage.items[*index])).collect()
         });

@@ -173,10 +173,10 @@ impl Downtime {
                 loss.role.as_deref(),
             ),
             name: loss.title(),
-            kind: if loss.always_down {
-                OutageKind::NoReadyPod
-            } else {
-                OutageKind::MayHaveNoReadyPod
+            kind: match (loss.always_down, loss.has_groups) {
+                (true, true) => OutageKind::ModelUnavailable,
+                (true, false) => OutageKind::NoReadyPod,
+                (false, _) => OutageKind::MayHaveNoReadyPod,
             },
             until,
             harm: loss.harm(),

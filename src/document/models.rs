@@ -24,6 +24,9 @@ pub enum ModelFate {
 pub struct ServedModel {
     /// Name of the model in GPUStack.
     pub model: String,
+    /// Role of the pod, such as `decode`. Absent unless GPUStack splits the model into roles.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub role: Option<String>,
     /// Namespace of the pod.
     pub namespace: String,
     /// Name of the pod.
@@ -43,6 +46,11 @@ pub struct ServedModel {
 }
 
 impl ServedModel {
+    /// Returns the name for use in a sentence.
+    pub(crate) fn title(&self) -> String {
+        super::preflight::name_with_role(&self.model, self.role.as_deref())
+    }
+
     /// Returns whether the model is known to have no other replica.
     pub(crate) fn is_only_replica(&self) -> bool {
         self.replicas_on.as_ref().is_some_and(Vec::is_empty)

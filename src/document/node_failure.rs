@@ -187,6 +187,9 @@ pub struct WorkloadRecovery {
     /// Whether Longhorn can delete its lost pods, because they have volumes of Longhorn.
     #[serde(skip)]
     pub uses_longhorn: bool,
+    /// The number of counted pods that make up one replica.
+    #[serde(skip)]
+    pub replica_size: i64,
 }
 
 impl WorkloadRecovery {

@@ -392,6 +392,10 @@ pub struct WorkloadLoss {
     /// Present if a StatefulSet of three or more replicas drops to half of them or fewer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub quorum_loss: Option<Certainty>,
+    /// Whether its pods serve only together with others, so that the counts include only the pods
+    /// of complete replicas; absent otherwise.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_groups: bool,
     /// Number of Ready pods before the drain.
     pub before: i64,
     /// Desired number of pods.

@@ -130,6 +130,10 @@ pub struct RolloutRow {
     /// otherwise.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keeps_old_pods: bool,
+    /// Whether the counts are of complete replicas of several pods, as for a LeaderWorkerSet or a
+    /// RayService; absent otherwise.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub counts_groups: bool,
     /// How long its pods took to become Ready; absent if none shows that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub startup_seconds: Option<DurationRange>,

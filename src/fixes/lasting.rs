@@ -11,6 +11,7 @@ use crate::document::finding::Remedy;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
+use crate::kubernetes::autoscaling;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
 use crate::simulation::rollout::Workload;
@@ -197,6 +198,24 @@ pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blo
             "plan for the outages of {name}. It gets no second pod, because {blocker}"
         )),
     }
+}
+
+/// Returns the step in words for a workload that runs only on spot nodes, if another node could run it.
+pub(crate) fn spot_step(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Remedy> {
+    let nodes = pods_of(snapshot, key).filter_map(|pod| snapshot.nodes.find("", pod.node()?));
+    let labels: Vec<_> = nodes.map(autoscaling::spot_label).collect::<Option<_>>()?;
+    let (label, value) = labels.first()?;
+
+    let rules = NodeConstraints::from_spec(&pod_template(snapshot, key)?.spec);
+    let mut others =
+        snapshot.nodes.loaded().iter().filter(|node| autoscaling::spot_label(node).is_none());
+    if !others.any(|node| scheduling::could_ever_run(snapshot, node, &rules) == Decision::Fits) {
+        return None;
+    }
+    Some(Remedy::new(format!(
+        "keep {} off spot nodes, which the cloud reclaims routinely. Give it a node affinity with {label} NotIn {value}",
+        key.name
+    )))
 }
 
 /// Returns the step in words for replicas that share a node, if no spread works.

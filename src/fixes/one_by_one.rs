@@ -288,6 +288,7 @@ mod tests {
         WorkloadLoss {
             role: None,
             quorum_loss: None,
+            has_groups: false,
             kind: WorkloadKind::StatefulSet,
             namespace: "app".to_owned(),
             name: name.to_owned(),

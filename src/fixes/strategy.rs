@@ -12,7 +12,7 @@ use crate::document::chart_goal::ChartGoal;
 use crate::gpustack::values;
 use crate::kubernetes::surge;
 use crate::simulation::apply::edit::merge_patched;
-use crate::simulation::rollout::{Rollout, Workload};
+use crate::simulation::rollout::{GroupSet, Rollout, Workload};
 
 use super::owner::{Owner, conflict_of_workload};
 use super::{Applicability, Blocker, Fix, FixContext, FixKind, extra_pod, spread};
@@ -33,7 +33,7 @@ pub(crate) enum Patch {
 impl Patch {
     fn to_json(self, workload: &Workload) -> Value {
         let strategy = match workload {
-            Workload::Deployment(_) => "strategy",
+            Workload::Deployment(_) | Workload::Groups(_) => "strategy",
             _ => "updateStrategy",
         };
         let rolling = |surge: usize, unavailable: usize| json!({"maxSurge": surge, "maxUnavailable": unavailable});
@@ -57,12 +57,12 @@ impl Patch {
     }
 
     fn action(self, workload: &Workload) -> PlanAction {
+        let key = workload.key();
         let resource = match workload {
-            Workload::Deployment(_) => "deployment",
             Workload::StatefulSet(_) => "statefulset",
             Workload::DaemonSet(_) => "daemonset",
+            Workload::Deployment(_) | Workload::Groups(_) => "deployment",
         };
-        let key = workload.key();
         super::patch(resource, &key.namespace, &key.name, self.to_json(workload))
     }
 
@@ -73,8 +73,45 @@ impl Patch {
             Workload::Deployment(it) => Workload::Deployment(merge_patched(it, &patch)?),
             Workload::StatefulSet(it) => Workload::StatefulSet(merge_patched(it, &patch)?),
             Workload::DaemonSet(it) => Workload::DaemonSet(merge_patched(it, &patch)?),
+            Workload::Groups(it) => {
+                let strategy = merge_patched(&it.strategy, &patch["spec"]["strategy"])?;
+                Workload::Groups(Box::new(GroupSet { strategy, ..GroupSet::clone(it) }))
+            }
         };
         Some(Rollout { workload, ..rollout.clone() })
+    }
+
+    /// Says which field of a serving resource has the effect of the patch. Returns `None` if the
+    /// workload belongs to none.
+    pub(crate) fn describe_in_resource(self, workload: &Workload) -> Option<String> {
+        let strategy = &self.to_json(workload)["spec"]["strategy"];
+        let rolling = &strategy["rollingUpdate"];
+        let limits = format!(
+            "maxSurge: {}, maxUnavailable: {}",
+            rolling["maxSurge"], rolling["maxUnavailable"]
+        );
+        if let Some(set) = workload.groups() {
+            let field = "spec.rolloutStrategy.rollingUpdateConfiguration";
+            return Some(format!(
+                "in {} {}, set {field} to {{{limits}}}",
+                set.kind, set.metadata.name
+            ));
+        }
+
+        let meta = workload.metadata();
+        let owner = meta.controller().filter(|owner| owner.kind.as_str() == "InferenceService")?;
+        let value = match self {
+            Self::Recreate => "{type: Recreate}".to_owned(),
+            Self::SurgeFirst | Self::StopFirst(_) => {
+                format!("{{type: RollingUpdate, rollingUpdate: {{{limits}}}}}")
+            }
+            Self::Resume | Self::SpreadByRevision => return None,
+        };
+        let component = meta.labels.get_str("component")?;
+        Some(format!(
+            "in InferenceService {}, set spec.{component}.deploymentStrategy to {value}",
+            owner.name
+        ))
     }
 
     /// Describes the patch of the workload with this name, and the same for several workloads.
@@ -114,6 +151,9 @@ pub(crate) fn change(
         return spread::by_revision(context, workload);
     }
     let key = workload.key();
+    if workload.groups().is_some() {
+        return Err(Blocker::NotApplicable);
+    }
     let cost = Owner::of_workload(context, &key).cost_of_editing("update strategy")?;
     // The charts set only the type of the strategy.
     let (applicability, chart_type) = match patch {

@@ -5,10 +5,13 @@
 //! recreates it on the same node with the same name, bypassing the scheduler
 //! (`gpustack/worker/serve_manager.py`).
 
+use crate::catalog::models::{Member, ModelPods};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::document::finding::Remedy;
+use crate::document::preflight::name_with_role;
 
 /// Label that GPUStack sets on the pods it creates. The value is the instance name.
 pub(crate) const WORKLOAD_LABEL: &str = "runtime.gpustack.ai/workload";
@@ -16,6 +19,10 @@ pub(crate) const WORKLOAD_LABEL: &str = "runtime.gpustack.ai/workload";
 pub(crate) const NON_GPUSTACK_SELECTOR: &str = "!runtime.gpustack.ai/workload";
 /// The kind by which answers name a model that GPUStack runs in pods without a controller.
 pub(crate) const MODEL_KIND: &str = "Model";
+/// The role of a split model that takes its requests. The API refuses a second one
+/// (gpustack/gpustack 2.3.0: `validation/pd/roles.py`).
+pub(crate) const ROUTER: &str = "router";
+const ROLES: [&str; 3] = ["prefill", "decode", ROUTER];
 const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// A pod that serves a model.
@@ -50,6 +57,38 @@ pub(crate) fn parse_model_pod(pod: &Pod) -> Option<ModelPod<'_>> {
         _ => instance,
     };
     Some(ModelPod { model, instance, follower: end.is_some() })
+}
+
+/// Returns the place of a pod in its model. A split model has instances named `MODEL-ROLE-…`.
+pub(crate) fn member(pod: &Pod) -> Option<Member<'_>> {
+    let ModelPod { model, instance, .. } = parse_model_pod(pod)?;
+    let split = model.rsplit_once('-').filter(|(_, role)| ROLES.contains(role));
+    let (model, role) = split.unwrap_or((model, ""));
+    Some(Member { model, role, group: instance, ..Member::default() })
+}
+
+/// Returns the name of a pod's model, and its role if the model is split. A name that only ends
+/// like a role is that of a whole model, unless pods of another role exist.
+pub(crate) fn name_and_role<'a>(
+    snapshot: &'a Snapshot,
+    pod: &'a Pod,
+) -> Option<(&'a str, Option<&'a str>)> {
+    let whole = parse_model_pod(pod)?.model;
+    match ModelPods::of(snapshot, pod)?.role_of(pod) {
+        Some(role) => Some((member(pod)?.model, Some(role))),
+        None => Some((whole, None)),
+    }
+}
+
+/// Says how a model, or one of its roles, can outlast the loss of a worker.
+pub(crate) fn replica_advice(name: &str, role: Option<&str>) -> Remedy {
+    if role == Some(ROUTER) {
+        return Remedy::no_fix(format!(
+            "accept the outage. GPUStack runs exactly one router for {name}"
+        ));
+    }
+    let name = name_with_role(name, role);
+    Remedy::new(format!("in GPUStack, run another replica of {name} on another worker"))
 }
 
 /// Returns whether GPUStack created the pod for a benchmark or auxiliary service instead of a
@@ -111,18 +150,7 @@ pub(crate) fn replacement_template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     (labels, spec)
 }
 
-/// Returns the other pods of the same instance. Losing one of them terminates them all.
-pub(crate) fn instance_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
-    let Some(own) = parse_model_pod(pod) else { return Vec::new() };
-    let pods = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
-    pods.filter(|other| {
-        other.metadata.name != pod.metadata.name
-            && parse_model_pod(other).is_some_and(|other| other.instance == own.instance)
-    })
-    .collect()
-}
-
-/// Returns the nodes that run another instance of the pod's model, counting only instances with no
+/// Returns the nodes that run another instance of the pod's model and role, counting only instances with no
 /// pod on `excluded_nodes`. No object shows whether an instance has finished loading the model.
 ///
 /// # Errors
@@ -132,27 +160,18 @@ pub(crate) fn nodes_with_other_instances(
     pod: &Pod,
     excluded_nodes: &[&str],
 ) -> Result<Vec<String>, NotRead> {
-    let Some(own) = parse_model_pod(pod) else { return Ok(Vec::new()) };
-    let pods = snapshot.pods.in_namespace(&pod.metadata.namespace)?;
-    let primaries = pods.iter().filter(|pod| is_primary_of_other_instance(pod, own));
-    let unaffected = primaries.filter(|pod| {
-        runs_outside(pod, excluded_nodes)
-            && instance_peers(snapshot, pod)
-                .into_iter()
-                .all(|peer| runs_outside(peer, excluded_nodes))
-    });
+    let Some(model) = ModelPods::of(snapshot, pod) else { return Ok(Vec::new()) };
+    snapshot.pods.in_namespace(&pod.metadata.namespace)?;
+
+    let is_up = |other: &Pod| other.key() != pod.key() && runs_outside(other, excluded_nodes);
+    let instances = model.serving_groups(model.role_of(pod), is_up);
+    let pods = instances.into_iter().flat_map(|instance| &instance.pods);
+    let primaries = pods.filter(|pod| parse_model_pod(pod).is_some_and(|pod| !pod.follower));
     let mut nodes: Vec<String> =
-        unaffected.filter_map(|pod| pod.node()).map(str::to_owned).collect();
+        primaries.filter_map(|pod| pod.node()).map(str::to_owned).collect();
     nodes.sort();
     nodes.dedup();
     Ok(nodes)
-}
-
-/// Returns whether the pod is the primary pod of another instance of the same model as `own`.
-fn is_primary_of_other_instance(pod: &Pod, own: ModelPod<'_>) -> bool {
-    parse_model_pod(pod).is_some_and(|other| {
-        other.model == own.model && other.instance != own.instance && !other.follower
-    })
 }
 
 /// Returns whether the pod is running, and not terminating, on a node that is not excluded.
@@ -240,5 +259,21 @@ mod tests {
         assert_eq!(other_nodes("b", &["gpu-2"]), ["gpu-1", "gpu-3"]);
         assert_eq!(other_nodes("c-f0", &["gpu-1"]), ["gpu-2"]);
         assert_eq!(other_nodes("d", &["gpu-4"]), [""; 0]);
+    }
+
+    #[test]
+    fn a_model_is_split_only_if_it_has_several_roles() {
+        let router = model("a", "qwen-router-aaaaa", "n", "");
+        let name = |pods: &str| {
+            let cluster = snapshot(pods);
+            let pod = cluster.pods.find("gpustack-system", "a").unwrap();
+            let (name, role) = name_and_role(&cluster, pod).unwrap();
+            name_with_role(name, role)
+        };
+        assert_eq!(name(&router), "qwen-router");
+        assert_eq!(
+            name(&(router + &model("b", "qwen-decode-bbbbb", "n", ""))),
+            "role router of qwen"
+        );
     }
 }

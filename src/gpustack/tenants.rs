@@ -1,8 +1,9 @@
 //! Tenant pods, which are owned by GPUStack's custom resources, and pods admitted by Kueue.
 
+use crate::catalog::models::Member;
 use crate::cluster::objects::{OwnerReference, Pod, PodSpec, StringMap, Toleration};
 use crate::cluster::shared::Shared;
-use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::cluster::snapshot::Snapshot;
 
 /// The finalizer that Kueue sets on the pods that it admits.
 pub(crate) const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
@@ -206,27 +207,26 @@ fn replica_prefix(name: &str) -> Option<&str> {
     (numbered(member) && numbered(index)).then_some(replica)
 }
 
-/// Returns the other pods of the pod's replica. Losing one member stops the whole replica.
-///
-/// # Errors
-/// The namespace's pods were not read.
-pub(crate) fn replica_peers<'a>(
-    snapshot: &'a Snapshot,
-    pod: &Pod,
-) -> Result<Vec<&'a Pod>, NotRead> {
-    let is_model =
-        |owner: &&_| TenantOwner::from_reference(owner) == Some(TenantOwner::ModelDeployment);
-    let Some(owner) = pod.metadata.controller().filter(is_model) else { return Ok(Vec::new()) };
-    let pods = snapshot.pods.in_namespace(&pod.metadata.namespace)?;
-    let mut pods = Vec::from_iter(pods.iter().filter(|it| it.metadata.controller() == Some(owner)));
-    let elastic =
-        pods.iter().any(|pod| pod.metadata.annotations.contains_key(ELASTIC_MASTER_ANNOTATION));
-    let prefix = replica_prefix(&pod.metadata.name);
-    pods.retain(|other| {
-        other.metadata.name != pod.metadata.name
-            && (elastic || prefix.is_some() && replica_prefix(&other.metadata.name) == prefix)
-    });
-    Ok(pods)
+/// Roles of one kind stand in for each other. Without a kind, each role is taken to be needed.
+const ROLE_LABELS: [&str; 2] =
+    ["modeldeployment.gpustack.ai/role-kind", "app.kubernetes.io/component"];
+
+/// Returns the place of a ModelDeployment's pod in its model.
+pub(crate) fn model_member(pod: &Pod) -> Option<Member<'_>> {
+    let (meta, owner) = (&pod.metadata, pod.metadata.controller()?);
+    if TenantOwner::from_reference(owner) != Some(TenantOwner::ModelDeployment) {
+        return None;
+    }
+    Some(Member {
+        model: &owner.name,
+        role: ROLE_LABELS.iter().find_map(|label| meta.labels.get_str(label)).unwrap_or_default(),
+        group: replica_prefix(&meta.name).unwrap_or(&meta.name),
+        ..Member::default()
+    })
+}
+
+pub(crate) fn is_elastic_master(pod: &Pod) -> bool {
+    pod.metadata.annotations.contains_key(ELASTIC_MASTER_ANNOTATION)
 }
 
 /// Approximates the template of the pod's replacement after admission, using the old pod's labels
@@ -295,8 +295,7 @@ fn expand_wildcard_toleration(snapshot: &Snapshot, toleration: &Toleration) -> V
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::kinds::Kind;
-    use crate::kubernetes::testing::{snapshot, snapshot_without};
+    use crate::kubernetes::testing::snapshot;
 
     fn owned(name: &str, kind: &str, labels: &str, more: &str) -> String {
         format!(
@@ -394,17 +393,15 @@ mod tests {
             + &owned("llama-worker-r0-m2", "Instance", "", "");
         let cluster = snapshot(&yaml);
         let peer_names = |name: &str| {
-            let peers = replica_peers(&cluster, cluster.pods.find("team", name).unwrap()).unwrap();
+            let peers = crate::catalog::models::group_peers(
+                &cluster,
+                cluster.pods.find("team", name).unwrap(),
+            );
             peers.iter().map(|pod| pod.metadata.name.as_str()).collect::<Vec<_>>()
         };
         assert_eq!(peer_names("llama-worker-r0-m0"), ["llama-worker-r0-m1"]);
         assert!(
             peer_names("llama-worker-r1-m0").is_empty() && peer_names("llama-x7k2p").is_empty()
-        );
-        let unread = snapshot_without(&[Kind::Pod], &yaml);
-        assert!(
-            replica_peers(&unread, cluster.pods.find("team", "llama-worker-r0-m0").unwrap())
-                .is_err()
         );
     }
 

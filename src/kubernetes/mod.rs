@@ -28,6 +28,7 @@ pub(crate) mod endpoints;
 pub(crate) mod eviction;
 pub(crate) mod host_paths;
 pub(crate) mod host_ports;
+pub(crate) mod inference_pools;
 mod label_index;
 pub mod leases;
 pub(crate) mod node_lifecycle;

@@ -8,7 +8,9 @@ use crate::kubernetes::workloads::WorkloadKey;
 
 /// Returns the route kinds that the cluster serves.
 pub(crate) fn served_kinds(snapshot: &Snapshot) -> impl Iterator<Item = Kind> {
-    let gateway_kinds = [Kind::HttpRoute, Kind::GrpcRoute].into_iter();
+    let gateway_kinds =
+        [Kind::HttpRoute, Kind::GrpcRoute, Kind::InferencePool, Kind::AlphaInferencePool]
+            .into_iter();
     let gateway_kinds =
         gateway_kinds.filter(|it| snapshot.custom_resources.find("", &it.resource()).is_some());
     std::iter::once(Kind::Ingress).chain(gateway_kinds)

@@ -50,6 +50,20 @@ pub(crate) fn estimate<'a>(
     estimate_with_delay(snapshot, pods, 0)
 }
 
+/// Like [`estimate`], for groups of pods that are Ready when their slowest pod is. A group is no
+/// evidence unless each of its pods is.
+pub(crate) fn estimate_groups<'a>(
+    snapshot: &Snapshot,
+    groups: impl Iterator<Item = &'a [&'a Pod]>,
+) -> Option<StartupRange> {
+    let slowest = groups.filter_map(|pods| {
+        let starts = pods.iter().map(|pod| Some((estimate(snapshot, [*pod])?.max, *pod)));
+        let starts: Vec<(u32, &Pod)> = starts.collect::<Option<_>>()?;
+        starts.into_iter().max_by_key(|(seconds, _)| *seconds)
+    });
+    estimate(snapshot, slowest.map(|(_, pod)| pod))
+}
+
 /// Like [`estimate`], for a new pod whose probes wait `delay` seconds, which may be longer than
 /// those of its peers did.
 pub(crate) fn estimate_with_delay<'a>(

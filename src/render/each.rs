@@ -274,8 +274,12 @@ fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
 /// only the worst and counts the rest.
 pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
     let all = sorted_by_harm(all).into_iter();
-    let outages =
-        all.filter(|it| matches!(it.kind, OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod));
+    let outages = all.filter(|it| {
+        matches!(
+            it.kind,
+            OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod | OutageKind::ModelUnavailable
+        )
+    });
     let names = Vec::from_iter(outages.map(name_with_duration));
     match names.as_slice() {
         [worst, others @ ..] if !wide && !others.is_empty() => format!("{worst} +{}", others.len()),

@@ -70,10 +70,11 @@ impl RolloutPreflight {
             }
             [row] if row.before > 0 => {
                 format!(
-                    "{}, and keeps at least {} of {} pods Ready",
+                    "{}, and keeps at least {} of {} {} Ready",
                     self.describe_all_finished(),
                     row.lowest,
-                    row.replicas
+                    row.replicas,
+                    if row.counts_groups { "replicas" } else { "pods" }
                 )
             }
             _ => format!(

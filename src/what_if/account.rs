@@ -5,22 +5,25 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::gitops::deployers;
+use super::serving::{self, Reaction};
 use crate::checks::change::references::{self, Reference};
 use crate::checks::change::{Before, Comparison, secrets};
 use crate::checks::rollout::{
-    Deleter, Deletion, DeletionCause, Deployer, Hook, LateWrite, SideEffects, Usage,
+    Deleter, Deletion, DeletionCause, Deployer, Hook, LateWrite, SideEffects, Unsimulated, Usage,
 };
 use crate::checks::workload_ref;
 use crate::cluster::change_lookups::{NotValidated, ObjectId, Presence, ServerAnswer};
-use crate::cluster::objects::from_json;
+use crate::cluster::objects::{InferencePool, from_json};
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
 use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
 use crate::document::helm_values::ReleaseRef;
 use crate::document::rollout::ChangeSummary;
+use crate::kubernetes::inference_pools;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 use crate::simulation::apply::store_all;
+use crate::simulation::rollout::Rollout;
 
 use super::deletions::{self, Deleted, key_of_id};
 use super::hooks::{self, Phase};
@@ -54,6 +57,10 @@ pub(super) struct Account {
     pub unread_options: Vec<String>,
     /// The assumptions about Argo CD, Flux and omitted members.
     pub assumptions: Vec<Assumption>,
+    /// The edits that operators have yet to make, each with whether it restarts pods.
+    pub operator_edits: Vec<(ObjectEdit, bool)>,
+    /// The rollouts of the resources whose replicas are groups of pods.
+    pub group_rollouts: Vec<Rollout>,
 }
 
 fn answer<'a>(snapshot: &'a Snapshot, object: &Value) -> Option<&'a ServerAnswer> {
@@ -80,6 +87,27 @@ fn changes(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> bool {
         }
         Some(answer) => server::changes_object(answer),
     }
+}
+
+/// Returns a field that changes where an existing InferencePool sends its requests.
+fn changed_pool_field(
+    manifests: &Manifests,
+    snapshot: &Snapshot,
+    object: &Value,
+) -> Option<String> {
+    if object["kind"] != inference_pools::KIND {
+        return None;
+    }
+    let target = |object: &Value| {
+        let pool: InferencePool = from_json(object).ok()?;
+        Some((
+            inference_pools::as_service(&pool).spec,
+            inference_pools::picker(&pool).map(|it| it.name.clone()),
+        ))
+    };
+    let new = manifests.stored(snapshot, object).unwrap_or(object);
+    let differs = target(manifests.before(snapshot, object).whole()?) != target(new);
+    differs.then(|| "its selector, its ports or its endpoint picker".to_owned())
 }
 
 /// Returns whether the server or its imitation decided that an object is accepted.
@@ -218,10 +246,16 @@ impl Account {
         if other_kinds::runs_pods(snapshot, object) {
             self.summary.custom_resources += 1;
             match deployers::of_changed_resource(object) {
+                _ if let Some(reaction) = serving::predict(manifests, snapshot, object) => {
+                    self.add_reaction(key_of(object), reaction);
+                }
                 _ if !changes => {}
                 Some(deployer) => self.add_deployer(deployer),
-                None => self.effects.custom.push(key_of(object)),
+                None => self.effects.custom.push(Unsimulated { key: key_of(object), field: None }),
             }
+        } else if let Some(field) = changed_pool_field(manifests, snapshot, object) {
+            self.summary.custom_resources += 1;
+            self.effects.custom.push(Unsimulated { key: key_of(object), field: Some(field) });
         } else {
             let is_same = snapshot
                 .change_lookups
@@ -250,6 +284,17 @@ impl Account {
                 is_sorted_by_kind: !release.options.is_helm4,
                 key: key_of(object),
             });
+        }
+    }
+
+    fn add_reaction(&mut self, key: WorkloadKey, mut reaction: Reaction) {
+        self.gaps.extend(reaction.gap);
+        self.assumptions.extend(reaction.assumption);
+        self.operator_edits.append(&mut reaction.edits);
+        self.group_rollouts.retain(|rollout| rollout.key() != key);
+        self.group_rollouts.extend(reaction.rollout);
+        if reaction.unsimulated.is_some() {
+            self.effects.custom.push(Unsimulated { key, field: reaction.unsimulated });
         }
     }
 

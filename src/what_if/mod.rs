@@ -32,6 +32,7 @@ mod patch;
 mod routes;
 mod schema;
 mod server;
+mod serving;
 mod staging;
 mod usage;
 mod validation;
@@ -113,9 +114,9 @@ pub fn named_objects(changes: &[String]) -> NamesByKind {
         };
         let needed =
             manifests.documents().flat_map(references::of_object).map(|reference| reference.id);
-        for id in
-            manifests.documents().map(ObjectId::of).chain(needed).filter(other_kinds::has_rows)
-        {
+        let is_compared =
+            |id: &ObjectId| other_kinds::has_rows(id) || other_kinds::is_compared_whole(id);
+        for id in manifests.documents().map(ObjectId::of).chain(needed).filter(is_compared) {
             names.entry(id.kind).or_default().insert(id.name);
         }
         names.extend(gitops::RESOURCE_KINDS.map(|kind| (kind.to_owned(), BTreeSet::new())));

@@ -6,9 +6,10 @@ use crate::checks::change;
 use crate::cluster::change_lookups::ObjectId;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::inference_pools;
 use crate::simulation::apply::edit::array_items;
 
-use super::schema;
+use super::{schema, serving};
 
 /// The groups of the API server itself that have a dot. Any other is that of a custom resource.
 const BUILT_IN_GROUPS: [&str; 17] = [
@@ -68,6 +69,11 @@ pub(super) fn is_unknown(id: &ObjectId) -> bool {
 pub(super) fn has_rows(id: &ObjectId) -> bool {
     change::has_rows(&id.kind)
         && (schema::is_known_kind(&id.group, &id.kind) || id.group == "gateway.networking.k8s.io")
+}
+
+/// Returns whether a custom resource is compared with its old state.
+pub(super) fn is_compared_whole(id: &ObjectId) -> bool {
+    serving::is_serving_resource(id) || id.kind == inference_pools::KIND
 }
 
 pub(super) fn is_custom_resource(id: &ObjectId) -> bool {

@@ -114,11 +114,23 @@ impl<'a> Staging<'a> {
         }
         self.store(&edits)?;
         self.account.add(manifests, &deleted, (&before, &self.snapshot));
+        self.store_operator_edits()?;
         let dropped = deleted.iter().filter(|it| it.cause == DeletionCause::Requested);
         self.account.summary.deleted += dropped.filter_map(|it| it.edit(&before)).count();
         self.rejected.extend(rejected);
         self.withheld.extend(withheld);
         self.provisioned.extend(provisioned);
+        Ok(())
+    }
+
+    fn store_operator_edits(&mut self) -> Result<(), String> {
+        for (edit, restarts) in std::mem::take(&mut self.account.operator_edits) {
+            self.account.effects.lowered.extend(lowered_replicas(&self.snapshot, None, &edit));
+            self.store(std::slice::from_ref(&edit))?;
+            if restarts {
+                self.edited.insert(edit.workload_key(), true);
+            }
+        }
         Ok(())
     }
 
@@ -208,6 +220,7 @@ impl<'a> Staging<'a> {
                 }
             }
         }
+        rollouts.append(&mut self.account.group_rollouts);
         for rollout in &mut rollouts {
             let missing = self.account.missing.iter().find(|(key, _)| *key == rollout.key());
             rollout.missing = missing.map(|(_, why)| why.clone());

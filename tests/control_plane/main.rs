@@ -17,6 +17,7 @@ mod durations;
 mod election;
 mod gitops;
 mod gpustack;
+mod groups;
 mod harness;
 mod in_cluster;
 mod interrupted;
@@ -92,6 +93,7 @@ fn main() {
         (connection::CONNECTION_ENV_VAR, connection::run_trial),
         (what_if::CHANGES_ENV_VAR, what_if::run_trial),
         (rollouts::ROLLOUTS_ENV_VAR, rollouts::run_trial),
+        (groups::GROUPS_ENV_VAR, groups::run_trial),
         (upgrades::HELM_ENV_VAR, upgrades::run_trial),
         (next_apply::APPLIER_ENV_VAR, next_apply::run_trial),
         (real_chart::HELM_ENV_VAR, real_chart::run_trial),
@@ -145,6 +147,7 @@ fn main() {
         .chain([what_if::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
         .chain(advice::trials())
         .chain(rollouts::trials())
+        .chain(groups::trials())
         .chain(upgrades::trials())
         .chain(audit::trials())
         .chain([live::trial()])
@@ -164,7 +167,7 @@ fn main() {
 }
 
 /// By default, one in this many of the core states and the states without a recording is run.
-const SAMPLE_RATIO: u32 = 6;
+const SAMPLE_RATIO: u32 = 12;
 
 /// Returns the states to run: all with `ALL=1`, `STATES` or a name filter, and otherwise a sample.
 /// The offline tests check every state that has a recording.

@@ -45,7 +45,7 @@ fn random(seed: u64, size: usize) -> Result<(), Failed> {
     run_apart(state, &batch.objects, &batch.manifests)
 }
 
-fn write_state(file: &Path, mut state: Value, objects: &[Value]) {
+pub fn write_state(file: &Path, mut state: Value, objects: &[Value]) {
     let rest = json!({"kind": "State", "title": "rollouts", "rule": "", "steps": [{"drain": {"nodes": []}}]});
     json_patch::merge(&mut state, &rest);
     let documents = std::iter::once(&state).chain(objects).map(Value::to_string);
@@ -193,6 +193,27 @@ fn has_finished(object: &Value) -> bool {
         }
 }
 
+/// Passes each pod to `record` now, and from then on each change, with whether it is a deletion.
+pub fn watch_pods(scene: &Harness, record: impl Fn(&Value, bool) + Send + 'static) {
+    let list = scene.api.get("/api/v1/pods").expect("the pods");
+    list["items"].as_array().into_iter().flatten().for_each(|pod| record(pod, false));
+    let mut version = str_at(&list, "/metadata/resourceVersion").to_owned();
+    let kubeconfig = scene.cluster.kubeconfig.clone();
+    std::thread::spawn(move || {
+        let api = Api::new(&kubeconfig);
+        loop {
+            api.watch(
+                &format!("/api/v1/pods?watch=true&resourceVersion={version}"),
+                |pod, deleted| {
+                    str_at(&pod, "/metadata/resourceVersion").clone_into(&mut version);
+                    record(&pod, deleted);
+                },
+            );
+            std::thread::sleep(Duration::from_millis(50));
+        }
+    });
+}
+
 /// The Ready pods of all workloads, followed by a watch so that no short gap is missed.
 #[derive(Clone, Default)]
 struct ReadyCounts(Arc<Mutex<BTreeMap<(String, String), ReadyPods>>>);
@@ -207,24 +228,9 @@ struct ReadyPods {
 impl ReadyCounts {
     fn start(scene: &Harness) -> Self {
         let counts = Self::default();
-        let list = scene.api.get("/api/v1/pods").expect("the pods");
-        list["items"].as_array().into_iter().flatten().for_each(|pod| counts.record(pod, false));
+        let shared = counts.clone();
+        watch_pods(scene, move |pod, deleted| shared.record(pod, deleted));
         counts.0.lock().expect("counts").values_mut().for_each(|it| it.lowest = it.nodes.len());
-        let mut version = str_at(&list, "/metadata/resourceVersion").to_owned();
-        let (kubeconfig, shared) = (scene.cluster.kubeconfig.clone(), counts.clone());
-        std::thread::spawn(move || {
-            let api = Api::new(&kubeconfig);
-            loop {
-                api.watch(
-                    &format!("/api/v1/pods?watch=true&resourceVersion={version}"),
-                    |pod, deleted| {
-                        str_at(&pod, "/metadata/resourceVersion").clone_into(&mut version);
-                        shared.record(&pod, deleted);
-                    },
-                );
-                std::thread::sleep(Duration::from_millis(50));
-            }
-        });
         counts
     }
 

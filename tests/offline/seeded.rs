@@ -1,4 +1,4 @@
-//! Generates small clusters with storage providers, autoscalers, operators and webhooks.
+//! Generates small clusters with storage providers, autoscalers, operators, webhooks and models.
 
 use std::ops::Range;
 
@@ -52,6 +52,9 @@ pub fn cluster_with_names(seed: u64, names: [&str; 2]) -> Vec<Value> {
         generator.add_webhook();
     }
     generator.add_twins(names);
+    if seed.is_multiple_of(2) {
+        generator.add_model();
+    }
     let form: ShortForm = serde_json::from_value(generator.form).expect("the short form");
     [form.objects_after(&[]), generator.others].concat()
 }
@@ -160,6 +163,27 @@ impl Generator {
         self.run("team/pg", 2, fields);
         let labels = json!({"app.kubernetes.io/name": "cloudnative-pg"});
         self.run("cnpg-system/operator", 1, json!({"labels": labels}));
+    }
+
+    /// Adds a model whose replicas need two pods each: the hosts of Ray, or the roles of AIBrix.
+    fn add_model(&mut self) {
+        let (replicas, is_ray) = (self.rng.usize(1..=2), self.rng.bool());
+        let pods = (0..2 * replicas).map(|pod| {
+            let (group, role) = (format!("g{}", pod / 2), ["prefill", "decode"][pod % 2]);
+            let labels = if is_ray {
+                json!({"ray.io/cluster": "model", "ray.io/worker-group-replica-name": group})
+            } else {
+                json!({"storm-service-name": "model", "roleset-name": group, "role-name": role})
+            };
+            json!({"metadata": {"labels": labels}})
+        });
+        let owner = if is_ray {
+            "ray.io/v1/RayCluster"
+        } else {
+            "orchestration.aibrix.ai/v1alpha1/RoleSet"
+        };
+        let fields = json!({"kind": "Pod", "owner": owner, "requests": {"cpu": 1}, "each": pods.collect::<Value>()});
+        self.run("app/model", 2 * replicas, fields);
     }
 
     fn add_webhook(&mut self) {

@@ -397,6 +397,8 @@ fn explain_rbac_matches_the_listed_resources() {
         ("networking.k8s.io", "ingresses"),
         ("gateway.networking.k8s.io", "httproutes"),
         ("gateway.networking.k8s.io", "grpcroutes"),
+        ("inference.networking.k8s.io", "inferencepools"),
+        ("inference.networking.x-k8s.io", "inferencepools"),
     ] {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }

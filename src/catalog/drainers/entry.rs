@@ -47,6 +47,11 @@ pub struct Drainer {
     pub order: EvictionOrder,
     /// Percentage of its nodes that it drains concurrently, with a minimum of one node.
     pub concurrency_percent: usize,
+    /// The estimated least time from the end of one drain to the start of the next. No drainer waits
+    /// for the replacements of the evicted pods.
+    pub pause_seconds: u32,
+    /// The setting that lengthens that pause.
+    pub pause_setting: Option<&'static str>,
     /// Whether and when it creates a replacement node.
     pub new_node: NewNodeTiming,
     /// Fate of the drained node.
@@ -218,6 +223,9 @@ impl Drainer {
         reboots: false,
         order: EvictionOrder::Together,
         concurrency_percent: 0,
+        // The time for a reboot, a new image or a new machine.
+        pause_seconds: 120,
+        pause_setting: None,
         keeps_cordon: false,
         new_node: NewNodeTiming::None,
         old_node: OldNodeFate::Returns,

@@ -19,6 +19,7 @@ const EKS_DOCS_URL: &str =
 
 const EKS: Drainer = Drainer {
     name: "eks",
+    pause_seconds: 60,
     title: "an EKS node group update",
     timeout_minutes: Some(15),
     on_timeout: TimeoutAction::Fails,
@@ -73,6 +74,7 @@ const GKE: Drainer = Drainer {
 
 const AKS: Drainer = Drainer {
     name: "aks",
+    pause_setting: Some("--node-soak-duration"),
     title: "an AKS node pool upgrade",
     timeout_minutes: Some(30),
     on_timeout: TimeoutAction::Fails,
@@ -109,6 +111,7 @@ const MACHINE_DRAIN_ASSUMPTION: &str =
 
 const CLUSTER_API: Drainer = Drainer {
     name: "cluster-api",
+    pause_setting: Some("minReadySeconds of the Machine template"),
     aliases: &["capi"],
     title: "a Cluster API rollout",
     timeout_source: TimeoutSource::Machine,
@@ -143,6 +146,7 @@ const KARPENTER_PROTECTION: &str =
 
 const KARPENTER: Drainer = Drainer {
     name: "karpenter",
+    pause_seconds: 30,
     title: "Karpenter (expired or interrupted node)",
     protection: Some(KARPENTER_PROTECTION),
     timeout_source: TimeoutSource::NodeClaim,
@@ -173,6 +177,7 @@ const KARPENTER: Drainer = Drainer {
 
 const KOPS: Drainer = Drainer {
     name: "kops",
+    pause_setting: Some("--post-drain-delay"),
     title: "kops rolling-update",
     timeout_minutes: Some(15),
     on_timeout: TimeoutAction::Fails,
@@ -347,6 +352,8 @@ pub static DRAINERS: &[Drainer] = &[
     },
     Drainer {
         name: "gke-blue-green",
+        pause_seconds: 0,
+        pause_setting: Some("batchSoakDuration"),
         title: "a blue-green upgrade of GKE",
         new_node: NewNodeTiming::AllFirst,
         cordons_all: true,
@@ -591,6 +598,7 @@ pub static DRAINERS: &[Drainer] = &[
     },
     Drainer {
         name: "kured",
+        pause_setting: Some("--lock-release-delay"),
         title: "kured",
         protection: Some("let kured wait for such pods, with --blocking-pod-selector"),
         timeout_source: TimeoutSource::DaemonSet {
@@ -616,6 +624,7 @@ pub static DRAINERS: &[Drainer] = &[
     },
     Drainer {
         name: "cluster-autoscaler",
+        pause_seconds: 30,
         aliases: &["autoscaler"],
         title: "cluster-autoscaler",
         protection: Some(

@@ -111,6 +111,7 @@ const MPI_JOB: CustomResource = kubeflow_resource("MPIJob", "mpijob");
 
 const MPI_PODS: PodClass = PodClass {
     resources: &[MPI_JOB],
+    stops_job: true,
     ..PodClass::OWNED
         .with_loss("the run may end: its launcher then starts over, up to its backoffLimit")
 };
@@ -121,7 +122,12 @@ pub(super) const KUBEFLOW: Operator = Operator {
     name: "Kubeflow's training operator",
     pods: &[
         MPI_PODS,
-        PodClass { direct_owner: OWNED_BY_JOB, recreation: Recreation::Kubernetes, ..MPI_PODS },
+        PodClass {
+            direct_owner: OWNED_BY_JOB,
+            recreation: Recreation::Kubernetes,
+            stops_job: false,
+            ..MPI_PODS
+        },
         PodClass {
             resources: &[
                 kubeflow_resource("PyTorchJob", "pytorchjob"),
@@ -133,6 +139,7 @@ pub(super) const KUBEFLOW: Operator = Operator {
             loss_with_peers: "the work since the last checkpoint is lost, and the other ranks may wait or \
                 fail",
             loss_without_peers: "the work since the last checkpoint is lost",
+            stops_job: true,
             ..PodClass::OWNED
         },
     ],
@@ -208,6 +215,7 @@ pub(super) const VOLCANO: Operator = Operator {
             kind: "Job",
             kubectl_type: "jobs.batch.volcano.sh",
         }],
+        stops_job: true,
         ..PodClass::OWNED.with_loss(
             "the pod, its task or the whole job starts over, as the job's \
             policies for PodEvicted say",

@@ -9,10 +9,10 @@ use crate::cluster::objects::{OwnerReference, StringMap};
 use super::owners;
 
 /// Label requirements. An empty value matches any value, and `*` in a value is a wildcard.
-pub(super) type LabelRequirements = &'static [(&'static str, &'static str)];
+pub(crate) type LabelRequirements = &'static [(&'static str, &'static str)];
 
 /// Returns whether `labels` satisfies every requirement in `wanted`.
-pub(super) fn labels_match(labels: &StringMap, wanted: LabelRequirements) -> bool {
+pub(crate) fn labels_match(labels: &StringMap, wanted: LabelRequirements) -> bool {
     wanted.iter().all(|(key, pattern)| label_matches(labels, key, pattern))
 }
 
@@ -167,8 +167,6 @@ pub struct PodClass {
     /// The user-facing resource that `name_label` refers to, if the operator generates the pods'
     /// owner from it.
     pub user_facing_resource: Option<CustomResource>,
-    /// The label whose value is shared by pods that fail together.
-    pub group_label: &'static str,
     /// How an evicted pod is recreated.
     pub recreation: Recreation,
     /// Labels of the leader, which hands over to another pod.
@@ -202,7 +200,6 @@ impl PodClass {
         role: &[],
         name_label: "",
         user_facing_resource: None,
-        group_label: "",
         recreation: Recreation::SameName,
         leader: &[],
         time_to_leave: "",

@@ -29,7 +29,7 @@ mod step;
 mod storage;
 
 pub(crate) use budgets::{ManagedBudget, identify_manager, identify_manager_with_pods};
-pub(crate) use entry::{EvictionWebhook, Operator, Recreation};
+pub(crate) use entry::{EvictionWebhook, LabelRequirements, Operator, Recreation, labels_match};
 pub(crate) use gitops::{gitops_application, override_field_manager, workload_metadata};
 pub(crate) use pods::{OperatorInfo, identify_operator};
 pub(crate) use step::{OwningResource, RemedyStep};
@@ -61,6 +61,8 @@ pub(crate) static OPERATORS: &[&Operator] = &[
     &platform::LEADER_WORKER_SET,
     &platform::KSERVE,
     &platform::KUBERAY,
+    &platform::AIBRIX,
+    &platform::GROVE,
     &platform::VAULT,
     &platform::KRUISE,
     &platform::ROLLOUTS,

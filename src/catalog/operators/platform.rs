@@ -91,7 +91,6 @@ pub(super) const LEADER_WORKER_SET: Operator = Operator {
         }],
         labels: &[("leaderworkerset.sigs.k8s.io/name", "")],
         name_label: "leaderworkerset.sigs.k8s.io/name",
-        group_label: "leaderworkerset.sigs.k8s.io/group-index",
         recreation: Recreation::WholeGroup,
         loss_with_peers: "its whole group stops, on other nodes too, and the other groups serve alone until \
             all its pods are back",
@@ -118,16 +117,58 @@ const INFERENCE_SERVICE: CustomResource = CustomResource {
 /// its own `minReplicas`, which KServe copies to the Deployment and its autoscaler.
 pub(super) const KSERVE: Operator = Operator {
     name: "KServe",
+    pods: &[
+        // A predictor with a `workerSpec` has exactly one replica.
+        PodClass { role: &[("isvc.generation", "")], scaling: ScalingMethod::Fixed, ..KSERVE_PODS },
+        KSERVE_PODS,
+    ],
+    ..Operator::DEFAULTS
+};
+
+const KSERVE_PODS: PodClass = PodClass {
+    direct_owner: DirectOwner::BuiltIn(&[("apps", "ReplicaSet")]),
+    resources: &[INFERENCE_SERVICE],
+    labels: &[("serving.kserve.io/inferenceservice", "")],
+    name_label: "serving.kserve.io/inferenceservice",
+    // In serverless mode the owner is a Knative Revision, whose spec is immutable.
+    user_facing_resource: Some(INFERENCE_SERVICE),
+    loss_without_peers: "the model does not answer until a new pod has loaded it",
+    scaling: ScalingMethod::Field("minReplicas"),
+    ..PodClass::STATEFUL
+};
+
+const fn aibrix_resource(kind: &'static str, kubectl_type: &'static str) -> CustomResource {
+    CustomResource { group: "orchestration.aibrix.ai", kind, kubectl_type }
+}
+
+/// vllm-project/aibrix 0.7.0: `pkg/controller/roleset/`, `pkg/controller/podset/podset_controller.go`.
+pub(super) const AIBRIX: Operator = Operator {
+    name: "AIBrix",
     pods: &[PodClass {
-        direct_owner: DirectOwner::BuiltIn(&[("apps", "ReplicaSet")]),
-        resources: &[INFERENCE_SERVICE],
-        labels: &[("serving.kserve.io/inferenceservice", "")],
-        name_label: "serving.kserve.io/inferenceservice",
-        // In serverless mode the owner is a Knative Revision, whose spec is immutable.
-        user_facing_resource: Some(INFERENCE_SERVICE),
-        loss_without_peers: "the model does not answer until a new pod has loaded it",
-        scaling: ScalingMethod::Field("minReplicas"),
-        ..PodClass::STATEFUL
+        resources: &[aibrix_resource("RoleSet", "roleset"), aibrix_resource("PodSet", "podset")],
+        name_label: "storm-service-name",
+        user_facing_resource: Some(aibrix_resource("StormService", "stormservice")),
+        recreation: Recreation::NewName,
+        scaling: ScalingMethod::Field("the replicas"),
+        ..PodClass::OWNED
+    }],
+    ..Operator::DEFAULTS
+};
+
+/// ai-dynamo/grove 0.1.0-alpha.11: `operator/api/core/v1alpha1/podclique.go`.
+pub(super) const GROVE: Operator = Operator {
+    name: "Grove",
+    pods: &[PodClass {
+        resources: &[CustomResource {
+            group: "grove.io",
+            kind: "PodClique",
+            kubectl_type: "podclique",
+        }],
+        recreation: Recreation::NewName,
+        ..PodClass::OWNED.with_loss(
+            "the model may need each pod of the clique. Below minAvailable for terminationDelay \
+                (4 h by default), its whole gang restarts",
+        )
     }],
     ..Operator::DEFAULTS
 };

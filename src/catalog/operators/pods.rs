@@ -1,5 +1,6 @@
 //! Determines which operator manages a pod, how it is recreated and what its loss means.
 
+use crate::catalog::models::{self, ModelPods};
 use crate::cluster::objects::{OwnerReference, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
@@ -219,33 +220,13 @@ impl<'a> OperatorInfo<'a> {
     /// were not all read.
     pub(crate) fn has_no_peer(&self) -> Option<bool> {
         let others = self.peers().ok()?;
-        Some(others.iter().all(|other| self.is_in_same_group(other)))
+        let group = models::group_peers(self.snapshot, self.pod);
+        Some(others.iter().all(|other| group.iter().any(|peer| peer.key() == other.key())))
     }
 
     /// Returns whether the operator restarts all pods of a group when it loses one.
     pub(crate) fn restarts_whole_group(&self) -> bool {
         self.entry.is_some_and(|(_, class)| class.recreation == Recreation::WholeGroup)
-    }
-
-    /// Returns the other pods of its group that are lost with it, including those on other nodes.
-    ///
-    /// # Errors
-    /// The namespace's pods were not read.
-    pub(crate) fn pods_lost_with_it(&self) -> Result<Vec<&'a Pod>, NotRead> {
-        match self.recreation() {
-            Recreation::WholeGroup => {
-                Ok(self.peers()?.into_iter().filter(|other| self.is_in_same_group(other)).collect())
-            }
-            _ => Ok(Vec::new()),
-        }
-    }
-
-    fn is_in_same_group(&self, other: &Pod) -> bool {
-        let group = |pod: &Pod| {
-            let (_, class) = self.entry?;
-            pod.metadata.labels.get_str(class.group_label).map(str::to_owned)
-        };
-        group(self.pod).is_some_and(|own| group(other) == Some(own))
     }
 
     /// Returns the pod's peers: pods with the same owner, or the same catalog entry and resource.
@@ -296,19 +277,8 @@ impl<'a> OperatorInfo<'a> {
     /// Returns the current replica count, in pods or in groups of pods.
     fn replica_count(&self) -> Option<usize> {
         let others = self.peers().ok()?;
-        let (_, class) = self.entry?;
-        if class.group_label.is_empty() {
-            return Some(others.len() + 1);
-        }
-        let mut groups: Vec<&str> = others
-            .iter()
-            .copied()
-            .chain([self.pod])
-            .filter_map(|pod| pod.metadata.labels.get_str(class.group_label))
-            .collect();
-        groups.sort_unstable();
-        groups.dedup();
-        Some(groups.len())
+        let model = ModelPods::of(self.snapshot, self.pod);
+        Some(model.map_or(others.len() + 1, |model| model.group_count()))
     }
 
     /// Returns whether the catalog lists the operator without any PDB.

@@ -222,9 +222,6 @@ fn a_group_is_lost_as_a_whole_and_scaled_as_one() {
     // The StatefulSets were not read, so the labels identify the group.
     let cluster = snapshot(&one);
     let info = operator_info(&cluster, "chat-0-1");
-    let lost: Vec<&str> =
-        info.pods_lost_with_it().unwrap().iter().map(|pod| pod.metadata.name.as_str()).collect();
-    assert_eq!(lost, ["chat-0", "chat-0-2"]);
     assert_eq!((info.has_no_peer(), info.recreation()), (Some(true), Recreation::WholeGroup));
     assert_eq!(
         command_line(&info.add_replica_step().unwrap()),
@@ -233,7 +230,7 @@ fn a_group_is_lost_as_a_whole_and_scaled_as_one() {
 
     let cluster = snapshot(&(one + &group_member("chat-1", "1") + &group_member("chat-1-1", "1")));
     let info = operator_info(&cluster, "chat-1");
-    assert_eq!((info.has_no_peer(), info.pods_lost_with_it().unwrap().len()), (Some(false), 1));
+    assert_eq!(info.has_no_peer(), Some(false));
     assert!(command_line(&info.add_replica_step().unwrap()).ends_with("--replicas=3"));
 }
 

@@ -275,10 +275,16 @@ fn no_ready_pod_issue(
         frequency: if always { Frequency::Always } else { Frequency::Sometimes },
         min_severity: Severity::Info,
         message: match ready_after_drain(trace, index).most {
+            0 if entry.has_groups => {
+                format!("the drain takes a pod from each replica of {}", entry.name())
+            }
             0 => format!("the drain evicts all Ready pods of {}", entry.name()),
-            _ => format!("{} {has} no Ready pod until its replacement is Ready", entry.name()),
+            _ => {
+                format!("{} {has} no {} until its replacement is Ready", entry.name(), entry.unit())
+            }
         },
         evidence: std::iter::once(why_no_ready_pod(trace, index).to_owned())
+            .chain(trace.model.doubt_about_role(entry))
             .chain(
                 operators::workload_operator(context, index)
                     .filter(|_| !is_recreated(trace, index))
@@ -299,10 +305,10 @@ fn is_recreated(trace: &Trace<'_>, workload: WorkloadId) -> bool {
 }
 
 fn why_no_ready_pod(trace: &Trace<'_>, workload: WorkloadId) -> &'static str {
-    let members = &trace.model.workloads[workload].members;
-    if members.iter().any(|member| trace.model.candidates[*member].is_victim) {
+    let entry = &trace.model.workloads[workload];
+    if entry.members.iter().any(|member| trace.model.candidates[*member].is_victim) {
         "pods of a higher priority preempt its Ready pods"
-    } else if trace.model.workloads[workload].groups.iter().any(|it| it.ready_staying > 0) {
+    } else if entry.has_groups && entry.ready_staying > 0 {
         "its pods on other nodes serve only together with the evicted ones"
     } else if trace.model.nodes.len() == 1 {
         "all of its Ready pods are on the drained node"

@@ -31,9 +31,8 @@ pub(super) fn circumstances(context: &CheckContext<'_>) -> Circumstances {
         let outage = workloads::outage(context, candidate.workload?);
         Some(StoppedPod { pod: candidate.pod, outage })
     });
-    let waiting = model.workloads.with_ids().filter(|(id, _)| context.trace.lacks_only_room(*id));
-    let pending = waiting.filter_map(|(_, workload)| {
-        let pod = model.candidates[*workload.members.first()?].pod;
+    let pending = model.workloads.with_ids().filter_map(|(id, workload)| {
+        let pod = context.trace.pod_without_room(id)?;
         Some((workload.key.clone(), pending_copy(snapshot, pod)))
     });
     event(context, stopped.collect()).circumstances(pending)

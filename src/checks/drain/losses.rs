@@ -39,11 +39,13 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             .unwrap_or(0);
         let desired = entry.desired.unwrap_or(entry.ready_before);
         // A workload that is already short of replicas may lose its quorum with the next one.
-        let may_lose_majority = entry.ready_before < desired && 2 * lowest <= desired;
+        let may_lose_majority =
+            !entry.has_groups && entry.ready_before < desired && 2 * lowest <= desired;
         let quorum_loss = super::quorum::quorum_loss_certainty(context, index);
         if lowest > 0
             && after.least >= entry.ready_before
             && !may_lose_majority
+            && !entry.has_groups
             && quorum_loss.is_none()
         {
             continue;
@@ -54,6 +56,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             name: entry.key.name.clone(),
             role: entry.role.map(str::to_owned),
             quorum_loss,
+            has_groups: entry.has_groups,
             before: entry.ready_before,
             desired,
             lowest,
@@ -117,6 +120,23 @@ fn ready_bounds_per_uncordon(
     let not_evicted = count_not_evicted(trace, end, workload, true);
     let mut ready = Vec::new();
     for uncordoned in trace.after_uncordon(end) {
+        if entry.has_groups {
+            let serving = |is_hopeful: bool| {
+                trace.model.count_serving(workload, |id| {
+                    let mut all = end.replacements.with_ids();
+                    let new = all.find(|(_, new)| new.replaces == Some(id));
+                    match new.map(|(new, _)| uncordoned.replacements[new]) {
+                        Some(after) => after.ready || is_hopeful && after.gated,
+                        None if end.fates[id].is_in_place() => {
+                            trace.model.candidates[id].pod.is_ready()
+                        }
+                        None => is_hopeful && end.fates[id].is_terminating(),
+                    }
+                })
+            };
+            ready.extend([serving(false), serving(true)].into_iter().flatten());
+            continue;
+        }
         let replacements =
             || end.replacements_of(workload).map(|(id, _)| uncordoned.replacements[id]);
         let recovered =

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::catalog::models::group_peers;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::control_plane::Reboot;
@@ -34,7 +35,7 @@ fn model_row(
     candidate: &Candidate<'_>,
 ) -> Option<ServedModel> {
     let (snapshot, pod) = (context.snapshot, candidate.pod);
-    let model_pod = models::parse_model_pod(pod)?;
+    let (model, role) = models::name_and_role(snapshot, pod)?;
     let node = context.trace.model.node_of(candidate);
     let fate = match (context.may_be_removed(index), candidate.controller) {
         (false, _) => ModelFate::Stays,
@@ -45,14 +46,15 @@ fn model_row(
     let drained: Vec<&str> = (0..context.trace.model.nodes.len())
         .map(|position| context.trace.model.node_name(position))
         .collect();
-    let spans: BTreeSet<String> = models::instance_peers(snapshot, pod)
+    let spans: BTreeSet<String> = group_peers(snapshot, pod)
         .into_iter()
         .filter_map(|member| member.node())
         .filter(|other| *other != node)
         .map(str::to_owned)
         .collect();
     Some(ServedModel {
-        model: model_pod.model.to_owned(),
+        model: model.to_owned(),
+        role: role.map(str::to_owned),
         namespace: pod.metadata.namespace.to_string(),
         pod: pod.metadata.name.clone(),
         node: node.to_owned(),
@@ -171,15 +173,28 @@ fn only_replica_finding(node: &str, rows: &[&ServedModel]) -> Option<Finding> {
             "a model takes 2 to 50 minutes to load, depending on its size and the disk. Ready \
             says only that its pod has started",
         )
-        .with_remedy(Remedy::new(format!(
-            "move {} first with GPUStack's API (-o wide has the commands)",
-            if one { "it" } else { "them" }
-        ))),
+        .with_remedy(move_remedy(
+            rows,
+            format!(
+                "move {} first with GPUStack's API (-o wide has the commands)",
+                if one { "it" } else { "them" }
+            ),
+        )),
     )
 }
 
+/// Advises a move, which adds a replica first. The steps for that do not fit a split model.
+fn move_remedy(rows: &[&ServedModel], text: String) -> Remedy {
+    match rows.first() {
+        Some(first) if rows.iter().all(|row| row.role.is_some()) => {
+            models::replica_advice(&first.model, first.role.as_deref())
+        }
+        _ => Remedy::new(text),
+    }
+}
+
 fn join_model_names(rows: &[&ServedModel]) -> String {
-    let names: BTreeSet<String> = rows.iter().map(|row| row.model.clone()).collect();
+    let names: BTreeSet<String> = rows.iter().map(|row| row.title()).collect();
     join_names(&names.into_iter().collect::<Vec<_>>())
 }
 
@@ -267,7 +282,7 @@ pub(crate) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot
                 Some(_) => "GPUStack starts it there again by itself".to_owned(),
                 None => "no GPUStack worker on the node starts it again".to_owned(),
             })
-            .with_remedy(Remedy::new("move it first, by GPUStack's API"));
+            .with_remedy(move_remedy(&rows, "move it first, by GPUStack's API".to_owned()));
             reboot.findings.push(finding);
         }
     }
@@ -281,7 +296,9 @@ pub(crate) fn migration_steps(
     context: &CheckContext<'_>,
     rows: &[ServedModel],
 ) -> Vec<MigrationStep> {
-    let Some(row) = rows.iter().find(|row| row.is_only_replica()) else { return Vec::new() };
+    let Some(row) = rows.iter().find(|row| row.is_only_replica() && row.role.is_none()) else {
+        return Vec::new();
+    };
     let flags = context
         .flag_args
         .iter()

@@ -76,12 +76,7 @@ pub(super) fn estimate_downtime(
         return None;
     }
     let model = &context.trace.model;
-    let entry = &model.workloads[workload];
-    let members = entry.members.iter().map(|id| model.candidates[*id].pod);
-    let start = DurationRange::from(startup::estimate(
-        context.snapshot,
-        members.chain(entry.staying.iter().copied()),
-    )?);
+    let start = DurationRange::from(model.startup_of(&model.workloads[workload])?);
     let detaches = evicted_pods(context, workload).any(|pod| has_attached_volume(context, pod));
     // A ReplicaSet replaces a pod as soon as it is terminating, but that pod still holds its volume
     // and counts against quotas.

@@ -155,12 +155,11 @@ pub(crate) fn evaluate_drain(
             &request.kubectl,
         );
         let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
+        let mut header = build_header("DrainPreflight", snapshot, context.install);
+        header.assumed.extend(context.trace.model.assumed_replicas());
         let document = DrainPreflight {
             risks: Risks::default(),
-            header: Header {
-                provided: summary.provided,
-                ..build_header("DrainPreflight", snapshot, context.install)
-            },
+            header: Header { provided: summary.provided, ..header },
             nodes: request.nodes.clone(),
             flags: request.flag_args.clone(),
             verdict: Verdict::from_findings(&summary.findings),

@@ -5,6 +5,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::document::preflight::CountRange;
 use crate::simulation::eviction::ids::WorkloadId;
 use crate::simulation::eviction::model::Workload;
+use crate::simulation::eviction::state::SimulatedPod;
 use crate::simulation::eviction::trace::{FinalState, Trace};
 use crate::simulation::frequency::Frequency;
 
@@ -15,12 +16,12 @@ pub(super) fn count_running<'a>(
     workload: WorkloadId,
     ready_only: bool,
 ) -> i64 {
-    let replaced = end
-        .replacements_of(workload)
-        .filter(|(_, replacement)| trace.is_ready_elsewhere(end, replacement));
-    let idle = end.ready_in_broken_groups(&trace.model, workload, false);
-    (count_not_evicted(trace, end, workload, ready_only) + saturating_i64(replaced.count()) - idle)
-        .max(0)
+    let is_back = |replacement: &SimulatedPod| trace.is_ready_elsewhere(end, replacement);
+    if let Some(serving) = end.count_serving(&trace.model, workload, is_back) {
+        return serving;
+    }
+    let replaced = end.replacements_of(workload).filter(|(_, replacement)| is_back(replacement));
+    count_not_evicted(trace, end, workload, ready_only) + saturating_i64(replaced.count())
 }
 
 /// Counts the workload's pods that the drain does not evict.
@@ -70,17 +71,18 @@ fn describe_pods_left(
     if entry.key.kind == WorkloadKind::Job || least >= entry.ready_before {
         return None;
     }
-    let before = entry.ready_before;
+    let (size, unit) = (entry.replica_size(), entry.unit());
+    let (before, least) = (entry.ready_before / size, least / size);
     // The full outage comes first, even if fewer replicas last longer.
     let name = match least > 0 && is_down_in_every_run(trace, index) {
-        true => format!("{name} has no Ready pod until a replacement is Ready. Then it"),
+        true => format!("{name} has no {unit} until a replacement is Ready. Then it"),
         false => name,
     };
     Some(match least {
-        0 => format!("{name} {} no Ready pod", word("has", "may have")),
+        0 => format!("{name} {} no {unit}", word("has", "may have")),
         // The workload was already short of replicas before the drain.
         _ if entry.desired.is_some_and(|desired| desired > before) => {
-            format!("{name} {} {least} instead of {before} Ready pods", word("has", "may have"))
+            format!("{name} {} {least} instead of {before} {unit}s", word("has", "may have"))
         }
         _ => format!("{name} {} {least} of {before} replicas", word("runs", "may run")),
     })
@@ -103,7 +105,11 @@ pub(super) fn describe_pending_loss(
                     CountRange { least: 0, most: 1.. }
                 ) =>
         {
-            format!("{} has no Ready pod until it is replaced, at worst {until}", entry.name())
+            format!(
+                "{} has no {} until it is replaced, at worst {until}",
+                entry.name(),
+                entry.unit()
+            )
         }
         Some(pods_left) => format!("{pods_left} {until}"),
         None => {

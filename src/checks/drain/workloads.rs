@@ -78,7 +78,7 @@ fn loss_interrupts_service(context: &CheckContext<'_>, entry: &Workload<'_>) -> 
         && entry.key.kind != WorkloadKind::Job
 }
 
-/// Returns whether a workload that had at least `least` Ready pods is left with at most `most`.
+/// Returns whether a workload that had at least `least` replicas is left with at most `most`.
 fn some_workload_drops_to<'a>(
     trace: &Trace<'a>,
     end: &FinalState<'a>,
@@ -87,8 +87,9 @@ fn some_workload_drops_to<'a>(
     most: i64,
 ) -> bool {
     workloads.iter().any(|index| {
-        trace.model.workloads[*index].ready_before >= least
-            && count_running(trace, end, *index, true) <= most
+        let entry = &trace.model.workloads[*index];
+        entry.ready_before >= least * entry.replica_size()
+            && count_running(trace, end, *index, true) <= most * entry.replica_size()
             && !may_return_to_drained_node(trace, end, *index)
     })
 }
@@ -136,12 +137,13 @@ fn workload_impact(
     }
     let ends_with = |count| trace.frequency(|end| count_running(trace, end, index, true) == count);
     let (outage, loss) = (outage(context, index), find_loss(context, entry));
+    let size = entry.replica_size();
     let impact = WorkloadImpact {
         role,
         before: entry.ready_before,
         after: loss.map_or(0, |loss| loss.after.least),
         outage,
-        one_left: if serves && before >= 2 { ends_with(1) } else { Frequency::Never },
+        one_left: if serves && before >= 2 * size { ends_with(size) } else { Frequency::Never },
         unavoidable: Unavoidable {
             stays_down: serves
                 && unavoidable.stays_down
@@ -437,5 +439,6 @@ fn describe_consequence(
     let after = ready_after_drain(trace, index).least;
     let during =
         if fewest == after { String::new() } else { format!(", {fewest} at the worst moment") };
-    format!("Ready pods: {} before{during}, {after} after the drain", entry.ready_before,)
+    let counted = if entry.has_groups { "Ready pods in complete replicas" } else { "Ready pods" };
+    format!("{counted}: {} before{during}, {after} after the drain", entry.ready_before)
 }

@@ -5,7 +5,7 @@ use crate::catalog::providers::{DELETE_BOTH, POD_DELETION_SETTING};
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
-use crate::gpustack::models::MODEL_KIND;
+use crate::gpustack::models::{self, MODEL_KIND};
 
 use super::FailureContext;
 
@@ -13,7 +13,7 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
     let name = &row.name;
     Remedy::new(match row.cause {
         _ if row.kind.as_str() == MODEL_KIND => {
-            format!("in GPUStack, run another replica of {name} on another worker")
+            return models::replica_advice(name, row.role.as_deref());
         }
         Cause::Toleration if row.before > 1 => {
             format!("spread the replicas of {name} over more nodes")

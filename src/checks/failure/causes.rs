@@ -258,7 +258,10 @@ fn explain_scheduled_pod(
         &controller.never_ready,
         controller.single_attach_claims.first(),
     ) {
-        (Some(obstacle), ..) if crashes => explain(Cause::NotRunning, &obstacle.why),
+        (Some(obstacle), ..) if crashes => {
+            let name = context.model.placement.node(node).name();
+            explain(Cause::NotRunning, format!("on {name}, {}", obstacle.why))
+        }
         _ if crashes => explain(Cause::NotRunning, "its host port is in use on the other node"),
         (_, Some(never), _) => explain(Cause::NotRunning, &never.reason),
         (.., Some((claim, _))) => {

@@ -24,14 +24,16 @@ pub(super) fn circumstances(context: &FailureContext<'_>, rows: &[RecoveryRow]) 
             .filter(|pod| pod.is_ready() && providers.may_concern(snapshot, pod));
         stopped.extend(pods.map(|pod| StoppedPod { pod, outage: impact(row, true, false).outage }));
     }
-    let waiting = rows.iter().filter(|RecoveryRow { recovery, id, .. }| {
+    let waiting = rows.iter().filter(|RecoveryRow { recovery, .. }| {
         use RecoveryCause::{Spread, Unschedulable, VolumePinned};
         recovery.recovery != Recovery::Automatic
             && matches!(recovery.cause, Unschedulable | Spread | VolumePinned)
-            && id.is_some_and(|id| context.trace.lacks_only_room(id))
     });
     let pending = waiting.filter_map(|row| {
-        Some((key_of(&row.recovery), pending_copy(snapshot, lost_pods(context, row).next()?)))
+        Some((
+            key_of(&row.recovery),
+            pending_copy(snapshot, context.trace.pod_without_room(row.id?)?),
+        ))
     });
     let event = Event {
         snapshot,

@@ -204,11 +204,10 @@ fn build_document(
     let (emergency_steps, after_repair) =
         emergency::emergency_steps(context, &workloads, &findings);
     let FailureModel { timers, detection, .. } = context.failure;
+    let mut header = build_header("NodeFailure", context.snapshot, request.install);
+    header.assumed.extend(context.model.assumed_replicas());
     NodeFailure {
-        header: Header {
-            provided,
-            ..build_header("NodeFailure", context.snapshot, request.install)
-        },
+        header: Header { provided, ..header },
         nodes: context.nodes.to_vec(),
         verdict,
         timers: FailureTimers {

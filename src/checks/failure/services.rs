@@ -15,7 +15,7 @@ use crate::kubernetes::admission;
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::failure::replacement_key;
-use crate::simulation::eviction::ids::BackendId;
+use crate::simulation::eviction::ids::{BackendId, WorkloadId};
 use crate::simulation::frequency::Frequency;
 
 use super::FailureContext;
@@ -202,9 +202,12 @@ fn service_finding(
 ) -> Option<Finding> {
     let (model, backend) = (context.model, &context.model.backends[id]);
     let lost = context.failure.lost_endpoints[id].pods.iter();
-    let mut workloads =
-        lost.filter_map(|pod| Some(&model.workloads[model.candidates[*pod].workload?]));
-    let workload = workloads.find(|it| it.ready_staying > 0 && backend.initial_endpoints() == 0)?;
+    let keeps_pods = |id: &WorkloadId| {
+        model.count_serving(*id, |_| false).unwrap_or(model.workloads[*id].ready_staying) > 0
+    };
+    let mut workloads = lost.filter_map(|pod| model.candidates[*pod].workload);
+    let workload = workloads.find(keeps_pods).filter(|_| backend.initial_endpoints() == 0)?;
+    let workload = &model.workloads[workload];
     let blocked =
         facts.dependent_outages.iter().find(|it| it.object == workload_ref(&workload.key));
     let remedy = blocked.map_or_else(

@@ -1,6 +1,7 @@
 //! Reports each workload's loss in a node failure: `failure-stays-down`, `failure-outage`,
 //! `failure-fewer-replicas`, `quorum-lost`, `unmanaged-pod` and `job-interrupted`.
 
+use crate::catalog::operators;
 use crate::checks::impact::Outage;
 use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::{self, Unavoidable, WorkloadImpact};
@@ -16,8 +17,8 @@ use crate::document::phrasing;
 use crate::document::preflight::CountRange;
 use crate::gpustack::components::LossImpact;
 use crate::kubernetes::endpoints::PodRoute;
-use crate::kubernetes::startup;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::{autoscaling, startup};
 use crate::simulation::frequency::Frequency;
 
 use super::workloads::RecoveryRow;
@@ -51,6 +52,7 @@ pub(super) fn findings(
             _ => loss_finding(context, row, facts, one_stays_down),
         };
         findings.extend(finding.map(|finding| facts.describe_supply(&key, finding)));
+        findings.extend(interrupted_run_finding(context, row));
         findings.extend(grade_quorum(row).map(|grade| to_finding(context, row, grade)));
     }
     findings
@@ -78,7 +80,7 @@ pub(super) fn impact(row: &RecoveryRow, is_timed: bool, one_stays_down: bool) ->
     let is_automatic = recovery.recovery == Recovery::Automatic;
     // An operator may delay the replacement, by a time that is not known.
     let is_timed = is_timed && (!is_automatic || recovery.certainty == Certainty::Certain);
-    let CountRange { least, most } = recovery.after;
+    let (CountRange { least, most }, size) = (recovery.after, recovery.replica_size);
     WorkloadImpact {
         role: row.role,
         before: recovery.before,
@@ -88,7 +90,7 @@ pub(super) fn impact(row: &RecoveryRow, is_timed: bool, one_stays_down: bool) ->
             stays_down: frequency(recovery.stays_down(), most == 0 && !row.may_be_restored),
             duration: recovery.downtime_seconds.filter(|_| is_timed),
         },
-        one_left: frequency(!is_automatic && least == 1 && recovery.before > 1, most == 1),
+        one_left: frequency(!is_automatic && least == size && recovery.before > size, most == size),
         unavoidable: Unavoidable {
             stays_down: one_stays_down && is_user_visible_outage(row),
             one_left: false,
@@ -109,7 +111,12 @@ fn loss_finding(
     let (code, certainty, message) =
         describe_loss(context, &row.recovery, &impact.outage, is_timed)?;
     let grade = impact.grade(context.max_downtime);
-    let severity = grade.map_or(Severity::Info, |grade| grade.severity);
+    // As in a drain, a node that takes a pod and cannot run it is a risk of its own.
+    let mut controllers = row.id.into_iter().flat_map(|id| context.model.controllers_of(id));
+    let is_obstructed = row.recovery.cause == RecoveryCause::NotRunning
+        && controllers.any(|controller| !controller.obstacles.is_empty());
+    let least = if is_obstructed { Severity::AtRisk } else { Severity::Info };
+    let severity = grade.map_or(least, |grade| grade.severity.max(least));
     let finding = Finding {
         not_tolerated: grade.and_then(|grade| grade.not_tolerated),
         ..to_finding(context, row, (code, severity, certainty, message))
@@ -125,7 +132,9 @@ fn describe_loss(
     is_timed: bool,
 ) -> Option<(Code, Certainty, String)> {
     let (title, until) = (recovery.title(), describe_outage_end(context, recovery));
-    let replicas = format!("{} of {} replicas{until}", recovery.after.least, recovery.before);
+    let [left, before] =
+        [recovery.after.least, recovery.before].map(|pods| pods / recovery.replica_size);
+    let replicas = format!("{left} of {before} replicas{until}");
     if let Some(certainty) = outage.stays_down.certainty() {
         let stays = if certainty == Certainty::Certain { "stays" } else { "may stay" };
         let message = format!("{title} {stays} down{until}");
@@ -175,6 +184,19 @@ fn is_ready_once_running(context: &FailureContext<'_>, row: &RecoveryRow) -> boo
     controllers.filter_map(|controller| controller.template).all(|template| {
         template.spec.init_containers.is_empty() && startup::is_ready_once_started(template.spec)
     })
+}
+
+/// Reports a job, such as a training run, that stops on all of its pods when it loses one.
+fn interrupted_run_finding(context: &FailureContext<'_>, row: &RecoveryRow) -> Option<Finding> {
+    let pod = context.model.candidates[*context.model.workloads[row.id?].members.first()?].pod;
+    let operator = operators::identify_operator(context.snapshot, pod)?;
+    if !operator.stops_job() {
+        return None;
+    }
+    let message =
+        format!("{} stops until its pod {} is replaced", row.recovery.name, pod.metadata.name);
+    let grade = (Code::JobInterrupted, Severity::AtRisk, Certainty::Possible, message);
+    Some(to_finding(context, row, grade).with_consequence(operator.describe_loss()))
 }
 
 /// Reports a StatefulSet that is left without a majority of its replicas, unless it stays down.
@@ -272,6 +294,11 @@ fn to_finding(
         new_finding(code, severity, certainty, object_ref(kind, namespace, name), message)
             .with_fact(why)
             .with_consequence(part.map_or(counts, |part| part.describe_outage().to_owned()));
+    let workload = row.id.map(|id| &context.model.workloads[id]);
+    finding.evidence.extend(workload.and_then(|workload| context.model.doubt_about_role(workload)));
+    if *lowest == 0 {
+        finding.evidence.extend(describe_spot_node(context));
+    }
     finding.stays_up = *lowest > 0;
     finding.harm = row.recovery.harm();
     if code == Code::QuorumLost {
@@ -284,4 +311,10 @@ fn to_finding(
     let has_recovered = row.recovery.recovery == Recovery::Automatic;
     finding.cause = advice::cause_of_risk(row.recovery.cause).filter(|_| !has_recovered);
     finding.with_remedy(advice::describe_fix(context, &row.recovery))
+}
+
+fn describe_spot_node(context: &FailureContext<'_>) -> Option<String> {
+    let [name] = context.nodes else { return None };
+    let (label, value) = autoscaling::spot_label(context.snapshot.nodes.find("", name)?)?;
+    Some(format!("{name} is a spot node ({label}={value}), so its loss is routine"))
 }

@@ -20,7 +20,7 @@ use super::workloads::RecoveryRow;
 pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
     let mut rows = Vec::new();
     let mut daemon_sets: BTreeMap<WorkloadKey, i64> = BTreeMap::new();
-    let mut models: BTreeMap<WorkloadKey, (&Pod, BTreeSet<&str>)> = BTreeMap::new();
+    let mut models: BTreeMap<_, (&Pod, BTreeSet<&str>)> = BTreeMap::new();
     for candidate in context.model.candidates.iter().filter(|candidate| !candidate.is_victim) {
         let pod = candidate.pod;
         if !replica_set::is_active(pod) || pod.is_mirror() {
@@ -35,7 +35,9 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
             }
             (Some(_), _) => {}
             (None, Some(model)) => {
-                let entry = models.entry(workload_key(MODEL_KIND, pod, model.model));
+                let (name, role) =
+                    models::name_and_role(context.snapshot, pod).unwrap_or((model.model, None));
+                let entry = models.entry((workload_key(MODEL_KIND, pod, name), role));
                 let (_, instances) = entry.or_insert((pod, BTreeSet::new()));
                 instances.extend((pod.status.phase == "Running").then_some(model.instance));
             }
@@ -55,17 +57,15 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
         rows.push(row(context, key, [before, before - lost], RecoveryCause::DaemonSet));
     }
     let failed: Vec<&str> = context.nodes.iter().map(String::as_str).collect();
-    for (key, (pod, lost)) in models {
+    for ((key, role), (pod, lost)) in models {
         let left = saturating_i64(
             models::nodes_with_other_instances(context.snapshot, pod, &failed)
                 .map_or(0, |it| it.len()),
         );
-        rows.push(row(
-            context,
-            key,
-            [left + saturating_i64(lost.len()), left],
-            RecoveryCause::Operator,
-        ));
+        let counts = [left + saturating_i64(lost.len()), left];
+        let mut row = row(context, key, counts, RecoveryCause::Operator);
+        row.recovery.role = role.map(str::to_owned);
+        rows.push(row);
     }
     rows
 }
@@ -109,6 +109,7 @@ fn row(
         is_covered: false,
         new_node: None,
         uses_longhorn: false,
+        replica_size: 1,
     };
     RecoveryRow {
         goes_down: if recovery.goes_down() { Frequency::Always } else { Frequency::Never },

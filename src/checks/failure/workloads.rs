@@ -6,7 +6,6 @@ use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::data::{self, LostPod};
 use crate::checks::impact::workload::Role;
 use crate::checks::saturating_i64;
-use crate::cluster::objects::Pod;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::finding::{Certainty, Finding};
 use crate::document::node_failure::RecoveryCause;
@@ -17,7 +16,7 @@ use crate::gpustack::tenants;
 use crate::kubernetes::workloads::{Owner, replica_set};
 use crate::simulation::eviction::failure::{Arrival, replacement_key};
 use crate::simulation::eviction::ids::{BackendId, WorkloadId};
-use crate::simulation::eviction::model::{Model, Workload};
+use crate::simulation::eviction::model::Model;
 use crate::simulation::eviction::state::{ReplacementStage, RunState};
 use crate::simulation::frequency::Frequency;
 
@@ -57,7 +56,11 @@ fn loses_pod(context: &FailureContext<'_>, id: WorkloadId) -> bool {
 }
 
 /// Returns the number of a workload's original pods that are Ready in `state`.
-fn count_survivors(model: &Model<'_>, state: &RunState<'_>, workload: &Workload<'_>) -> i64 {
+fn count_survivors<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) -> i64 {
+    if let Some(serving) = state.count_serving(model, id, |_| false) {
+        return serving;
+    }
+    let workload = &model.workloads[id];
     let spared = workload.members.iter().filter(|member| {
         let candidate = &model.candidates[**member];
         candidate.is_victim && state.fates[**member].is_in_place() && candidate.pod.is_ready()
@@ -67,8 +70,11 @@ fn count_survivors(model: &Model<'_>, state: &RunState<'_>, workload: &Workload<
 
 /// Returns the number of a workload's Ready pods in `state`.
 pub(super) fn count_ready<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) -> i64 {
+    if let Some(serving) = state.count_serving(model, id, |new| state.is_ready(model, new)) {
+        return serving;
+    }
     let new = state.replacements.of_workload(id).filter(|(_, it)| state.is_ready(model, it));
-    count_survivors(model, state, &model.workloads[id]) + saturating_i64(new.count())
+    count_survivors(model, state, id) + saturating_i64(new.count())
 }
 
 /// Returns when each of a workload's replacements is Ready, earliest first.
@@ -81,35 +87,14 @@ fn ready_times(state: &RunState<'_>, id: WorkloadId) -> Vec<Arrival> {
     arrivals
 }
 
-/// Returns the number of Ready pods on other nodes that stop working, because they form one replica
-/// together with a lost pod.
-fn lost_group_members(context: &FailureContext<'_>, workload: &Workload<'_>) -> i64 {
-    let mut group: Vec<&Pod> = Vec::new();
-    for candidate in workload.members.iter().map(|member| &context.model.candidates[*member]) {
-        if matches!(candidate.owner, Owner::Custom(_) | Owner::StatefulSet(_))
-            && !candidate.is_victim
-        {
-            group.extend(
-                tenants::replica_peers(context.snapshot, candidate.pod).unwrap_or_default(),
-            );
-            let operator = operators::identify_operator(context.snapshot, candidate.pod);
-            group.extend(operator.and_then(|it| it.pods_lost_with_it().ok()).unwrap_or_default());
-        }
-    }
-    let staying = workload.staying.iter().filter(|pod| pod.is_ready());
-    saturating_i64(staying.filter(|pod| group.iter().any(|other| other.key() == pod.key())).count())
-}
-
 fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let (model, runs) = (context.model, &context.trace.final_states);
     let workload = &model.workloads[id];
     if !workload.fully_read {
         return None;
     }
-    let (before, stopped) = (workload.ready_before, lost_group_members(context, workload));
-    let ends = runs.iter().map(|end| count_ready(model, end, id));
-    let ends =
-        Vec::from_iter(ends.map(|ready| if ready < before { ready - stopped } else { ready }));
+    let before = workload.ready_before;
+    let ends: Vec<i64> = runs.iter().map(|end| count_ready(model, end, id)).collect();
     let kinds = runs.iter().zip(&ends).map(|(end, ready)| match context.stage.state(end) {
         _ if *ready >= before => Recovery::Automatic,
         released if count_ready(model, released, id) >= before => Recovery::Manual,
@@ -123,17 +108,25 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let kinds = Vec::from_iter(kinds.map(|kind| kind.max(best)));
     let worst =
         (0..runs.len()).max_by_key(|run| (kinds[*run], -ends[*run], std::cmp::Reverse(*run)))?;
-    let lowest = runs.iter().map(|end| count_survivors(model, end, workload)).min()? - stopped;
+    let lowest = runs.iter().map(|end| count_survivors(model, end, id)).min()?;
 
     let (mut first, mut last) = (Vec::new(), Vec::new());
     for end in runs {
-        let missing = usize::try_from(before - count_survivors(model, end, workload)).unwrap_or(0);
         let arrivals = ready_times(end, id);
+        let missing = match usize::try_from(before - count_survivors(model, end, id)).unwrap_or(0) {
+            // A group may have lost pods that its count does not include.
+            1.. if workload.has_groups => arrivals.len(),
+            missing => missing,
+        };
         let needed = &arrivals[..missing.min(arrivals.len())];
         // The workload has recovered with its last pod, which may be any of them.
         let at = needed.iter().map(|arrival| arrival.at).reduce(DurationRange::later_of);
         last.extend(needed.last().zip(at).map(|(arrival, at)| Arrival { at, ..*arrival }));
-        first.extend(if stopped > 0 { at } else { needed.first().map(|arrival| arrival.at) });
+        first.extend(if workload.has_groups {
+            at
+        } else {
+            needed.first().map(|arrival| arrival.at)
+        });
     }
     let recovery = kinds[worst];
     let (cause, why) = match recovery {
@@ -168,6 +161,7 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
             && lost.all(|pod| providers::has_longhorn_volume(context.snapshot, pod));
     let mut recovery = WorkloadRecovery {
         uses_longhorn,
+        replica_size: workload.replica_size(),
         kind: workload.key.kind.clone(),
         namespace: workload.key.namespace.clone(),
         name: workload.key.name.clone(),
@@ -205,8 +199,7 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         };
     }
     let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
-    let goes_down =
-        Frequency::of(runs, |end| before > 0 && count_survivors(model, end, workload) == stopped);
+    let goes_down = Frequency::of(runs, |end| before > 0 && count_survivors(model, end, id) == 0);
     Some(RecoveryRow {
         recovery,
         role,
@@ -265,7 +258,7 @@ pub(super) fn lost_data_findings(context: &FailureContext<'_>) -> Vec<Finding> {
             new.replaces == Some(id)
                 && matches!(new.progress, ReplacementStage::Placed { node, .. } if node != candidate.node)
         });
-        let has_peer = runs.iter().all(|end| count_survivors(model, end, workload) > 0);
+        let has_peer = runs.iter().all(|end| count_survivors(model, end, workload_id) > 0);
         lost.push(LostPod { pod: candidate.pod, workload: Some(&workload.key), has_peer, moves });
     }
     data::application_data_findings(context.snapshot, context.kubectl, &lost)

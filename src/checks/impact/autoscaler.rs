@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::cluster::objects::{Node, NodePool, Pod};
 use crate::document::finding::{Finding, Remedy};
+use crate::document::phrasing::abbreviated_sentence_list;
 use crate::kubernetes::autoscaling::{AutoscalerProduct, NodeAutoscaler, node_pools};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::node_pool::fits_on_new_node;
@@ -20,6 +21,9 @@ pub(crate) enum NodeSupply {
     Possible(NewNode),
     /// The autoscaler is down, as the sentence says.
     Blocked(String),
+    /// These groups may grow from zero. No node shows whether the pod fits there, so the loss
+    /// keeps its grade.
+    Unproven(Vec<String>),
 }
 
 /// A node that an autoscaler may add.
@@ -51,21 +55,34 @@ impl NewNode {
 
 impl NodeSupply {
     pub(super) fn describe(&self, mut finding: Finding) -> Finding {
-        match self {
-            Self::Blocked(why) => finding.evidence.insert(0, why.clone()),
-            Self::Possible(node) => {
-                finding.evidence.insert(0, node.fact());
-                finding.condition = Some(format!("unless {}", node.clause()));
-                let has_command =
-                    finding.fix.as_ref().is_some_and(|fix| fix.shown_actions().next().is_some());
-                if !has_command && finding.remedy.command.is_none() {
-                    return finding.with_remedy(Remedy::new(
-                        "check that the autoscaler's limits allow another node",
-                    ));
-                }
+        let (fact, condition, step) = match self {
+            Self::Blocked(why) => {
+                finding.evidence.insert(0, why.clone());
+                return finding;
             }
+            Self::Unproven(groups) => {
+                let groups = abbreviated_sentence_list(groups, 2);
+                (
+                    format!("no node of {groups} shows whether the pod fits there"),
+                    format!("the Cluster Autoscaler adds a node to {groups}"),
+                    format!("check whether the pod fits on a node of {groups}. If not, add a node"),
+                )
+            }
+            Self::Possible(node) => (
+                node.fact(),
+                node.clause(),
+                "check that the autoscaler's limits allow another node".to_owned(),
+            ),
+        };
+        finding.evidence.insert(0, fact);
+        finding.condition = Some(format!("unless {condition}"));
+
+        let has_command =
+            finding.fix.as_ref().is_some_and(|fix| fix.shown_actions().next().is_some());
+        if has_command || finding.remedy.command.is_some() {
+            return finding;
         }
-        finding
+        finding.with_remedy(Remedy::new(step))
     }
 }
 
@@ -84,9 +101,15 @@ impl Event<'_> {
                 Some(self.supply_from(autoscaler, self.pool_with_room(autoscaler, &pod)?))
             });
             let best = answers.min_by_key(|answer| matches!(answer, NodeSupply::Blocked(_)));
-            supply.extend(best.map(|answer| (key, answer)));
+            supply.extend(best.or_else(|| self.supply_from_zero(&pod)).map(|answer| (key, answer)));
         }
         supply
+    }
+
+    fn supply_from_zero(&self, pod: &Pod) -> Option<NodeSupply> {
+        let groups: Vec<String> =
+            self.providers.autoscalers.iter().flat_map(NodeAutoscaler::empty_groups).collect();
+        (!groups.is_empty() && self.fits_in(None, pod)).then_some(NodeSupply::Unproven(groups))
     }
 
     /// Returns the name of a pool in which a new node may take the pod.

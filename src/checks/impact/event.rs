@@ -85,8 +85,13 @@ impl Circumstances {
     pub(crate) fn new_node(&self, key: &WorkloadKey) -> Option<&NewNode> {
         match self.supply.get(key)? {
             NodeSupply::Possible(node) => Some(node),
-            NodeSupply::Blocked(_) => None,
+            NodeSupply::Blocked(_) | NodeSupply::Unproven(_) => None,
         }
+    }
+
+    /// Returns whether a workload may get a new node, even one whose shape is not known.
+    pub(crate) fn may_get_node(&self, key: &WorkloadKey) -> bool {
+        matches!(self.supply.get(key), Some(NodeSupply::Possible(_) | NodeSupply::Unproven(_)))
     }
 
     /// Returns why nobody notices the loss of a workload's pods, if nobody does.

@@ -17,7 +17,7 @@ use crate::gpustack::{accelerators, models};
 use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::kubernetes::{routes, selectors, startup};
+use crate::kubernetes::{inference_pools, routes, selectors, startup};
 
 /// The initial delay of a liveness probe from which a pod counts as a slow starter.
 const SLOW_START_SECONDS: i64 = 60;
@@ -56,8 +56,15 @@ impl<'a> RequestCheck<'a> {
             return Vec::new();
         }
         let services = self.snapshot.services.loaded_in_namespace(&key.namespace).iter();
+        let pools = inference_pools::in_namespace(self.snapshot, &key.namespace);
+        let pools: Vec<Service> = pools.map(inference_pools::as_service).collect();
         let services: Vec<&Service> =
-            services.filter(|service| sends_requests(service, old)).collect();
+            pools.iter().chain(services).filter(|service| sends_requests(service, old)).collect();
+        let is_pool = |service: &Service| pools.iter().any(|pool| std::ptr::eq(pool, service));
+        let title = |service: &Service| {
+            let kind = if is_pool(service) { inference_pools::KIND } else { "Service" };
+            format!("{kind} {}", service.metadata.name)
+        };
         let serving = serving_containers(&services, new);
 
         // Load balancer controllers add their readiness gates at admission.
@@ -87,7 +94,7 @@ impl<'a> RequestCheck<'a> {
             service.spec.publish_not_ready_addresses && service.spec.cluster_ip != "None"
         });
         if lacks_probe {
-            findings.push(missing_probe(key, slow, Some(first)));
+            findings.push(missing_probe(key, slow, Some(title(first))));
         } else if let Some(service) = unfiltered.next() {
             // Its probe shows when it listens, so a patient liveness probe is no sign here.
             let slow = serving.iter().find_map(|container| describe_accelerator(container));
@@ -98,8 +105,9 @@ impl<'a> RequestCheck<'a> {
             container.lifecycle.as_ref().is_some_and(|hooks| hooks.pre_stop.is_some())
         };
         if !serving_containers(&services, &old.spec).iter().any(has_hook) {
-            let exposed = services.iter().find(|service| self.is_exposed(service));
-            let finding = missing_hook(key, new, exposed.unwrap_or(first));
+            let exposed =
+                services.iter().find(|service| is_pool(service) || self.is_exposed(service));
+            let finding = missing_hook(key, new, &title(exposed.unwrap_or(first)));
             findings.push(Finding { is_minor: exposed.is_none(), ..finding });
         }
         findings
@@ -172,7 +180,7 @@ fn describe_accelerator(container: &Container) -> Option<String> {
     names.find(|name| accelerators::is_accelerator(name)).map(|name| format!("it requests {name}"))
 }
 
-fn missing_probe(key: &WorkloadKey, slow: Option<String>, service: Option<&Service>) -> Finding {
+fn missing_probe(key: &WorkloadKey, slow: Option<String>, sender: Option<String>) -> Finding {
     let (severity, verb) = match slow {
         Some(_) => (Severity::AtRisk, "starts slowly and has"),
         None => (Severity::Info, "has"),
@@ -184,8 +192,8 @@ fn missing_probe(key: &WorkloadKey, slow: Option<String>, service: Option<&Servi
     let finding =
         new_finding(Code::ProbeMissing, severity, Certainty::Possible, workload_ref(key), message)
             .with_evidence(Vec::from_iter(slow))
-            .with_fact(match service {
-                Some(service) => format!("Service {} sends requests to it", service.metadata.name),
+            .with_fact(match sender {
+                Some(sender) => format!("{sender} sends requests to it"),
                 None => "Services were not read, so one may send requests to it".to_owned(),
             })
             .with_consequence("a new pod is Ready as soon as its containers run")
@@ -201,12 +209,12 @@ fn ignored_probe(key: &WorkloadKey, slow: Option<String>, service: &Service) -> 
         "Service {name} has publishNotReadyAddresses, so requests may fail until a new pod of {} listens",
         key.name
     );
-    Finding { message, ..missing_probe(key, slow, Some(service)) }
+    Finding { message, ..missing_probe(key, slow, Some(format!("Service {name}"))) }
         .with_consequence("a new pod gets requests as soon as it has an address")
         .with_remedy(Remedy::new(format!("remove publishNotReadyAddresses from Service {name}")))
 }
 
-fn missing_hook(key: &WorkloadKey, spec: &PodSpec, service: &Service) -> Finding {
+fn missing_hook(key: &WorkloadKey, spec: &PodSpec, sender: &str) -> Finding {
     // The API server rejects a sleep that is longer than the grace period.
     let grace = if startup::grace_seconds(spec) <= 5 { " and a longer grace period" } else { "" };
     let message =
@@ -219,7 +227,7 @@ fn missing_hook(key: &WorkloadKey, spec: &PodSpec, service: &Service) -> Finding
         object,
         message,
     )
-    .with_fact(format!("Service {} sends requests to it", service.metadata.name))
+    .with_fact(format!("{sender} sends requests to it"))
     .with_consequence("a pod gets SIGTERM before its endpoint is removed from all nodes")
     .with_remedy(Remedy::new(format!("add a preStop hook that sleeps for 5 s{grace}, unless the server keeps serving after SIGTERM")));
     Finding { stays_up: true, ..finding }

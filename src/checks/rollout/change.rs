@@ -52,7 +52,7 @@ pub(crate) struct SideEffects {
     pub lowered: Vec<LoweredReplicas>,
     pub hooks: Vec<Hook>,
     /// The changed custom resources that run pods.
-    pub custom: Vec<WorkloadKey>,
+    pub custom: Vec<Unsimulated>,
     pub deployers: Vec<Deployer>,
     /// The objects at which a sync of Argo CD stalls, each with the reason.
     pub stalled_waves: Vec<(WorkloadKey, String)>,
@@ -64,6 +64,14 @@ pub(crate) struct SideEffects {
     pub findings: Vec<Finding>,
     /// The changed cluster with its new webhooks and APIs, which the rollouts do not see.
     pub configured: Snapshot,
+}
+
+/// A change of a custom resource whose effect on its pods is not simulated.
+#[derive(Debug)]
+pub(crate) struct Unsimulated {
+    pub key: WorkloadKey,
+    /// The field that is not simulated, if others of its kind are.
+    pub field: Option<String>,
 }
 
 #[derive(Debug)]

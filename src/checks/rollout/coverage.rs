@@ -1,6 +1,6 @@
 //! Decides whether the simulation covers a workload's rollout.
 
-use crate::catalog::operators;
+use crate::catalog::{models, operators};
 use crate::cluster::objects::{Meta, WorkloadKind};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::coverage::{Coverage, Reason};
@@ -23,6 +23,10 @@ pub(crate) fn rollout_coverage(snapshot: &Snapshot, key: &WorkloadKey) -> Covera
             Coverage::unchecked(Gap::unread(format!("the rollout of {name}"), &missing).decisive())
         }
     };
+    // A LeaderWorkerSet moves the partition of its leaders, and replaces their workers.
+    if models::leader_worker_set(snapshot, key).is_some() {
+        return by_operator();
+    }
     let has_operator = |meta: &Meta| operators::owning_resource_of(snapshot, meta).is_some();
     match kind {
         WorkloadKind::Deployment => {
@@ -32,15 +36,8 @@ pub(crate) fn rollout_coverage(snapshot: &Snapshot, key: &WorkloadKey) -> Covera
             of_built_in(snapshot.daemon_sets.get(namespace, name).map(|it| it.is_some()))
         }
         WorkloadKind::StatefulSet => match snapshot.stateful_sets.get(namespace, name) {
-            // A LeaderWorkerSet moves the partition of its StatefulSet, group by group.
             Ok(Some(set))
-                if set.spec.update_strategy.kind == "OnDelete" && has_operator(&set.metadata)
-                    || set
-                        .spec
-                        .template
-                        .metadata
-                        .labels
-                        .contains_key("leaderworkerset.sigs.k8s.io/name") =>
+                if set.spec.update_strategy.kind == "OnDelete" && has_operator(&set.metadata) =>
             {
                 by_operator()
             }

@@ -5,7 +5,7 @@ use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
 use crate::cluster::objects::OwnerReference;
 use crate::simulation::apply::pods::from_template;
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Prediction, Rollout, Stall, Workload};
+use crate::simulation::rollout::{GroupSet, Predicted, Prediction, Rollout, Stall, Workload};
 
 use super::Assessment;
 
@@ -23,7 +23,7 @@ impl Assessment<'_> {
             let duration =
                 self.downtime(rollout, result).filter(|_| stays_down == Frequency::Never);
             let outage = Outage { goes_down, stays_down, duration };
-            let pods = self.simulator.pods_of(&rollout.key()).into_iter();
+            let pods = self.simulator.pods_in(rollout).into_iter();
             stopped.extend(pods.filter(|pod| pod.is_ready()).map(|pod| StoppedPod { pod, outage }));
         }
         // A DaemonSet's pod needs room on its own node.
@@ -32,7 +32,9 @@ impl Assessment<'_> {
                 && !matches!(rollout.workload, Workload::DaemonSet(_))
         });
         let pending = waiting.map(|(rollout, _)| {
-            let (key, template) = (rollout.key(), rollout.workload.template());
+            let (key, workload) = (rollout.key(), &rollout.workload);
+            let template =
+                workload.groups().map_or(workload.template(), GroupSet::largest_template);
             let pod = from_template(snapshot, &key, template, OwnerReference::default());
             (key, pod)
         });

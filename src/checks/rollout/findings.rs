@@ -62,6 +62,11 @@ fn shared_volume_finding(key: &WorkloadKey, certainty: Certainty, message: Strin
     finding
 }
 
+/// Returns what the counts of a rollout are of.
+fn counted_units(rollout: &Rollout) -> &'static str {
+    if rollout.workload.groups().is_some() { "replicas" } else { "pods" }
+}
+
 pub(super) fn verb_for_certainty(
     certainty: Certainty,
     certain: &'static str,
@@ -314,17 +319,29 @@ impl Assessment<'_> {
             (Some(_), Stall::NotRunning(_)) => {
                 "add what is missing to the change, or create it first".to_owned()
             }
+            (_, Stall::NoNode { old_pods_block: true, .. } | Stall::Quota(_))
+                if search::is_second_cluster(rollout) =>
+            {
+                "add room for a second cluster. No field avoids that without an outage: with \
+                    spec.upgradeStrategy.type None, nothing changes until you delete the RayCluster"
+                    .to_owned()
+            }
             _ => manual_remedy(self.snapshot, &rollout.workload, stall),
         };
         let mut finding = new_finding(Code::RolloutStalls, severity, certainty, object, message)
             .with_evidence(stall.evidence())
             .with_consequence(format!(
-                "it stops with {} of {} pods Ready{reaction}",
+                "it stops with {} of {} {} Ready{reaction}",
                 predicted.after.start(),
-                predicted.replicas
+                predicted.replicas,
+                counted_units(rollout)
             ));
         if predicted.crash_loop.is_some() {
             finding.cause = Some(Cause::Other(Code::HostPortCollision));
+        } else if search::is_second_cluster(rollout) {
+            finding = finding.with_fact(
+                "KubeRay starts a second cluster, and keeps the old one until that serves",
+            );
         } else if matches!(predicted.strategy, Strategy::Rolling { unavailable: 0, .. })
             && predicted.before > 0
         {
@@ -345,14 +362,20 @@ impl Assessment<'_> {
         let name = rollout.key().name;
         let cost = match result.goes_down {
             Frequency::Never => Cost::Result(format!(
-                "then {name} finishes, and keeps {} of {} pods Ready",
-                result.lowest, result.replicas
+                "then {name} finishes, and keeps {} of {} {} Ready",
+                result.lowest,
+                result.replicas,
+                counted_units(rollout)
             )),
             _ => Cost::Trade(format!(
                 "then each rollout of {name} finishes, but it is down {}",
                 self.describe_downtime(rollout, result, Frequency::Never)
             )),
         };
+        if let Some(change) = patch.describe_in_resource(&rollout.workload) {
+            return Remedy::new(format!("{change}. {}", Cost::describe_all([&cost]).join(". ")))
+                .into();
+        }
         let (change, _) = patch.describe(&name);
         match strategy::change(self.fixes(), &rollout.workload, *patch) {
             Ok(mut fix) => {

@@ -25,11 +25,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::catalog::models::leader_worker_set;
 use crate::catalog::providers::ProviderIndex;
 use crate::cluster::change_lookups::Rejection;
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::Meta;
 use crate::cluster::objects::WorkloadKind;
+use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
@@ -60,11 +61,12 @@ use super::{object_ref, workload_ref};
 
 pub(crate) use change::{
     Awaited, Change, Deleter, Deletion, DeletionCause, Deployer, HelmRun, Hook, LateWrite,
-    LoweredReplicas, LoweringCause, SideEffects, Usage,
+    LoweredReplicas, LoweringCause, SideEffects, Unsimulated, Usage,
 };
 pub(crate) use coverage::rollout_coverage;
 pub(crate) use findings::{describe_spread_violation, manual_remedy};
 use search::PatchedRollout;
+pub(crate) use side_effects::VERSION_LABELS;
 
 /// The arguments of a rollout preflight.
 #[derive(Debug)]
@@ -218,6 +220,8 @@ fn workloads_in(snapshot: &Snapshot, scope: &Scope, gaps: &mut BTreeSet<Gap>) ->
         }));
     }
     gaps.extend(missing_workloads_gap(snapshot, scope, &keys));
+    // These never restart on their own. `rollout_coverage` has their gap.
+    keys.retain(|key| leader_worker_set(snapshot, key).is_none());
     keys
 }
 
@@ -258,8 +262,13 @@ impl<'a> Assessment<'a> {
     }
 
     fn startup_duration(&self, rollout: &Rollout) -> Option<DurationRange> {
+        let pods = self.simulator.pods_in(rollout);
+        if let Some(set) = rollout.workload.groups() {
+            let groups = set.groups(&pods);
+            return startup::estimate_groups(self.original, groups.values().map(Vec::as_slice))
+                .map(DurationRange::from);
+        }
         let delay = startup::initial_delay(&rollout.workload.template().spec);
-        let pods = self.simulator.pods_of(&rollout.key());
         startup::estimate_with_delay(self.original, pods, delay).map(DurationRange::from)
     }
 
@@ -292,9 +301,8 @@ impl<'a> Assessment<'a> {
             }
             // Waiting for a new node is better than a fix that takes the workload down.
             let key = rollout.key();
-            let fix = fixes
-                .get(&index)
-                .filter(|fix| fix.result.lowest > 0 || facts.new_node(&key).is_none());
+            let fix =
+                fixes.get(&index).filter(|fix| fix.result.lowest > 0 || !facts.may_get_node(&key));
             self.rows.push(self.row(rollout, predicted, fix));
             let stall = self.stall_finding(rollout, predicted, fix);
             let new_findings = [
@@ -328,8 +336,12 @@ impl<'a> Assessment<'a> {
 
     fn request_findings(&self, rollout: &Rollout, predicted: &Predicted) -> Vec<Finding> {
         let key = rollout.key();
-        let mut deleted =
+        let deleted =
             predicted.deleted.iter().filter_map(|it| self.original.pods.find(&key.namespace, it));
+        // Only the leader of a group has the workload's template.
+        let is_leader =
+            |pod: &Pod| rollout.workload.groups().is_none_or(|set| set.leader.has_label(pod));
+        let mut deleted = deleted.filter(|pod| is_leader(pod));
         let old = deleted.find(|it| it.is_ready()).filter(|_| rollout.replaces_pods());
         let new = &rollout.workload.template().spec;
         old.map(|old| self.requests.findings(&key, old, new)).unwrap_or_default()
@@ -337,7 +349,14 @@ impl<'a> Assessment<'a> {
 
     /// Records the unread objects that decide a rollout, or what its outage takes down.
     fn add_gaps(&mut self, rollout: &Rollout, goes_down: Frequency) {
-        let WorkloadKey { kind: own_kind, namespace, name } = &rollout.key();
+        let key = rollout.key();
+        let WorkloadKey { kind: own_kind, namespace, name } = &key;
+        if let Some(owner) = leader_worker_set(self.original, &key) {
+            let why = format!("LeaderWorkerSet {owner} restarts each pod with its whole group");
+            let gap = Gap::undecided(format!("how many groups of {owner} serve"), why);
+            let step = format!("change LeaderWorkerSet {owner} instead, and pass it with --with");
+            self.gaps.insert(gap.with_step(step).decisive());
+        }
         let scope = Scope::Namespace(namespace.clone());
         let mut add = |what: String, missing: &NotRead| {
             self.gaps.insert(Gap::unread(what, missing).decisive())
@@ -407,7 +426,7 @@ impl<'a> Assessment<'a> {
             certainty: predicted.stalls.certainty().unwrap_or(Certainty::Certain),
             why: predicted.worst.stall.as_ref().map(ToString::to_string),
             replicas: predicted.replicas,
-            before: if was_scaled {
+            before: if was_scaled && rollout.workload.groups().is_none() {
                 self.ready_pod_nodes_before_change(&key).len()
             } else {
                 predicted.before
@@ -418,6 +437,7 @@ impl<'a> Assessment<'a> {
             nodes: predicted.worst.nodes.clone(),
             downtime_seconds: self.downtime(rollout, predicted).filter(|_| ends),
             keeps_old_pods: predicted.strategy == Strategy::OnDelete && rollout.previous.is_some(),
+            counts_groups: rollout.workload.groups().is_some(),
             startup_seconds: self.startup_duration(rollout),
             timeline: predicted.worst.timeline.iter().map(point).collect(),
             fix: fix.zip(action).map(|(fix, action)| RolloutFix {
@@ -459,6 +479,7 @@ impl<'a> Assessment<'a> {
             nodes,
             downtime_seconds: None,
             keeps_old_pods: false,
+            counts_groups: false,
             startup_seconds: None,
             timeline: vec![TimelinePoint { seconds: 0, ready, updated: 0 }],
             fix: None,
@@ -566,6 +587,8 @@ fn describe_strategy(rollout: &Rollout, strategy: Strategy) -> String {
     match strategy {
         _ if rollout.previous.is_none() => "new".to_owned(),
         _ if rollout.deleted_by.is_some() => "deleted first".to_owned(),
+        _ if search::is_second_cluster(rollout) => "second cluster".to_owned(),
+        _ if !rollout.replaces_pods() => "scale-up".to_owned(),
         Strategy::Rolling { surge, unavailable: 0 } => format!("surge {surge}"),
         Strategy::Rolling { surge: 0, unavailable }
         | Strategy::Ordered { partition: 0, unavailable } => {

@@ -9,7 +9,7 @@ use crate::checks::impact::Outage;
 use crate::checks::impact::workload::{Role, WorkloadImpact};
 use crate::checks::{join_names, saturating_i64, workload_ref};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Remedy};
+use crate::document::finding::Finding;
 use crate::document::harm::{Harm, Importance};
 use crate::gpustack::models::{self, MODEL_KIND};
 use crate::kubernetes::workloads::WorkloadKey;
@@ -57,11 +57,13 @@ impl Assessment<'_> {
         }
 
         // Requests go to the first pod of an instance, and not to its followers.
-        let mut nodes_by_model: BTreeMap<WorkloadKey, BTreeSet<&str>> = BTreeMap::new();
+        let mut nodes_by_model: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
         for pod in self.original.pods.loaded().filter(|pod| pod.status.phase == "Running") {
-            if let Some(model) = models::parse_model_pod(pod).filter(|model| !model.follower) {
-                let key = WorkloadKey::new(MODEL_KIND, &pod.metadata.namespace, model.model);
-                nodes_by_model.entry(key).or_default().extend(pod.node());
+            if models::parse_model_pod(pod).is_some_and(|model| !model.follower)
+                && let Some((name, role)) = models::name_and_role(self.original, pod)
+            {
+                let key = WorkloadKey::new(MODEL_KIND, &pod.metadata.namespace, name);
+                nodes_by_model.entry((key, role)).or_default().extend(pod.node());
             }
         }
         let models = nodes_by_model.iter();
@@ -70,7 +72,7 @@ impl Assessment<'_> {
 
     fn cut_off_model(
         &self,
-        key: &WorkloadKey,
+        (key, model_role): &(WorkloadKey, Option<&str>),
         nodes: &BTreeSet<&str>,
         workers: &[WorkerRollout<'_>],
     ) -> Option<Finding> {
@@ -106,14 +108,14 @@ impl Assessment<'_> {
         );
         let finding = grade
             .finding(Code::DependencyOutage, workload_ref(key), message)
-            .with_fact(format!("it runs only on {names}"))
+            .with_fact(format!(
+                "{} runs only on {names}",
+                model_role.map_or("it".to_owned(), |role| format!("its role {role}"))
+            ))
             .with_consequence(
                 "by default, the gateway reaches a model through the worker of its node",
             )
-            .with_remedy(Remedy::new(format!(
-                "in GPUStack, run another replica of {} on another worker",
-                key.name
-            )));
+            .with_remedy(models::replica_advice(&key.name, *model_role));
         let harm = Harm::of_outage(Importance::Ordinary, stays_down == Frequency::Never, duration);
         Some(Finding { harm, ..finding })
     }

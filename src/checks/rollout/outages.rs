@@ -87,7 +87,7 @@ impl<'a> Assessment<'a> {
         facts: &Circumstances,
     ) -> Vec<Finding> {
         let key = rollout.key();
-        let pods = self.simulator.pods_of(&key);
+        let pods = self.simulator.pods_in(rollout);
         // Members that the change adds do not vote yet.
         let previous = rollout.previous.as_ref().and_then(Workload::replicas);
         let replicas = saturating_i64(predicted.replicas).min(previous.unwrap_or(i64::MAX));
@@ -148,6 +148,10 @@ impl<'a> Assessment<'a> {
             Strategy::Recreate => {
                 "strategy Recreate: all old pods stop before a new one starts".to_owned()
             }
+            _ if rollout.workload.groups().is_some() => {
+                "its strategy lets all of its groups stop. A group is back with its slowest pod"
+                    .to_owned()
+            }
             Strategy::Ordered { .. } => {
                 "a StatefulSet stops a pod before it starts its successor".to_owned()
             }
@@ -178,6 +182,10 @@ impl<'a> Assessment<'a> {
                     fix.without_commands().into()
                 }
                 Some(advice) => advice,
+                None if rollout.workload.groups().is_some() => Remedy::new(
+                    "add room for another group, and set maxSurge: 1, maxUnavailable: 0. Without that room, no strategy avoids the outage",
+                )
+                .into(),
                 None => self.outage_remedy(&key, Code::SingleReplica).into(),
             },
             (false, _) => {
@@ -217,9 +225,11 @@ impl<'a> Assessment<'a> {
     fn overlapping_rollout(&self, rollout: &Rollout) -> Option<PatchedRollout> {
         let is_worker =
             matches!(self.fixes().component(&rollout.key()), Some((_, ComponentId::Worker)));
-        strategy::change(self.fixes(), &rollout.workload, Patch::SurgeFirst)
-            .ok()
-            .filter(|_| !is_worker)?;
+        let may_overlap = Patch::SurgeFirst.describe_in_resource(&rollout.workload).is_some()
+            || strategy::change(self.fixes(), &rollout.workload, Patch::SurgeFirst).is_ok();
+        if is_worker || !may_overlap {
+            return None;
+        }
         let patched = self.search(|it| {
             search::try_patch(it, std::slice::from_ref(rollout), 0, Patch::SurgeFirst)
         });

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use crate::fixes::spread;
 use crate::fixes::strategy::Patch;
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Rollout, Simulator, Stall, Strategy, Workload};
+use crate::simulation::rollout::{
+    GroupUpdate, Predicted, Rollout, Simulator, Stall, Strategy, Workload,
+};
 
 /// A patch, and the rollout with it.
 #[derive(Debug)]
@@ -22,6 +24,13 @@ fn candidate_patches(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
     };
     match (predicted.strategy, stall) {
         (Strategy::Paused, _) => vec![Patch::Resume],
+        _ if is_second_cluster(rollout) => Vec::new(),
+        // KServe forces a full surge on the rolling workers of a predictor with several nodes.
+        (Strategy::Rolling { .. }, _)
+            if rollout.workload.metadata().labels.contains_key("isvc.generation") =>
+        {
+            vec![Patch::Recreate]
+        }
         // `Recreate` says that two pods must not overlap. Only a deadlock is worse than that.
         (Strategy::Recreate | Strategy::Rolling { .. }, Stall::Webhook(_)) => {
             vec![Patch::SurgeFirst]
@@ -45,6 +54,11 @@ fn candidate_patches(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
         .collect(),
         _ => Vec::new(),
     }
+}
+
+/// Returns whether a rollout starts a second Ray cluster, which no strategy changes.
+pub(super) fn is_second_cluster(rollout: &Rollout) -> bool {
+    rollout.workload.groups().is_some_and(|set| set.update == GroupUpdate::SecondCluster)
 }
 
 /// Finds patches with which the stalled rollouts of a group certainly finish, by index. Each result
@@ -85,15 +99,15 @@ fn harms_others(before: &[Predicted], after: &[Predicted]) -> bool {
     })
 }
 
-/// Returns the result of patching one Deployment of a group, if it finishes then.
+/// Returns the result of patching one Deployment or LeaderWorkerSet of a group, if it finishes then.
 pub(crate) fn try_patch(
     simulator: &Simulator<'_>,
     rollouts: &[Rollout],
     index: usize,
     patch: Patch,
 ) -> Option<PatchedRollout> {
-    let rollout =
-        Some(&rollouts[index]).filter(|it| matches!(it.workload, Workload::Deployment(_)))?;
+    let rollout = Some(&rollouts[index])
+        .filter(|it| matches!(it.workload, Workload::Deployment(_) | Workload::Groups(_)))?;
     let mut patched = rollouts.to_vec();
     patched[index] = patch.apply(rollout)?;
     let result = simulator.predict(&patched).rollouts.into_iter().nth(index)?;

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::slice;
 
+use super::Unsimulated;
 use crate::checks::impact::Outage;
 use crate::checks::impact::workload::{Role, WorkloadImpact};
 use crate::checks::{grade_by_frequency, new_finding, object_ref, saturating_i64, workload_ref};
@@ -31,10 +32,14 @@ use super::{Assessment, Deployer, Hook};
 const DEFAULT_PORT: i64 = 443;
 
 /// The labels whose value changes with each version of a chart.
-const VERSION_LABELS: [&str; 3] = ["app.kubernetes.io/version", "chart", "helm.sh/chart"];
+pub(crate) const VERSION_LABELS: [&str; 3] =
+    ["app.kubernetes.io/version", "chart", "helm.sh/chart"];
 
-pub(super) fn custom_resource_finding(key: &WorkloadKey) -> Finding {
-    let message = format!("{} {} runs pods, and its operator is not simulated", key.kind, key.name);
+pub(super) fn custom_resource_finding(Unsimulated { key, field }: &Unsimulated) -> Finding {
+    let message = match field {
+        Some(field) => format!("{} {} changes {field}, which is not simulated", key.kind, key.name),
+        None => format!("{} {} runs pods, and its operator is not simulated", key.kind, key.name),
+    };
     new_finding(
         Code::ChangeNotSimulated,
         Severity::AtRisk,

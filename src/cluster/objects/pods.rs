@@ -22,6 +22,7 @@ slim! {
     /// A pod's status in its serialized form.
     struct WrittenStatus {
         phase: Shared<String>,
+        reason: Shared<String>,
         conditions: TimedConditions,
         container_statuses: TimedContainers,
         init_container_statuses: TimedContainers,
@@ -36,6 +37,8 @@ slim! {
     struct SharedStatus {
         /// `Pending`, `Running`, `Succeeded`, `Failed` or `Unknown`.
         phase: Shared<String>,
+        /// Why the pod has failed, such as `Evicted`. Older snapshots lack it.
+        reason: Shared<String>,
         conditions: Shared<Vec<Condition>>,
         /// State of the containers.
         container_statuses: Shared<Vec<ContainerStatus>>,
@@ -206,6 +209,7 @@ impl From<WrittenStatus> for PodStatus {
             times: StartTimes { containers_started, ..written.conditions.times },
             shared: Shared::new(SharedStatus {
                 phase: written.phase,
+                reason: written.reason,
                 conditions: written.conditions.list,
                 container_statuses: written.container_statuses.list,
                 init_container_statuses: written.init_container_statuses.list,
@@ -222,6 +226,7 @@ impl From<PodStatus> for WrittenStatus {
         let shared = (*status.shared).clone();
         Self {
             phase: shared.phase,
+            reason: shared.reason,
             conditions: TimedConditions { list: shared.conditions, times: status.times },
             container_statuses: TimedContainers {
                 list: shared.container_statuses,

@@ -1,4 +1,6 @@
-//! Ingresses and the routes of the Gateway API, reduced to their backends.
+//! Ingresses, the routes of the Gateway API and InferencePools, reduced to their backends.
+
+use serde_json::Value;
 
 use super::Meta;
 use super::slim::slim;
@@ -65,6 +67,29 @@ slim! {
     /// A rule of a gateway route.
     struct GatewayRouteRule {
         backend_refs: Vec<BackendRef>,
+    }
+
+    /// The model servers behind a gateway.
+    struct InferencePool {
+        metadata: Meta,
+        spec: InferencePoolSpec,
+    }
+
+    /// The spec of an InferencePool, with the fields of both API groups.
+    struct InferencePoolSpec {
+        /// `matchLabels`, or in `v1alpha2` the labels themselves.
+        selector: Value,
+        target_ports: Vec<IngressServicePort>,
+        target_port_number: Option<i64>,
+        endpoint_picker_ref: Option<EndpointPicker>,
+        extension_ref: Option<EndpointPicker>,
+    }
+
+    /// The Service that chooses a pod of an InferencePool for each request.
+    struct EndpointPicker {
+        name: String,
+        /// `FailClose` (also when empty) or `FailOpen`.
+        failure_mode: String,
     }
 
     /// A reference to a backend.

@@ -64,7 +64,7 @@ slim! {
         /// An OpenStack Cinder volume.
         cinder: Option<Present>,
         portworx_volume: Option<Present>,
-        iscsi: Option<Present>,
+        iscsi: Option<IscsiTarget>,
         /// A Fibre Channel volume.
         fc: Option<Present>,
     }
@@ -88,6 +88,10 @@ slim! {
     struct VolumeAttributes {
         /// The address of an NFS server.
         server: String,
+        /// An SMB share, as `//SERVER/SHARE`.
+        source: String,
+        /// The address of an iSCSI target, with an optional port.
+        target_portal: String,
         /// The number of Longhorn's copies when the volume was created.
         number_of_replicas: String,
         /// For Ceph, the namespace of Rook's cluster, or a hash for a part of it.
@@ -110,12 +114,21 @@ slim! {
         healthy_at: String,
         /// When it failed; empty if it has not.
         failed_at: String,
+        /// False for the old copy during a migration or an upgrade. Older snapshots lack it.
+        active: Option<bool>,
     }
 
     /// A Longhorn Setting (`k8s/pkg/apis/longhorn/v1beta2/setting.go`).
     struct LonghornSetting {
         metadata: Meta,
         value: PodDeletionPolicy,
+    }
+
+    /// An iSCSI target. Older snapshots lack its fields.
+    struct IscsiTarget {
+        target_portal: String,
+        /// Its further paths.
+        portals: Vec<String>,
     }
 
     /// An NFS export.

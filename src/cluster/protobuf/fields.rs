@@ -367,6 +367,7 @@ messages! {
     POD_STATUS = PodStatus {
         1 "phase": Text,
         2 "conditions": List(&Object(&CONDITION)),
+        4 "reason": Text,
         6 "podIP": Text,
         7 "startTime": Time,
         8 "containerStatuses": List(&Object(&CONTAINER_STATUS)),

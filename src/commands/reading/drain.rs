@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::catalog::drainers;
-use crate::catalog::providers::{NfsServer, ProviderIndex};
+use crate::catalog::providers::{ProviderIndex, StorageServer};
 use crate::cluster::config_maps::{AUTOSCALER_STATUS, KUBEADM_CONFIG};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -71,6 +71,8 @@ pub(crate) fn permissions() -> Permissions {
         Kind::Ingress,
         Kind::HttpRoute,
         Kind::GrpcRoute,
+        Kind::InferencePool,
+        Kind::AlphaInferencePool,
     ];
     Permissions {
         kinds: kinds.into_iter().collect(),
@@ -235,8 +237,8 @@ async fn read_namespaced(
             snapshot.pods.loaded_on_node(node).any(|pod| models::parse_model_pod(pod).is_some())
         };
         // They also show who mounts the NFS export of a drained node.
-        let servers = ProviderIndex::new(snapshot).nfs_servers;
-        let exports = |node: &String| servers.contains_key(&NfsServer::Node(node.clone()));
+        let servers = ProviderIndex::new(snapshot).storage_servers;
+        let exports = |node: &String| servers.contains_key(&StorageServer::Node(node.clone()));
         if nodes.iter().any(|node| serves(node) || exports(node)) {
             reader.read(&[(Kind::Pod, Scope::Cluster)], snapshot).await?;
         }

@@ -62,6 +62,32 @@ impl NodeAutoscaler {
         };
         may_grow.then(|| CLOUD_POOLS.iter().find_map(|key| labels.get_str(key)).unwrap_or_default())
     }
+
+    /// Returns the names of the groups that have no node, and may get one.
+    pub(crate) fn empty_groups(&self) -> Vec<String> {
+        let AutoscalerProduct::ClusterAutoscaler { groups: Some(groups) } = &self.product else {
+            return Vec::new();
+        };
+        let empty =
+            groups.iter().filter(|group| group.size == Some(0) && node_groups::has_room(group));
+        empty.filter_map(|group| group.name.rsplit('/').next()).map(str::to_owned).collect()
+    }
+}
+
+/// Labels of the nodes that a cloud may reclaim at any time, each with its value.
+const SPOT_LABELS: [(&str, &str); 7] = [
+    ("cloud.google.com/gke-spot", "true"),
+    ("cloud.google.com/gke-preemptible", "true"),
+    ("cloud.google.com/gke-provisioning", "spot"),
+    ("eks.amazonaws.com/capacityType", "SPOT"),
+    ("karpenter.sh/capacity-type", "spot"),
+    ("kubernetes.azure.com/scalesetpriority", "spot"),
+    ("node.kubernetes.io/lifecycle", "spot"),
+];
+
+/// Returns the label that marks a spot node, with its value.
+pub(crate) fn spot_label(node: &Node) -> Option<(&'static str, &'static str)> {
+    SPOT_LABELS.into_iter().find(|(key, value)| node.metadata.labels.get_str(key) == Some(value))
 }
 
 /// Returns whether a cloud provider or Karpenter creates and deletes a node's machine.

@@ -50,14 +50,24 @@ fn parse_flags(words: &[&str]) -> Option<Vec<NodeGroup>> {
 pub(super) fn contains(group: &NodeGroup, node: &Node) -> bool {
     // GCE and Cluster API name a group by a path.
     let name = group.name.rsplit('/').next().unwrap_or_default();
-    let delimited = format!("-{name}-");
     let has_label = node.metadata.labels.iter().any(|(key, value)| {
-        let names_pool = key.contains("group") || key.contains("pool");
-        names_pool && delimited.contains(&format!("-{value}-"))
+        (key.contains("group") || key.contains("pool")) && is_named_after(name, value)
     });
     // GKE: `gke-a-1b2c-grp` has `gke-a-1b2c-x7zq`. AKS: `aks-a-123-vmss` has `aks-a-123-vmss000001`.
     let rest = node.metadata.name.strip_prefix(name.strip_suffix("-grp").unwrap_or(name));
     has_label || rest.is_some_and(|rest| rest.starts_with('-') || name.ends_with("-vmss"))
+}
+
+/// Returns whether a group's name ends with that of a pool, apart from generated parts. A cloud puts
+/// its own prefix or the cluster's name first, as in `eks-POOL-UUID` or `gke-CLUSTER-POOL-HASH-grp`.
+fn is_named_after(group: &str, pool: &str) -> bool {
+    let is_generated = |part: &str| {
+        matches!(part, "" | "grp" | "vmss")
+            || part.len() >= 4 && part.bytes().all(|byte| byte.is_ascii_hexdigit())
+    };
+    let delimited = format!("-{group}-");
+    let rest = delimited.rsplit_once(&format!("-{pool}-")).map(|(_, rest)| rest);
+    rest.is_some_and(|rest| rest.split('-').all(is_generated))
 }
 
 pub(super) fn has_room(group: &NodeGroup) -> bool {
@@ -100,6 +110,7 @@ mod tests {
         for (name, node, labels, expected) in [
             ("eks-cpu-1a2b", "ip-1", json!({"eks.amazonaws.com/nodegroup": "cpu"}), true),
             ("eks-cpu2-1a2b", "ip-1", json!({"eks.amazonaws.com/nodegroup": "cpu"}), false),
+            ("eks-cpu-router-1a2b", "ip-1", json!({"eks.amazonaws.com/nodegroup": "cpu"}), false),
             ("eks-linux-1a2b", "ip-1", json!({"kubernetes.io/os": "linux"}), false),
             ("https://gce/groups/gke-a-1b2c-grp", "gke-a-1b2c-x7zq", json!({}), true),
             ("aks-a-123-vmss", "aks-a-123-vmss000001", json!({}), true),

@@ -23,15 +23,24 @@ const WELL_KNOWN_DOMAINS: [&str; 7] =
 /// The instance categories of AWS and the SKU families of Azure that have no GPUs.
 const FAMILIES_WITHOUT_GPUS: [&str; 8] = ["c", "m", "r", "t", "B", "D", "E", "F"];
 
+/// The first letters of AWS's instance families with GPUs or other accelerators.
+const ACCELERATED_FAMILIES: [&str; 7] = ["g", "p", "inf", "trn", "dl", "vt", "f"];
+
+const RESOURCES_OF_EVERY_NODE: [&str; 5] = ["cpu", "memory", "ephemeral-storage", "pods", "nodes"];
+
 /// Returns whether a pool is active, and its limits leave room for a pod. The resources of its
 /// nodes do not count if one has failed, because its deletion frees them.
 pub(crate) fn may_grow(pool: &NodePool, pod: &Pod, has_failed_node: bool) -> bool {
     let mut conditions = pool.status.conditions.iter();
     let is_broken = conditions.any(|it| it.kind == "Ready" && it.status == "False");
-    let is_within_limits = requests(pod).iter().all(|(name, wanted)| {
+    let wanted = requests(pod);
+    // Each limit counts against the capacity of the new node, whatever the pod requests
+    // (`scheduling/scheduler.go`, filterByRemainingResources).
+    let is_within_limits = pool.spec.limits.iter().all(|(name, limit)| {
         let used = amount(&pool.status.resources, name).filter(|_| !has_failed_node);
-        let total = used.unwrap_or(0).saturating_add(parse_millis(wanted).unwrap_or(0));
-        amount(&pool.spec.limits, name).is_none_or(|limit| total <= limit)
+        let least = i128::from(RESOURCES_OF_EVERY_NODE.contains(&name.as_str()));
+        let total = used.unwrap_or(0).saturating_add(amount(&wanted, name).unwrap_or(0).max(least));
+        parse_millis(limit).is_none_or(|limit| total <= limit)
     });
     is_within_limits
         && !is_broken
@@ -85,9 +94,24 @@ pub(crate) fn nodes_for(snapshot: &Snapshot, pool: Option<&NodePool>, pod: &Pod)
 
 fn excludes_gpus(pool: &NodePool) -> bool {
     pool.spec.template.spec.requirements.iter().any(|requirement| {
-        ["/instance-category", "/sku-family"].iter().any(|key| requirement.key.ends_with(key))
-            && requirement.operator == SelectorOperator::In
-            && requirement.values.iter().all(|it| FAMILIES_WITHOUT_GPUS.contains(&it.as_str()))
+        let (name, values) =
+            (requirement.key.rsplit('/').next().unwrap_or_default(), &requirement.values);
+        let is_aws_type = |value: &String| !value.contains('_') && !value.contains('-');
+        let is_accelerated =
+            |value: &String| ACCELERATED_FAMILIES.iter().any(|start| value.starts_with(start));
+        match (name, requirement.operator) {
+            ("instance-category" | "sku-family", SelectorOperator::In) => {
+                values.iter().all(|value| FAMILIES_WITHOUT_GPUS.contains(&value.as_str()))
+            }
+            ("instance-family" | "instance-type", SelectorOperator::In) => {
+                values.iter().all(|value| is_aws_type(value) && !is_accelerated(value))
+            }
+            ("instance-gpu-count" | "sku-gpu-count", SelectorOperator::In) => {
+                values.iter().all(|value| value == "0")
+            }
+            (_, SelectorOperator::DoesNotExist) => name.contains("-gpu-"),
+            _ => false,
+        }
     })
 }
 
@@ -205,10 +229,29 @@ mod tests {
             (full, false, false),
             (full, true, true),
             ("spec: {limits: {cpu: 0}}", true, false),
+            ("{spec: {limits: {nodes: 2}}, status: {resources: {nodes: 2}}}", false, false),
+            ("spec: {limits: {nvidia.com/gpu: 0}}", false, true),
             ("spec: {replicas: 2}", false, false),
             ("status: {conditions: [{type: Ready, status: 'False'}]}", false, false),
         ] {
             assert_eq!(may_grow(&parse(pool), &pod, has_failed_node), expected, "{pool}");
+        }
+    }
+
+    #[test]
+    fn requirements_can_exclude_gpus() {
+        for (key, rest, expected) in [
+            ("instance-family", "operator: In, values: [m6i, c6i]", true),
+            ("instance-family", "operator: In, values: [m6i, g5]", false),
+            ("instance-type", "operator: In, values: [m6i.large]", true),
+            ("instance-type", "operator: In, values: [Standard_NC24ads_A100_v4]", false),
+            ("instance-gpu-count", "operator: DoesNotExist", true),
+            ("instance-gpu-count", "operator: Exists", false),
+        ] {
+            let requirement = format!("{{key: karpenter.k8s.aws/{key}, {rest}}}");
+            let pool =
+                parse(&format!("spec: {{template: {{spec: {{requirements: [{requirement}]}}}}}}"));
+            assert_eq!(excludes_gpus(&pool), expected, "{requirement}");
         }
     }
 }

@@ -2,9 +2,14 @@
 //! (`pkg/kubelet/lifecycle/predicate.go`, Admit). A rejected pod becomes Failed, and its controller
 //! creates another.
 
+use std::collections::BTreeMap;
+
 use super::StartupObstacle;
 use crate::cluster::ids::NodeId;
+use crate::cluster::objects::{Pod, PodSpec, Time};
 use crate::kubernetes::scheduling::{IncomingPod, NodeSet, Placement};
+
+const ADMISSION_ERROR: &str = "UnexpectedAdmissionError";
 
 /// OS label that the kubelet sets on its node.
 pub(super) const OS_LABEL: &str = "kubernetes.io/os";
@@ -17,6 +22,7 @@ pub(super) fn obstacles(
     declared_os_names(incoming)
         .map(|os| os_mismatch(placement, os))
         .chain(strict_groups_unsupported(placement, incoming))
+        .chain(failing_device_plugins(placement, incoming))
         .filter(|obstacle| !obstacle.nodes.is_empty())
         .collect()
 }
@@ -64,4 +70,49 @@ fn strict_groups_unsupported(
         only_as_last_resort: false,
         why: "the kubelet there may reject pods with supplementalGroupsPolicy Strict".to_owned(),
     })
+}
+
+/// Returns the nodes whose kubelet rejected the last pod that asked for one of the pod's devices
+/// (`pkg/kubelet/cm/admission/errors.go`). Their status still offers the devices.
+fn failing_device_plugins(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+) -> Vec<StartupObstacle> {
+    let mut obstacles = Vec::new();
+    let pods = &placement.snapshot().pods;
+    for device in devices(incoming.spec) {
+        let asks = |pod: &Pod| devices(&pod.spec).any(|name| name == device);
+        let mut last_rejections: BTreeMap<&str, Time> = BTreeMap::new();
+        for pod in pods.cached_pods(was_rejected).filter(|pod| asks(pod)) {
+            let last = last_rejections.entry(&pod.node_name).or_default();
+            *last = pod.status.start_time.max(*last);
+        }
+        // A reboot leaves such pods too, so a node counts only until another pod has started.
+        last_rejections.retain(|node, last| {
+            !pods.loaded_on_node(node).any(|pod| {
+                matches!(pod.status.phase.as_str(), "Running" | "Succeeded")
+                    && pod.status.start_time >= *last
+                    && asks(pod)
+            })
+        });
+        obstacles.push(StartupObstacle {
+            nodes: last_rejections.keys().filter_map(|node| placement.node_id(node)).collect(),
+            certain: false,
+            only_as_last_resort: false,
+            why: format!("the kubelet there rejected the last pod that asked for {device} ({ADMISSION_ERROR})"),
+        });
+    }
+    obstacles
+}
+
+fn was_rejected(pod: &Pod) -> bool {
+    pod.status.reason == ADMISSION_ERROR
+}
+
+/// Returns the extended resources of a pod. The API server requires a limit for each.
+fn devices(spec: &PodSpec) -> impl Iterator<Item = &str> {
+    let limits = spec.containers.iter().flat_map(|container| container.resources.limits.iter());
+    limits
+        .filter(|(name, count)| name.contains('/') && count.0 != "0")
+        .map(|(name, _)| name.as_str())
 }

@@ -302,8 +302,9 @@ pub fn single_attach_volume<'a>(
 ) -> Option<SingleAttachVolume<'a>> {
     let shared = |mode: &String| mode == "ReadWriteMany" || mode == "ReadOnlyMany";
     let volume = snapshot.volumes.find("", &claim.spec.volume_name)?;
-    let in_tree = [&volume.spec.iscsi, &volume.spec.fc].into_iter().zip(IN_TREE_ATTACHERS);
-    let in_tree = in_tree.filter(|(source, _)| source.is_some()).map(|(_, plugin)| plugin).next();
+    let in_tree =
+        [volume.spec.iscsi.is_some(), volume.spec.fc.is_some()].into_iter().zip(IN_TREE_ATTACHERS);
+    let in_tree = in_tree.filter(|(is_used, _)| *is_used).map(|(_, plugin)| plugin).next();
     let driver = csi_driver(volume).or(in_tree)?;
     if claim.spec.access_modes.iter().chain(&volume.spec.access_modes).any(shared) {
         return None;

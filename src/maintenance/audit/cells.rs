@@ -4,6 +4,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::models;
 use crate::catalog::providers;
 use crate::checks::impact::event::key_of;
 use crate::checks::rollout::rollout_coverage;
@@ -27,6 +28,8 @@ pub(super) struct Residents<'a> {
     nodes: BTreeMap<WorkloadKey, BTreeSet<&'a str>>,
     /// The workloads that share the fate of each node. A DaemonSet serves only its own node.
     by_node: BTreeMap<&'a str, BTreeSet<ObjectRef>>,
+    /// The owners of the pods of each model, by the workload under which it is reported.
+    model_parts: BTreeMap<ObjectRef, BTreeSet<ObjectRef>>,
 }
 
 impl<'a> Residents<'a> {
@@ -35,15 +38,21 @@ impl<'a> Residents<'a> {
         let mut nodes =
             BTreeMap::from_iter(declared.iter().map(|key| (key.clone(), BTreeSet::new())));
         let mut by_node: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        let mut model_parts: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for pod in snapshot.pods.loaded().iter().filter(|it| !it.is_finished() && !it.is_mirror()) {
             let Some(node) = pod.node() else { continue };
             let key = key_of(snapshot, pod);
             if key.kind != WorkloadKind::DaemonSet {
                 by_node.entry(node).or_default().insert(workload_ref(&key));
             }
+            if let Some(model) = models::reported_workload(pod).filter(|model| *model != key) {
+                model_parts.entry(workload_ref(&model)).or_default().insert(workload_ref(&key));
+                by_node.entry(node).or_default().insert(workload_ref(&model));
+                nodes.entry(model).or_default().insert(node);
+            }
             nodes.entry(key).or_default().insert(node);
         }
-        Self { snapshot, nodes, by_node }
+        Self { snapshot, nodes, by_node, model_parts }
     }
 
     pub(super) fn workloads(&self) -> impl Iterator<Item = &WorkloadKey> {
@@ -61,6 +70,9 @@ impl<'a> Residents<'a> {
     pub(super) fn concerned_by(&self, event: &Event, problem: &Problem) -> Vec<ObjectRef> {
         let is_shared = problem.subject.namespace.is_none() || event.kind() == EventKind::Rollout;
         let mut concerned = if is_shared { self.stopped_by(event) } else { Vec::new() };
+        if event.kind() != EventKind::Rollout {
+            concerned.extend(self.model_parts.get(&problem.subject).into_iter().flatten().cloned());
+        }
         concerned.push(problem.subject.clone());
         concerned
     }

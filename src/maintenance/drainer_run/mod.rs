@@ -7,13 +7,14 @@
 //! drainer's real order is unknown, so a node that stops the run could be its first or its last.
 //!
 //! `kured` reads kured's flags, `exclusions` reports what the drainer skips, `local_claims` finds
-//! the data that goes with a deleted node, `summary` builds the result, and `preparation` searches
-//! for commands that let the run finish.
+//! the data that goes with a deleted node, `slow_starts` the workloads that the run overtakes,
+//! `summary` builds the result, and `preparation` searches for commands that let the run finish.
 
 mod exclusions;
 mod kured;
 mod local_claims;
 mod preparation;
+mod slow_starts;
 mod summary;
 
 use std::cmp::Reverse;
@@ -75,6 +76,7 @@ pub(crate) fn assess(
             .unwrap_or(default_size.max(1));
         let nodes = drainer.eligible_nodes(snapshot, &request.nodes);
         batches = nodes.chunks(batch_size).map(|nodes| run.drain_batch(nodes)).collect();
+        slow_starts::add_outages(&mut batches, snapshot, installations, options);
     }
     let first = batches.iter().position(|batch| batch.blocked == Some(Certainty::Certain));
     // Check whether the blocking batch would also block if the drainer started with it.

@@ -8,7 +8,7 @@ use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, CureKind};
 use crate::document::script::Script;
-use crate::fixes::{Fix, FixContext, emergency, lasting, node_label, repair};
+use crate::fixes::{Applicability, Fix, FixContext, emergency, lasting, node_label, repair};
 use crate::remediation::remedies;
 
 use super::Hazard;
@@ -27,7 +27,14 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
     let (key, lead) = (hazard.key(), hazard.lead());
     let mut fixes = match hazard.cause {
         Cause::WebhookDeadlock => lasting::for_deadlock(context, &lead.culprits),
-        Cause::OneReplica => lasting::more_replicas(context, &key).unwrap_or_default(),
+        Cause::OneReplica => {
+            let mut fixes = lasting::more_replicas(context, &key).unwrap_or_default();
+            // Leaving the spot nodes is better than a replica that the workload may not support.
+            if lasting::spot_step(context.snapshot, &key).is_some() {
+                fixes.retain(|fix| fix.applicability == Applicability::Safe);
+            }
+            fixes
+        }
         Cause::SharedNode => lasting::for_shared_node(context, &key),
         Cause::SpreadCountsFailedNode => lasting::for_spread_over_failed_node(context, &key),
         Cause::NoRoom => node_label::candidates(context, &key),
@@ -88,6 +95,7 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
     let remedy = match first.cause {
         _ if first.lead().is_standing() => return step_without_fix(first, kubectl),
         Cause::NeedsFencing => return fencing_step(context, first, kubectl),
+        Cause::OneReplica if let Some(step) = lasting::spot_step(context.snapshot, &key) => step,
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
             Ok(_) => Remedy::new(format!(
                 "find a node for a second replica of {name}, if it supports one"

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::rc::Rc;
 
+use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::document::outcome::DrainOutcome;
@@ -232,18 +233,19 @@ impl<'a> Trace<'a> {
         })
     }
 
-    /// Returns whether, in some run, a replacement of a workload stays Pending although it would
+    /// Returns a pod of a workload whose replacement stays Pending in some run, although it would
     /// become Ready on a node with room.
-    pub(crate) fn lacks_only_room(&self, workload: WorkloadId) -> bool {
-        self.final_states.iter().any(|end| {
-            end.replacements_of(workload).any(|(_, replacement)| {
+    pub(crate) fn pod_without_room(&self, workload: WorkloadId) -> Option<&'a Pod> {
+        self.final_states.iter().find_map(|end| {
+            let (_, waiting) = end.replacements_of(workload).find(|(_, replacement)| {
                 let requests = &self.model.controllers[replacement.controller].start_requests;
                 replacement.replaces.is_some()
                     && replacement.progress.is_waiting()
                     && end.becomes_ready(&self.model, replacement.controller)
                     && end.admits(&self.model, &requests.binding)
                     && end.admits(&self.model, &requests.status)
-            })
+            })?;
+            Some(self.model.candidates[waiting.replaces?].pod)
         })
     }
 

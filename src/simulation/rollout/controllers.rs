@@ -11,6 +11,7 @@ use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 use crate::kubernetes::workloads::stateful_set;
 
 use super::daemon_set;
+use super::group_updates::LeaderSet;
 use super::model::{GroupModel, RolloutModel};
 use super::plan::{Strategy, Workload};
 use super::run::{GroupRun, Phase};
@@ -22,7 +23,7 @@ pub(super) struct Slot {
     new: Option<usize>,
 }
 
-/// The state of a StatefulSet or DaemonSet controller.
+/// The state of a controller.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Controller {
     /// A StatefulSet's ordinals in ascending order, or the nodes that a DaemonSet is updating.
@@ -31,6 +32,8 @@ pub(super) struct Controller {
     queue: Vec<Slot>,
     /// Old pods that get no successor.
     surplus: Vec<usize>,
+    /// The StatefulSet of a LeaderWorkerSet's leaders, once it has been updated.
+    pub leader_set: Option<LeaderSet>,
 }
 
 impl Controller {
@@ -38,7 +41,7 @@ impl Controller {
         let mut controller = Self::default();
         let name = |pod: usize| model.pods[pod].pod.metadata.name.as_str();
         match &rollout.plan.rollout.workload {
-            Workload::Deployment(_) => {}
+            Workload::Deployment(_) | Workload::Groups(_) => {}
             Workload::StatefulSet(_) => {
                 let mut old: BTreeMap<_, _> =
                     rollout.old.clone().map(|it| (name(it), it)).collect();
@@ -79,6 +82,9 @@ impl GroupRun<'_> {
     /// Runs one sync of a rollout's controller. Returns whether it changed anything.
     pub(super) fn reconcile(&mut self, index: usize) -> bool {
         let rollout = &self.model.rollouts[index];
+        if let Some(layout) = &rollout.plan.groups {
+            return self.update_groups(index, layout);
+        }
         match (&rollout.plan.rollout.workload, rollout.plan.strategy) {
             (_, Strategy::Paused | Strategy::ScaleUp) => false,
             (_, Strategy::Recreate) => self.recreate(rollout),
@@ -92,16 +98,20 @@ impl GroupRun<'_> {
         }
     }
 
-    fn phase(&self, pod: Option<usize>) -> Phase {
+    pub(super) fn phase(&self, pod: Option<usize>) -> Phase {
         pod.map_or(Phase::Gone, |pod| self.pods[pod].phase)
     }
 
-    fn count(&self, pods: impl Iterator<Item = usize>, predicate: impl Fn(Phase) -> bool) -> usize {
+    pub(super) fn count(
+        &self,
+        pods: impl Iterator<Item = usize>,
+        predicate: impl Fn(Phase) -> bool,
+    ) -> usize {
         pods.filter(|pod| predicate(self.pods[*pod].phase)).count()
     }
 
     /// Requests up to `limit` of the pods that are still planned. Returns whether there were any.
-    fn request(&mut self, pods: impl IntoIterator<Item = usize>, limit: usize) -> bool {
+    pub(super) fn request(&mut self, pods: impl IntoIterator<Item = usize>, limit: usize) -> bool {
         let planned = pods.into_iter().filter(|pod| self.pods[*pod].phase == Phase::Planned);
         let planned = Vec::from_iter(planned.take(limit));
         planned.iter().for_each(|pod| self.set_phase(*pod, Phase::Requested));
@@ -109,7 +119,7 @@ impl GroupRun<'_> {
     }
 
     /// Deletes those of the pods that are active. Returns whether there were any.
-    fn delete_all(&mut self, pods: impl IntoIterator<Item = usize>) -> bool {
+    pub(super) fn delete_all(&mut self, pods: impl IntoIterator<Item = usize>) -> bool {
         let mut any = false;
         for pod in pods {
             any |= self.pods[pod].phase.is_active() && self.delete(pod);
@@ -260,6 +270,9 @@ impl GroupRun<'_> {
         let Controller { slots, queue, .. } = &self.controllers[index];
         let replaced = |slot: &Slot| slot.new.and(slot.old);
         let pods: Vec<usize> = match (&rollout.plan.rollout.workload, rollout.plan.strategy) {
+            _ if let Some(layout) = &rollout.plan.groups => {
+                Self::outdated_in_groups(rollout, layout)
+            }
             (_, Strategy::OnDelete | Strategy::ScaleUp) => Vec::new(),
             (_, Strategy::Ordered { partition, .. }) => {
                 slots.iter().skip(partition).filter_map(replaced).collect()
@@ -273,6 +286,9 @@ impl GroupRun<'_> {
     /// Returns whether all new pods that the rollout needs are Ready, and the old ones deleted.
     pub(super) fn has_finished(&self, index: usize) -> bool {
         let rollout = &self.model.rollouts[index];
+        if let Some(layout) = &rollout.plan.groups {
+            return self.are_groups_done(rollout, layout);
+        }
         let slots = &self.controllers[index].slots;
         let needed = match rollout.plan.strategy {
             Strategy::OnDelete => return true,

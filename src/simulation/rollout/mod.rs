@@ -1,4 +1,4 @@
-//! Simulates rollouts of Deployments, StatefulSets and DaemonSets.
+//! Simulates rollouts of Deployments, StatefulSets, DaemonSets, LeaderWorkerSets and RayServices.
 //!
 //! ```text
 //! Rollout ───► Plan ───────► GroupModel ───► GroupRun ───► Prediction
@@ -13,6 +13,8 @@
 
 mod controllers;
 pub(crate) mod daemon_set;
+mod group_set;
+mod group_updates;
 mod model;
 mod plan;
 pub(crate) mod revision;
@@ -31,6 +33,7 @@ use crate::kubernetes::scheduling::{BrokenSpread, depends_on_other_pods};
 use super::frequency::Frequency;
 use super::parallel;
 
+pub(crate) use group_set::{GroupSet, GroupUpdate, Part};
 pub(crate) use model::Simulator;
 pub(crate) use plan::{
     PodDeletion, REVISION_HASH, Replaces, Rollout, Strategy, TEMPLATE_HASH, Workload,
@@ -63,7 +66,7 @@ pub(crate) struct Prediction<'a> {
     pub is_contended: bool,
 }
 
-/// The results of all runs of one rollout. Counts are of Ready pods.
+/// The results of all runs of one rollout. Counts are of Ready pods, or of complete groups.
 #[derive(Clone, Debug)]
 pub(crate) struct Predicted {
     pub strategy: Strategy,
@@ -178,7 +181,7 @@ impl<'a> Simulator<'a> {
         };
         let mut runs = simulate(0..min_runs.min(max_runs));
         // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
-        let mut templates = plans.iter().map(|plan| &plan.template.spec);
+        let mut templates = plans.iter().flat_map(Plan::parts).map(|plan| &plan.template.spec);
         if plans.len() > 1
             || is_small && templates.any(|it| depends_on_other_pods(it))
             || runs.iter().any(|run| run.contended)
@@ -241,7 +244,7 @@ impl<'a> Simulator<'a> {
     where
         'a: 'r,
     {
-        let plan = |it: &'r Rollout| Plan::new(&self.placement, it, self.pods_of(&it.key()));
+        let plan = |it: &'r Rollout| Plan::new(&self.placement, it, self.pods_in(it));
         rollouts.iter().map(plan).collect()
     }
 }

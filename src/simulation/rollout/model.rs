@@ -137,6 +137,15 @@ impl<'a> Simulator<'a> {
         lost.map(|node| node.metadata.name.clone()).collect()
     }
 
+    /// Like [`Self::pods_of`], for the workload of a rollout.
+    pub(crate) fn pods_in(&self, rollout: &Rollout) -> Vec<&'a Pod> {
+        let Some(set) = rollout.workload.groups() else { return self.pods_of(&rollout.key()) };
+        let snapshot = self.placement.snapshot();
+        let mut pods = set.pods(snapshot);
+        pods.retain(|pod| !pod.is_finished() && !is_leaving(snapshot, pod));
+        pods
+    }
+
     /// Returns a workload's pods, except those that have finished or are about to be gone.
     pub(crate) fn pods_of(&self, key: &WorkloadKey) -> Vec<&'a Pod> {
         let snapshot = self.placement.snapshot();
@@ -209,9 +218,15 @@ pub(super) struct RolloutModel<'a> {
     pub never_ready: Option<String>,
     /// Evidence that new pods may not become Ready. Only the worst runs assume that.
     pub doubt: Option<ReadinessDoubt>,
+    /// One entry for each of [`Plan::parts`].
+    pub starts: Vec<StartConditions>,
+    pub webhooks: Vec<Interception<'a>>,
+}
+
+/// What decides whether a pod of one template starts on a node.
+pub(super) struct StartConditions {
     pub obstacles: Vec<runnability::StartupObstacle>,
     pub ports: Vec<BoundPort>,
-    pub webhooks: Vec<Interception<'a>>,
 }
 
 /// A sign in the existing pods that new ones may not become Ready.
@@ -249,6 +264,8 @@ pub(super) struct PodModel<'a> {
     pub rollout: Option<usize>,
     /// Whether the pod has the new template.
     pub updated: bool,
+    /// The index of its template in [`Plan::parts`].
+    pub part: usize,
     /// Whether the pod exists before the rollout.
     pub exists: bool,
     /// What may keep the pod's name or node taken after its deletion.
@@ -363,19 +380,24 @@ impl<'a> GroupModel<'a> {
                 ..self.pod_model(pod, Some(index), own)
             });
         }
-        let shared = Rc::new(PreparedPod::new(&IncomingPod::from_pod(&plan.template)));
+        let prepare =
+            |part: &'a Plan<'a>| Rc::new(PreparedPod::new(&IncomingPod::from_pod(&part.template)));
+        let templates: Vec<_> = plan.parts().iter().map(prepare).collect();
         let existing = BTreeSet::from_iter(plan.updated.iter().map(|pod| pod.key()));
-        for (pod, pinned) in &plan.new {
-            let prepared = match pod.spec == plan.template.spec {
+        for (position, (pod, pinned)) in plan.new.iter().enumerate() {
+            let part = plan.part_of(position);
+            let shared = &templates[part];
+            let prepared = match pod.spec == plan.parts()[part].template.spec {
                 true => shared.clone(),
                 false => Rc::new(
                     PreparedPod::new(&IncomingPod::from_pod(pod))
-                        .sharing_cache_with([&*shared].into_iter()),
+                        .sharing_cache_with([&**shared].into_iter()),
                 ),
             };
             let model = self.pod_model(pod, Some(index), own);
             self.pods.push(PodModel {
                 updated: true,
+                part,
                 exists: existing.contains(&pod.key()),
                 exclusive_claims: written_by(pod),
                 pinned: *pinned,
@@ -390,25 +412,41 @@ impl<'a> GroupModel<'a> {
             refusal: None,
             never_ready: None,
             doubt: None,
-            obstacles: Vec::new(),
-            ports: host_ports::bound_ports(&plan.template.spec),
+            starts: plan.parts().iter().map(|part| self.start_conditions(part)).collect(),
             webhooks: Vec::new(),
         };
         if !self.simulator.room_only {
-            rollout.refusal = self.refusal(plan);
-            rollout.never_ready = never_ready(self.snapshot(), plan);
-            rollout.doubt = readiness_doubt(self.snapshot(), plan);
-            rollout.webhooks = self.interceptions(&plan.template);
-            let ran_on = plan.old.iter().find_map(|pod| placement.node_id(pod.node()?));
-            if let Some(node) = ran_on.filter(|_| !is_daemon_set) {
-                let incoming = IncomingPod::from_pod(&plan.template);
-                rollout.obstacles =
-                    runnability::obstacles(placement, &incoming, placement.node(node).node());
+            for part in plan.parts() {
+                rollout.refusal = rollout.refusal.or_else(|| self.refusal(part));
+                rollout.never_ready =
+                    rollout.never_ready.or_else(|| never_ready(self.snapshot(), part));
+                rollout.doubt = rollout.doubt.or_else(|| readiness_doubt(self.snapshot(), part));
+                rollout.webhooks.extend(self.interceptions(&part.template));
+                self.add_unmodeled(plan, part);
+                self.add_unread_webhooks(part);
             }
-            self.add_unmodeled(plan);
-            self.add_unread_webhooks(plan);
         }
         self.rollouts.push(rollout);
+    }
+
+    fn start_conditions(&self, plan: &Plan<'_>) -> StartConditions {
+        let placement = &self.simulator.placement;
+        let is_daemon_set = matches!(plan.rollout.workload, Workload::DaemonSet(_));
+        let mut obstacles = Vec::new();
+        if !self.simulator.room_only
+            && !is_daemon_set
+            && let Some(node) = plan.old.iter().find_map(|pod| placement.node_id(pod.node()?))
+        {
+            let incoming = IncomingPod::from_pod(&plan.template);
+            obstacles = runnability::obstacles(placement, &incoming, placement.node(node).node());
+        }
+        StartConditions { obstacles, ports: host_ports::bound_ports(&plan.template.spec) }
+    }
+
+    /// Returns the conditions for the start of a pod of one of the rollouts.
+    pub(super) fn start_of(&self, pod: usize) -> Option<&StartConditions> {
+        let pod = &self.pods[pod];
+        Some(&self.rollouts[pod.rollout?].starts[pod.part])
     }
 
     fn pod_model(
@@ -427,6 +465,7 @@ impl<'a> GroupModel<'a> {
             pod,
             rollout,
             updated: false,
+            part: 0,
             exists: true,
             termination_blocker: None,
             exclusive_claims: Vec::new(),
@@ -521,13 +560,13 @@ impl<'a> GroupModel<'a> {
     }
 
     /// Records what decides a rollout but is not simulated.
-    fn add_unmodeled(&self, plan: &Plan<'_>) {
+    fn add_unmodeled(&self, plan: &Plan<'_>, part: &Plan<'_>) {
         let name = &plan.rollout.workload.metadata().name;
         let must_surge = matches!(plan.strategy, Strategy::Rolling { unavailable: 0, .. });
         let was_queued = plan.existing_pods().any(tenants::is_managed_by_kueue);
         // Kueue copies a workload's queue to its pods (kubernetes-sigs/kueue:
         // `pkg/controller/jobs/deployment/deployment_webhook.go`).
-        let labels = [&plan.rollout.workload.metadata().labels, &plan.template.metadata.labels];
+        let labels = [&plan.rollout.workload.metadata().labels, &part.template.metadata.labels];
         let joins_queue = !was_queued
             && plan.replicas > 0
             && labels.iter().any(|it| it.contains_key(tenants::QUEUE_NAME_LABEL))
@@ -545,7 +584,7 @@ impl<'a> GroupModel<'a> {
             "Kueue has to admit each new pod, and has no Ready pod"
         } else if queued && needs_more_quota {
             "Kueue holds a new pod until its queue has quota for it"
-        } else if scheduling::is_gated(&plan.template.spec) && !queued {
+        } else if scheduling::is_gated(&part.template.spec) && !queued {
             "its pods have a scheduling gate"
         } else {
             return;
@@ -567,13 +606,16 @@ impl<'a> GroupModel<'a> {
     pub(super) fn is_roomy(&self) -> bool {
         let unplaced = self.pods.iter().filter(|pod| pod.prepared.is_some()).count();
         self.rollouts.iter().all(|rollout| {
-            rollout.ports.is_empty()
+            rollout.starts.iter().all(|start| start.ports.is_empty() && start.obstacles.is_empty())
                 && rollout.doubt.is_none()
                 && self.pods[rollout.old.clone()]
                     .iter()
                     .all(|pod| pod.termination_blocker.is_none())
-                && rollout.obstacles.is_empty()
-                && !scheduling::depends_on_other_pods(&rollout.plan.template.spec)
+                && !rollout
+                    .plan
+                    .parts()
+                    .iter()
+                    .any(|part| scheduling::depends_on_other_pods(&part.template.spec))
                 && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))
                 && self.pods[rollout.new.clone()].iter().all(|pod| self.has_room(pod, unplaced))
         })

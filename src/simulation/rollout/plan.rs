@@ -17,6 +17,7 @@ use crate::kubernetes::surge;
 use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
 
+use super::group_set::{GroupSet, Layout};
 use super::{daemon_set, revision};
 
 /// The label that tells the ReplicaSets of a Deployment apart.
@@ -37,6 +38,7 @@ pub(crate) enum Workload {
     Deployment(Deployment),
     StatefulSet(StatefulSet),
     DaemonSet(DaemonSet),
+    Groups(Box<GroupSet>),
 }
 
 /// The pods that a rollout replaces.
@@ -117,6 +119,7 @@ impl Workload {
             Self::Deployment(_) => WorkloadKind::Deployment,
             Self::StatefulSet(_) => WorkloadKind::StatefulSet,
             Self::DaemonSet(_) => WorkloadKind::DaemonSet,
+            Self::Groups(set) => set.kind.clone(),
         };
         let Meta { namespace, name, .. } = self.metadata();
         WorkloadKey { kind, namespace: namespace.to_string(), name: name.clone() }
@@ -127,6 +130,7 @@ impl Workload {
             Self::Deployment(it) => &it.metadata,
             Self::StatefulSet(it) => &it.metadata,
             Self::DaemonSet(it) => &it.metadata,
+            Self::Groups(it) => &it.metadata,
         }
     }
 
@@ -135,7 +139,12 @@ impl Workload {
             Self::Deployment(it) => &it.spec.template,
             Self::StatefulSet(it) => &it.spec.template,
             Self::DaemonSet(it) => &it.spec.template,
+            Self::Groups(it) => it.leader.rollout.workload.template(),
         }
+    }
+
+    pub(crate) fn groups(&self) -> Option<&GroupSet> {
+        if let Self::Groups(set) = self { Some(set) } else { None }
     }
 
     /// Returns `spec.replicas`, which a DaemonSet does not have.
@@ -144,6 +153,7 @@ impl Workload {
             Self::Deployment(it) => Some(it.spec.replicas.unwrap_or(1)),
             Self::StatefulSet(it) => Some(stateful_set::desired_replicas(it)),
             Self::DaemonSet(_) => None,
+            Self::Groups(it) => Some(it.replicas),
         }
     }
 
@@ -154,7 +164,7 @@ impl Workload {
             Self::Deployment(it) => it.spec.min_ready_seconds == 0,
             // Its `minReadySeconds` is not read, so the worse case is assumed.
             Self::DaemonSet(_) => self.surges(),
-            Self::StatefulSet(_) => false,
+            Self::StatefulSet(_) | Self::Groups(_) => false,
         };
         counts_at_once && startup::is_ready_once_started(&self.template().spec)
     }
@@ -169,6 +179,9 @@ impl Workload {
         match self {
             Self::Deployment(it) => surge::fenceposts(it).is_some_and(|(surge, _)| surge > 0),
             Self::StatefulSet(_) => false,
+            Self::Groups(it) => {
+                matches!(it.resolved_strategy(), Strategy::Rolling { surge: 1.., .. })
+            }
             Self::DaemonSet(_) => {
                 let surge = strategy.rolling_update.max_surge.as_ref();
                 self.updates_pods() && surge.and_then(|it| surge::round_up(it, 1)) > Some(0)
@@ -186,6 +199,7 @@ impl Workload {
             Self::Deployment(it) => &it.spec.strategy,
             Self::StatefulSet(it) => &it.spec.update_strategy,
             Self::DaemonSet(it) => &it.spec.update_strategy,
+            Self::Groups(it) => &it.strategy,
         }
     }
 }
@@ -226,6 +240,9 @@ impl Rollout {
 
     /// Returns whether the new pods ask for the same as the old ones.
     pub(super) fn keeps_spec(&self) -> bool {
+        if let Some(set) = self.workload.groups() {
+            return set.parts().all(|part| part.rollout.keeps_spec());
+        }
         let spec = &self.workload.template().spec;
         self.previous.as_ref().is_some_and(|previous| previous.template().spec == *spec)
     }
@@ -235,6 +252,7 @@ impl Rollout {
         let rolling = &strategy.rolling_update;
         let wanted = i64::try_from(replicas).unwrap_or(0);
         match (&self.workload, strategy.kind.as_str()) {
+            (Workload::Groups(set), _) => set.resolved_strategy(),
             _ if !self.replaces_pods() => Strategy::ScaleUp,
             _ if self.deleted_by.is_some() => Strategy::Recreate,
             _ if self.workload.is_paused() => Strategy::Paused,
@@ -270,7 +288,7 @@ impl Rollout {
     }
 }
 
-fn count(number: i64) -> usize {
+pub(super) fn count(number: i64) -> usize {
     usize::try_from(number).unwrap_or(0)
 }
 
@@ -288,6 +306,7 @@ pub(super) struct Plan<'a> {
     pub template: Pod,
     /// Every pod that the controller may create. A DaemonSet's has its node.
     pub new: Vec<(Pod, Option<NodeId>)>,
+    pub groups: Option<Layout<'a>>,
 }
 
 impl<'a> Plan<'a> {
@@ -295,6 +314,7 @@ impl<'a> Plan<'a> {
         let template = template_pod(placement.snapshot(), rollout, &old);
         let owner = template.metadata.controller().map_or("", |owner| &owner.name);
         let mut new: Vec<_> = match &rollout.workload {
+            Workload::Groups(set) => return Self::of_groups(placement, rollout, set, &old),
             Workload::Deployment(it) => (0..count(it.spec.replicas.unwrap_or(1)).min(MAX_REPLICAS))
                 .map(|number| (renamed(&template, format!("{owner}-more-{number}")), None))
                 .collect(),
@@ -327,7 +347,7 @@ impl<'a> Plan<'a> {
         let mut is_taken = vec![false; new.len()];
         updated.retain(|pod| {
             let is_its_place = |(planned, node): &(Pod, Option<NodeId>)| match rollout.workload {
-                Workload::Deployment(_) => true,
+                Workload::Deployment(_) | Workload::Groups(_) => true,
                 Workload::StatefulSet(_) => planned.metadata.name == pod.metadata.name,
                 Workload::DaemonSet(_) => {
                     daemon_set::target_node(pod) == node.map(|it| placement.node(it).name())
@@ -342,7 +362,7 @@ impl<'a> Plan<'a> {
         });
         let (replicas, snapshot) = (new.len(), placement.snapshot());
         let strategy = rollout.strategy(snapshot, replicas);
-        Self { rollout, strategy, replicas, old, updated, template, new }
+        Self { rollout, strategy, replicas, old, updated, template, new, groups: None }
     }
 
     pub(super) fn existing_pods(&self) -> impl Iterator<Item = &'a Pod> {
@@ -354,7 +374,7 @@ impl<'a> Plan<'a> {
     }
 }
 
-fn renamed(pod: &Pod, name: String) -> Pod {
+pub(super) fn renamed(pod: &Pod, name: String) -> Pod {
     let mut pod = pod.clone();
     pod.metadata.name = name;
     pod
@@ -410,6 +430,7 @@ fn template_pod(snapshot: &Snapshot, rollout: &Rollout, old: &[&Pod]) -> Pod {
         }
         Workload::StatefulSet(_) => _ = labels.insert(REVISION_HASH.into(), hash.into()),
         Workload::DaemonSet(_) => spec.tolerations = daemon_set::tolerations(&spec).into(),
+        Workload::Groups(_) => {}
     }
     let mut pod = Pod { spec: Shared::new(spec), ..Pod::default() };
     pod.metadata.namespace = key.namespace.into();

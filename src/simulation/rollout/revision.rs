@@ -29,6 +29,7 @@ pub(crate) fn split_by_revision<'p>(
                     stateful_set::has_revision(set, Revision::Update, pod)
                 }
                 Workload::DaemonSet(set) => is_current_daemon_pod(set, pod, newest),
+                Workload::Groups(_) => false,
             }
     })
 }

@@ -123,7 +123,7 @@ impl<'a> GroupRun<'a> {
         let mut run = Self::new(model, seed);
         loop {
             // The scheduler and the controllers retry with a backoff, so others may get ahead.
-            let backs_off = seed > 0 && run.rng.u8(..4) == 0;
+            let backs_off = seed > 0 && run.rng.u8(..4) == 0 && !run.fills_groups_in_order();
             run.settle(backs_off);
             // A DaemonSet moves to the next node while the old pod still stops on this one.
             let is_daemon_set = |it: &Workload| matches!(it, Workload::DaemonSet(_));
@@ -148,7 +148,7 @@ impl<'a> GroupRun<'a> {
         let mut rng = Rng::with_seed(seed as u64);
         let endpoints = simulator.backends.iter().map(|it| it.endpoints);
 
-        Self {
+        let mut run = Self {
             model,
             luck: match seed % SEEDS_PER_CYCLE {
                 1 | 5 => Luck::Worst,
@@ -179,7 +179,26 @@ impl<'a> GroupRun<'a> {
             clock: 0,
             rng,
             pods,
+        };
+        for index in 0..model.rollouts.len() {
+            if let Some(step) = run.count_groups(index) {
+                run.timelines[index] = vec![step];
+            }
         }
+        run
+    }
+
+    /// Returns whether the groups that were created first get their nodes first. Random orders
+    /// rarely reach that end of a race for room.
+    pub(super) fn fills_groups_in_order(&self) -> bool {
+        self.luck == Luck::Best && self.model.rollouts.iter().any(|it| it.plan.groups.is_some())
+    }
+
+    /// Counts the groups that serve now, if a rollout has groups.
+    fn count_groups(&self, rollout: usize) -> Option<Step> {
+        let leaders = self.serving_leaders(rollout)?;
+        let updated = leaders.iter().filter(|pod| self.model.pods[**pod].updated).count();
+        Some(Step { seconds: self.clock, ready: leaders.len(), updated })
     }
 
     /// Runs the controllers and the scheduler until they have nothing left to do.
@@ -370,15 +389,21 @@ impl<'a> GroupRun<'a> {
             update(&mut endpoints.terminating, Phase::Terminating);
             endpoints.lost |= before == Phase::Ready && endpoints.ready == 0;
         }
-        if let Some(timeline) = pod.rollout.map(|it| &mut self.timelines[it])
-            && let Some(mut step) = timeline.last().copied()
-            && (before == Phase::Ready || phase == Phase::Ready)
-        {
+        let Some(rollout) = pod.rollout.filter(|_| before == Phase::Ready || phase == Phase::Ready)
+        else {
+            return;
+        };
+        let Some(last) = self.timelines[rollout].last().copied() else { return };
+        let step = self.count_groups(rollout).unwrap_or_else(|| {
+            let mut step = Step { seconds: self.clock, ..last };
             update(&mut step.ready, Phase::Ready);
             if pod.updated {
                 update(&mut step.updated, Phase::Ready);
             }
-            timeline.push(Step { seconds: self.clock, ..step });
+            step
+        });
+        if step.ready != last.ready {
+            self.timelines[rollout].push(step);
         }
     }
 
@@ -402,12 +427,13 @@ impl<'a> GroupRun<'a> {
             Some(first) if stall.is_crash_loop_among_new_pods() => first.clone(),
             _ => stall,
         });
-        let ready = self.pods[rollout.old.start..rollout.new.end]
-            .iter()
-            .zip(&self.model.pods[rollout.old.start..]);
-        let ready = ready.filter(|(state, _)| state.phase == Phase::Ready);
-        let nodes = ready.map(|(state, pod)| {
-            state.node.map_or(pod.pod.node_name.as_str(), |node| self.placement.node(node).name())
+        let ready = self.serving_leaders(index).unwrap_or_else(|| {
+            let pods = rollout.old.start..rollout.new.end;
+            pods.filter(|pod| self.pods[*pod].phase == Phase::Ready).collect()
+        });
+        let nodes = ready.into_iter().map(|pod| match self.pods[pod].node {
+            Some(node) => self.placement.node(node).name(),
+            None => self.model.pods[pod].pod.node_name.as_str(),
         });
         let mut nodes = Vec::from_iter(nodes.map(str::to_owned));
         nodes.sort_unstable();

@@ -16,11 +16,14 @@ use super::run::{GroupRun, Luck, Phase};
 /// Largest number of nodes on which preemption is tried.
 const MAX_PREEMPTION_NODES: usize = 16;
 
+/// The index of a rollout, and that of one of its templates.
+type TemplateId = (usize, usize);
+
 /// The scoring inputs of one pass of the scheduler. They count a workload's pods, which would take
 /// quadratic time if it were done for each pod of a large one.
 struct ScoreCache {
-    /// For each rollout, the inputs and the nodes that its pods have got since.
-    inputs: BTreeMap<Option<usize>, (ScoringInputs, Vec<NodeId>)>,
+    /// For each template, the inputs and the nodes that its pods have got since.
+    inputs: BTreeMap<Option<TemplateId>, (ScoringInputs, Vec<NodeId>)>,
     /// The number of placed pods after which the inputs are computed again.
     max_placed: usize,
 }
@@ -36,7 +39,12 @@ impl<'a> GroupRun<'a> {
     pub(super) fn schedule(&mut self, backs_off: bool) -> bool {
         let mut pods = self.in_phase(Phase::Pending);
         pods.retain(|pod| self.is_due(*pod, backs_off));
-        self.rng.shuffle(&mut pods);
+        if self.fills_groups_in_order() {
+            // Leaders come first, and groups are created from the highest index down.
+            pods.sort_by_key(|pod| (self.model.pods[*pod].part, Reverse(*pod)));
+        } else {
+            self.rng.shuffle(&mut pods);
+        }
         pods.sort_by_key(|pod| Reverse(preemption::pod_priority(&self.model.pods[*pod].pod.spec)));
         let (mut any, mut scores) = (false, ScoreCache::new(pods.len()));
         for index in pods {
@@ -139,7 +147,7 @@ impl<'a> GroupRun<'a> {
         let first = if count > limit { self.rng.usize(..count) } else { 0 };
         let nodes = nodes.window(first, limit.min(count));
         let pod = &self.model.pods[index];
-        let key = pod.rollout.filter(|_| pod.updated);
+        let key = pod.rollout.filter(|_| pod.updated).zip(Some(pod.part));
         cache.inputs.retain(|key, (_, placed)| key.is_some() && placed.len() < cache.max_placed);
         let prepared = pod.prepared.as_ref()?;
         let (inputs, placed) = cache.inputs.entry(key).or_insert_with(|| {
@@ -155,8 +163,10 @@ impl<'a> GroupRun<'a> {
     /// Returns the nodes of a rollout's new pods, if sharing one can do harm.
     fn nodes_of_new_siblings(&self, index: usize) -> NodeSet {
         let rollout = self.model.pods[index].rollout.map(|it| &self.model.rollouts[it]);
+        let part = self.model.pods[index].part;
         let rollout = rollout.filter(|it| {
-            !it.ports.is_empty() || scheduling::depends_on_other_pods(&it.plan.template.spec)
+            !it.starts[part].ports.is_empty()
+                || scheduling::depends_on_other_pods(&it.plan.parts()[part].template.spec)
         });
         let pods = rollout.into_iter().flat_map(|it| &self.pods[it.new.clone()]);
         pods.filter_map(|pod| pod.node).collect()

@@ -301,12 +301,10 @@ impl GroupRun<'_> {
     /// have a node-specific blocker.
     pub(super) fn nodes_blocking_start(&self, index: usize, nodes: &NodeSet) -> NodeSet {
         let pod = &self.model.pods[index];
-        let Some(rollout) = pod.rollout.map(|it| &self.model.rollouts[it]) else {
-            return NodeSet::default();
-        };
+        let Some(start) = self.model.start_of(index) else { return NodeSet::default() };
         let mut suspects = self.placement.unreachable_nodes();
-        rollout.obstacles.iter().for_each(|it| suspects.union_with(&it.nodes));
-        if !pod.disks.is_empty() || !rollout.ports.is_empty() {
+        start.obstacles.iter().for_each(|it| suspects.union_with(&it.nodes));
+        if !pod.disks.is_empty() || !start.ports.is_empty() {
             suspects.union_with(nodes);
         }
         let suspects = suspects.iter().filter(|node| nodes.contains(*node));
@@ -318,7 +316,7 @@ impl GroupRun<'_> {
         let pod = &self.model.pods[index];
         let (rollout, node) = (&self.model.rollouts[pod.rollout?], node?);
         let name = self.placement.node(node).name();
-        let obstacle = rollout.obstacles.iter().find(|it| {
+        let obstacle = rollout.starts[pod.part].obstacles.iter().find(|it| {
             it.nodes.contains(node)
                 && (it.certain || !it.only_as_last_resort && self.luck == Luck::Worst)
         });
@@ -362,8 +360,9 @@ impl GroupRun<'_> {
     /// Returns the pods on a node that bind one of a pod's host ports. With `reserved`, pods that
     /// have not started count, too.
     fn port_holders(&self, index: usize, node: NodeId, reserved: bool) -> Vec<PortHolder> {
-        let rollout = self.model.pods[index].rollout.map(|it| &self.model.rollouts[it]);
-        let Some(wanted) = rollout.map(|it| &it.ports).filter(|it| !it.is_empty()) else {
+        let Some(wanted) =
+            self.model.start_of(index).map(|it| &it.ports).filter(|it| !it.is_empty())
+        else {
             return Vec::new();
         };
         let state = self.placement.node(node);

@@ -90,6 +90,7 @@ pub const HELM_FLAGS: &[HelmFlag] = &[
     switch("no-hooks", Honored),
     valued("output", Dropped).short('o'),
     switch("pass-credentials", Renders),
+    switch("pass-credentials-all", Renders),
     valued("password", Renders),
     switch("plain-http", Renders),
     valued("post-renderer", Renders),

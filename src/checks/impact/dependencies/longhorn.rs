@@ -15,8 +15,9 @@ use super::{Group, LASTING_OUTAGE, MemberLoss, SHORT_OUTAGE, covered};
 /// `controller/volume_controller.go`, isHealthyAndActiveReplica).
 fn healthy_copies(replicas: &[LonghornReplica]) -> BTreeMap<&str, BTreeSet<&str>> {
     let mut copies: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    for LonghornReplica { spec, .. } in replicas {
-        if !spec.healthy_at.is_empty() && spec.failed_at.is_empty() {
+    for LonghornReplica { metadata, spec } in replicas {
+        let is_active = spec.active != Some(false) && !metadata.is_terminating();
+        if is_active && !spec.healthy_at.is_empty() && spec.failed_at.is_empty() {
             copies.entry(spec.volume_name.as_str()).or_default().insert(spec.node_id.as_str());
         }
     }
@@ -98,5 +99,17 @@ mod tests {
         )
         .unwrap();
         assert_eq!(healthy_copies(&replicas), BTreeMap::from([("a", BTreeSet::from(["n1"]))]));
+    }
+
+    #[test]
+    fn inactive_and_deleted_replicas_are_no_copies() {
+        let replicas: Vec<LonghornReplica> = serde_yaml::from_str(
+            "- spec: {volumeName: v, nodeID: a, healthyAt: then, active: true}
+- spec: {volumeName: v, nodeID: b, healthyAt: then}
+- spec: {volumeName: v, nodeID: c, healthyAt: then, active: false}
+- {metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}, spec: {volumeName: v, nodeID: d, healthyAt: then}}",
+        )
+        .unwrap();
+        assert_eq!(healthy_copies(&replicas)["v"], BTreeSet::from(["a", "b"]));
     }
 }

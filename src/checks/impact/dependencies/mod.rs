@@ -1,10 +1,11 @@
 //! The rules for pods that others depend on. They follow one step, from a provider to its users.
 //!
 //! Each rule decides what the stopped members mean for their provider, and which users lose it.
-//! `ceph`, `longhorn`, `nfs` and `postgres` have the rules, and `users` grades the users.
+//! `ceph`, `longhorn`, `models`, `nfs` and `postgres` have the rules, and `users` grades the users.
 
 mod ceph;
 mod longhorn;
+mod models;
 mod nfs;
 mod postgres;
 mod users;
@@ -12,6 +13,7 @@ mod users;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::models::reported_workload;
 use crate::catalog::providers::{self, Provider};
 use crate::cluster::objects::Pod;
 use crate::document::gap::{Gap, GapSubjects};
@@ -70,11 +72,15 @@ impl<'a> Event<'a> {
                 Provider::LonghornShareManager => self.check_share_managers(&group, facts),
                 Provider::PostgresOperator => self.check_postgres_operator(&group),
                 Provider::PostgresPrimary => self.check_failover(&group, facts),
+                Provider::Prefill => self.check_prefill(&group),
             };
-            let keys = group.stopped.iter().map(|stopped| key_of(self.snapshot, stopped.pod));
+            let keys = group.stopped.iter().map(|stopped| {
+                reported_workload(stopped.pod).unwrap_or_else(|| key_of(self.snapshot, stopped.pod))
+            });
             facts.members.extend(keys.filter_map(|key| Some((key, loss.clone()?))));
         }
-        self.check_nfs_servers(facts);
+        self.check_storage_servers(facts);
+        self.check_endpoint_pickers(facts);
         // A user of several providers gets one finding, for its worst outage.
         facts.dependent_outages.sort_by_key(|finding| Reverse((finding.severity, finding.rank())));
         let mut seen = BTreeSet::new();

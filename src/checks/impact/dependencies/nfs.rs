@@ -1,8 +1,9 @@
-//! The rules for NFS servers: the pods behind a Service, and nodes that export a directory.
+//! The rules for servers of NFS, SMB and iSCSI: the pods behind a Service, and nodes that export
+//! a directory or a disk.
 
 use std::collections::BTreeSet;
 
-use crate::catalog::providers::{self, NfsServer};
+use crate::catalog::providers::{self, StorageServer};
 use crate::checks::impact::Outage;
 use crate::checks::impact::event::{Circumstances, Event, key_of};
 use crate::cluster::snapshot::NotRead;
@@ -15,16 +16,16 @@ use super::users::Cause;
 use super::{LASTING_OUTAGE, SHORT_OUTAGE, joint_outage};
 
 impl Event<'_> {
-    pub(super) fn check_nfs_servers(&self, facts: &mut Circumstances) {
-        for (server, addresses) in &self.providers.nfs_servers {
+    pub(super) fn check_storage_servers(&self, facts: &mut Circumstances) {
+        for (server, addresses) in &self.providers.storage_servers {
             let (name, outage) = match server {
-                NfsServer::Service { namespace, name } => {
+                StorageServer::Service { namespace, name } => {
                     (name, self.service_outage(namespace, name))
                 }
-                NfsServer::Node(node) => (node, self.export_outage(node)),
-                NfsServer::Other => continue,
+                StorageServer::Node(node) => (node, self.export_outage(node)),
+                StorageServer::Other => continue,
             };
-            let findings = outage.map(|outage| self.nfs_users(name, addresses, outage));
+            let findings = outage.map(|outage| self.server_users(name, addresses, outage));
             facts.dependent_outages.extend(findings.into_iter().flatten());
         }
         self.add_nfs_gaps(facts);
@@ -33,14 +34,15 @@ impl Event<'_> {
     /// Reports the users of the exports of nodes that reboot.
     pub(crate) fn reboot_findings(&self, nodes: &[&str]) -> Vec<Finding> {
         let findings = nodes.iter().filter_map(|node| {
-            let addresses = self.providers.nfs_servers.get(&NfsServer::Node((*node).to_owned()))?;
-            let users = self.nfs_users(node, addresses, SHORT_OUTAGE).into_iter();
+            let addresses =
+                self.providers.storage_servers.get(&StorageServer::Node((*node).to_owned()))?;
+            let users = self.server_users(node, addresses, SHORT_OUTAGE).into_iter();
             Some(users.map(|finding| finding.on_node(*node)))
         });
         findings.flatten().collect()
     }
 
-    fn service_outage(&self, namespace: &str, name: &str) -> Option<Outage> {
+    pub(super) fn service_outage(&self, namespace: &str, name: &str) -> Option<Outage> {
         let service = self.snapshot.services.find(namespace, name)?;
         let lost = self.stopped.iter().filter(|stopped| providers::selects(service, stopped.pod));
         let outage = joint_outage(&Vec::from_iter(lost.copied()))?;
@@ -56,22 +58,28 @@ impl Event<'_> {
         on_node.find(|stopped| providers::serves_nfs_on_its_node(stopped.pod)).map(|it| it.outage)
     }
 
-    fn nfs_users(
+    fn server_users(
         &self,
         server: &str,
         addresses: &BTreeSet<String>,
         outage: Outage,
     ) -> Vec<Finding> {
         let mut mounts = self.mounts_of(|volume| {
-            providers::nfs_address(volume).is_some_and(|it| addresses.contains(it))
+            providers::server_address(volume).is_some_and(|it| addresses.contains(it))
         });
         for pod in self.snapshot.pods.loaded().iter().filter(|pod| pod.is_ready()) {
             let address = providers::inline_nfs_addresses(pod).find(|it| addresses.contains(*it));
             mounts.extend(address.map(|address| (pod, format!("an export of {address}"))));
         }
+        let mut volumes =
+            self.snapshot.volumes.loaded().iter().filter_map(providers::volume_server);
+        let protocol = volumes.find(|(_, address)| addresses.contains(*address));
         let cause = Cause {
             outage,
-            because: format!("NFS server {server} is down"),
+            because: format!(
+                "{} server {server} is down",
+                protocol.map_or("NFS", |(name, _)| name)
+            ),
             remedy: "move the data to replicated storage, or plan for the outage of its users",
         };
         self.hanging_users(mounts, &cause)
@@ -79,7 +87,7 @@ impl Event<'_> {
 
     /// Adds a gap for each possible server whose users are hidden by unread volumes, Services or nodes.
     fn add_nfs_gaps(&self, facts: &mut Circumstances) {
-        let has_unknown_server = self.providers.nfs_servers.contains_key(&NfsServer::Other);
+        let has_unknown_server = self.providers.storage_servers.contains_key(&StorageServer::Other);
         for stopped in self.stopped.iter().filter(|it| it.outage.goes_down != Frequency::Never) {
             let (namespace, name) = (stopped.pod.key().0, key_of(self.snapshot, stopped.pod).name);
             let is_likely = providers::looks_like_nfs_server(self.snapshot, stopped.pod);

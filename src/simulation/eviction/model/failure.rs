@@ -20,13 +20,12 @@ use crate::kubernetes::node_lifecycle::{
 };
 use crate::kubernetes::runnability::StartupObstacle;
 use crate::kubernetes::scheduling::{self, NodeSet};
-use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{Owner, ReplacementTiming};
 
 use super::super::assumptions::Assumptions;
 use super::super::baseline::Baseline;
 use super::super::ids::{BackendId, CandidateId, IdVec, WorkloadId};
-use super::{Candidate, Controller, DeletionBlocker, DrainScope, Model, PodTemplates, Workload};
+use super::{Candidate, Controller, DeletionBlocker, DrainScope, Model, PodTemplates};
 
 /// How long a replica of kube-controller-manager takes to acquire the lease of a failed leader.
 const LEADER_CHANGE_TIME: DurationRange = DurationRange { least: 15, most: 20 };
@@ -143,7 +142,9 @@ impl<'a> Model<'a> {
             tolerations: self
                 .candidates
                 .map(|it| timers.toleration_seconds(&self.placement, it.pod)),
-            startup: self.workloads.map(|workload| self.startup_of(workload)),
+            startup: self
+                .workloads
+                .map(|workload| self.startup_of(workload).map(DurationRange::from)),
             lost_endpoints,
             timers,
             nodes,
@@ -240,12 +241,6 @@ impl<'a> Model<'a> {
             || (*self.baseline.control_plane)
                 .as_ref()
                 .is_ok_and(|plane| plane.voter_on(name).is_some())
-    }
-
-    fn startup_of(&self, workload: &Workload<'a>) -> Option<DurationRange> {
-        let lost = workload.members.iter().map(|member| self.candidates[*member].pod);
-        startup::estimate(self.baseline.snapshot(), lost.chain(workload.staying.iter().copied()))
-            .map(DurationRange::from)
     }
 }
 

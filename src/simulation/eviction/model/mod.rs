@@ -33,9 +33,10 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::Arc;
 
+use crate::catalog::models::ModelPods;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
-use crate::cluster::snapshot::NotRead;
+use crate::cluster::snapshot::{Assumption, AssumptionBasis, NotRead};
 use crate::document::gap::Gap;
 use crate::kubernetes::admission::ConfiguredWebhook;
 use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
@@ -48,6 +49,7 @@ use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::runnability::StartupObstacle;
 use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::scheduling::load::Load;
+use crate::kubernetes::startup::{self, StartupRange};
 use crate::kubernetes::workloads::{Owner, ReplacementTiming, WorkloadKey};
 
 use self::{
@@ -146,8 +148,11 @@ pub struct Workload<'a> {
     pub key: WorkloadKey,
     /// The role of these pods, if their owner also has pods of other roles.
     pub role: Option<&'a str>,
-    /// The sets of pods that stop serving together.
-    pub groups: Vec<PodGroup>,
+    /// The pods of its model, if it is one that may need several. They may have other owners.
+    pub model: Option<Arc<ModelPods<'a>>>,
+    /// Whether its pods serve only together with others. The counts of Ready pods before the event,
+    /// at its worst moment and after it then include only those that serve.
+    pub has_groups: bool,
     /// The desired number of pods, if known.
     pub desired: Option<i64>,
     /// The active pods that the drain does not remove.
@@ -171,14 +176,16 @@ impl Workload<'_> {
     pub fn name(&self) -> String {
         crate::document::preflight::name_with_role(&self.key.name, self.role)
     }
-}
 
-/// Pods of one workload that serve only while all of them run, such as the shards of a model.
-#[derive(Clone, Debug)]
-pub struct PodGroup {
-    pub candidates: Vec<CandidateId>,
-    /// The number of Ready pods that the drain does not remove.
-    pub ready_staying: i64,
+    /// Returns the number of counted pods that make up one replica.
+    pub(crate) fn replica_size(&self) -> i64 {
+        self.model.as_ref().map_or(1, |model| model.replica_size(self.role))
+    }
+
+    /// Returns what the workload needs at least one of.
+    pub(crate) const fn unit(&self) -> &'static str {
+        if self.has_groups { "complete replica" } else { "Ready pod" }
+    }
 }
 
 /// A controller that sets a readiness gate, and whose pods the drain may all remove.
@@ -434,6 +441,60 @@ impl<'a> Model<'a> {
             gaps,
             failure: None,
         }
+    }
+
+    /// Counts the pods that serve in a workload with groups, or returns `None` if it has none.
+    /// `is_up` says whether a candidate, or its replacement, is Ready.
+    pub(crate) fn count_serving(
+        &self,
+        workload: WorkloadId,
+        is_up: impl Fn(CandidateId) -> bool,
+    ) -> Option<i64> {
+        let entry = &self.workloads[workload];
+        let model = entry.model.as_ref().filter(|_| entry.has_groups)?;
+        Some(model.count_serving(entry.role, |pod| match self.removable_candidate(pod) {
+            Some(candidate) => is_up(candidate),
+            None => pod.is_ready() && self.baseline.is_kubelet_reachable(pod),
+        }))
+    }
+
+    /// Returns a sentence if nothing shows that the workload's model needs its role.
+    pub(crate) fn doubt_about_role(&self, workload: &Workload<'a>) -> Option<String> {
+        let pod = self.candidates[*workload.members.first()?].pod;
+        workload.model.as_ref()?.may_not_need(pod).then(|| {
+            format!("the model may need {}: no label says which roles it uses", workload.name())
+        })
+    }
+
+    /// Returns an assumption for each workload of an unknown controller whose pods differ.
+    pub(crate) fn assumed_replicas(&self) -> Vec<Assumption> {
+        let mut assumed = Vec::new();
+        for (id, workload) in self.workloads.with_ids() {
+            let lost = workload.members.iter().map(|member| self.candidates[*member].pod);
+            if self.controllers_of(id).any(Controller::has_unknown_operator)
+                && roles::run_different_containers(lost.chain(workload.staying.iter().copied()))
+            {
+                assumed.push(Assumption {
+                    what: format!(
+                        "the pods of {} {} are replicas of each other",
+                        workload.key.kind,
+                        workload.name()
+                    ),
+                    why: "their containers differ, and their controller is not known".to_owned(),
+                    basis: AssumptionBasis::Unknowable,
+                });
+            }
+        }
+        assumed
+    }
+
+    /// Estimates how long a new replica of a workload takes to become Ready.
+    pub(crate) fn startup_of(&self, workload: &Workload<'a>) -> Option<StartupRange> {
+        if let Some(model) = &workload.model {
+            return model.startup(self.snapshot, workload.role);
+        }
+        let lost = workload.members.iter().map(|member| self.candidates[*member].pod);
+        startup::estimate(self.snapshot, lost.chain(workload.staying.iter().copied()))
     }
 
     /// Returns the workload that a controller belongs to.

@@ -1,9 +1,11 @@
 //! Collects the controllers and workloads that replace the removed pods.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use crate::catalog::models::{ModelPods, reported_workload};
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
@@ -27,7 +29,7 @@ use super::owners::readiness::NeverReady;
 use super::pod_templates::PodTemplates;
 use super::{
     Candidate, ComponentPods, Controller, DrainScope, Gaps, GateController, IdVec, PendingPod,
-    PodGroup, StartRequests, Workload, roles, saturating_i64,
+    StartRequests, Workload, roles,
 };
 
 /// The model pass that collects the controllers and workloads of the candidates.
@@ -39,18 +41,17 @@ pub(super) struct OwnerPass<'p, 'a> {
     /// The controller that recreates each candidate.
     pub owned: IdVec<CandidateId, Option<ControllerId>>,
     pub gaps: Gaps,
+    models: HashMap<WorkloadKey, Arc<ModelPods<'a>>>,
 }
 
 impl<'p, 'a> OwnerPass<'p, 'a> {
     pub(super) fn collect(scope: &'p DrainScope<'a>, pod_templates: &'a PodTemplates) -> Self {
-        let (controllers, workloads, waiting, gaps) = Default::default();
+        let (controllers, workloads, waiting, gaps, models) = Default::default();
         let owned = scope.candidates.map(|_| None);
-        let mut owners = Self { scope, controllers, workloads, waiting, owned, gaps };
+        let mut owners = Self { scope, controllers, workloads, waiting, owned, gaps, models };
         owners.gather_controllers(pod_templates);
         owners.gather_workloads();
-        for id in owners.workloads.ids() {
-            owners.workloads[id].groups = owners.find_pod_groups(&owners.workloads[id]);
-        }
+        owners.count_complete_groups();
         for id in owners.controllers.ids() {
             owners.controllers[id].gate_setters =
                 owners.find_gate_controllers(&owners.controllers[id]);
@@ -64,14 +65,20 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         index: CandidateId,
         key: WorkloadKey,
         role: Option<&'a str>,
+        model: Option<Arc<ModelPods<'a>>>,
     ) -> WorkloadId {
         let candidate = &self.scope.candidates[index];
         let is_bare_pod = key.kind == WorkloadKind::Pod;
+        let desired = match model {
+            Some(_) => workloads::desired_replicas(self.scope.snapshot, &key),
+            None => candidate.owner.workload_desired_replicas(),
+        };
         let workload = Workload {
             key,
             role,
-            groups: Vec::new(),
-            desired: candidate.owner.workload_desired_replicas(),
+            has_groups: model.as_ref().is_some_and(|model| model.has_groups(role)),
+            model,
+            desired,
             staying: Vec::new(),
             ready_staying: 0,
             ready_before: i64::from(is_bare_pod && candidate.pod.is_ready()),
@@ -121,10 +128,15 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             {
                 continue;
             }
-            let role = self.distinct_role(&key, pod);
+            let key = reported_workload(pod).unwrap_or(key);
+            let model = self.model_of(&key, pod);
+            let role = match &model {
+                Some(model) => model.role_of(pod),
+                None => self.distinct_role(&key, pod),
+            };
             let workload = *workloads
                 .entry((key.clone(), role))
-                .or_insert_with(|| self.add_workload(index, key, role));
+                .or_insert_with(|| self.add_workload(index, key, role, model));
             // A DaemonSet's pod is tied to its node, so each is modelled separately.
             let is_daemon_pod = matches!(self.scope.candidates[index].owner, Owner::DaemonSet(_));
             let namespace = pod.metadata.namespace.to_string();
@@ -148,6 +160,17 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         }
     }
 
+    /// Returns the pods of the model that a controller's pod belongs to.
+    fn model_of(&mut self, key: &WorkloadKey, pod: &'a Pod) -> Option<Arc<ModelPods<'a>>> {
+        pod.metadata.controller()?;
+        if let Some(known) = self.models.get(key) {
+            return Some(Arc::clone(known));
+        }
+        let model = Arc::new(ModelPods::of(self.scope.snapshot, pod)?.assume_ready_pods_serve());
+        self.models.insert(key.clone(), Arc::clone(&model));
+        Some(model)
+    }
+
     /// Returns the pod's role, unless all pods of its owner have the same one.
     fn distinct_role(&self, key: &WorkloadKey, pod: &'a Pod) -> Option<&'a str> {
         let (role, baseline) = (roles::pod_role(pod)?, &self.scope.baseline);
@@ -158,35 +181,36 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
     }
 
     /// Returns whether a pod of the workload's owner has the workload's role.
-    fn shares_workload_role(&self, workload: &Workload<'a>, pod: &Pod) -> bool {
+    fn shares_workload_role(&self, workload: &Workload<'a>, pod: &'a Pod) -> bool {
+        if let Some(model) = &workload.model {
+            return model.role_of(pod) == workload.role;
+        }
         let first = workload.members.first().map(|id| self.scope.candidates[*id].pod);
         first.is_none_or(|first| roles::pod_role(first) == roles::pod_role(pod))
     }
 
-    /// Finds the sets of the workload's pods that stop serving when one of them is removed.
-    fn find_pod_groups(&self, workload: &Workload<'a>) -> Vec<PodGroup> {
-        let pod = |id: &CandidateId| self.scope.candidates[*id].pod;
-        let mut groups: Vec<PodGroup> = Vec::new();
-        for member in &workload.members {
-            if groups.iter().any(|group| group.candidates.contains(member)) {
-                continue;
+    /// Returns the workloads that own the pods of a simulated one. A model may have several.
+    fn owning_workloads(&self, workload: &Workload<'a>) -> Vec<WorkloadKey> {
+        let Some(model) = &workload.model else { return vec![workload.key.clone()] };
+        let owners = model.pods().map(|pod| workloads::resolve_owner(self.scope.snapshot, pod));
+        let keys = owners.filter_map(|owner| owner.workload_key(&workload.key.namespace));
+        let keys: BTreeSet<WorkloadKey> = keys.collect();
+        keys.into_iter().collect()
+    }
+
+    /// Replaces the Ready pods of each workload with groups by those that serve.
+    fn count_complete_groups(&mut self) {
+        let scope = self.scope;
+        let is_up = |pod: &Pod| {
+            pod.is_ready()
+                && (scope.removable_candidate(pod).is_some()
+                    || scope.baseline.is_kubelet_reachable(pod))
+        };
+        for workload in self.workloads.iter_mut().filter(|workload| workload.has_groups) {
+            if let Some(model) = &workload.model {
+                workload.ready_before = model.count_serving(workload.role, is_up);
             }
-            let others = roles::pods_lost_with(self.scope.snapshot, pod(member));
-            if others.is_empty() {
-                continue;
-            }
-            let in_group = |pod: &Pod| others.iter().any(|other| other.key() == pod.key());
-            let candidates =
-                workload.members.iter().filter(|id| *id == member || in_group(pod(id)));
-            let staying = workload.staying.iter().filter(|pod| {
-                pod.is_ready() && self.scope.baseline.is_kubelet_reachable(pod) && in_group(pod)
-            });
-            groups.push(PodGroup {
-                candidates: candidates.copied().collect(),
-                ready_staying: saturating_i64(staying.count()),
-            });
         }
-        groups
     }
 
     /// Finds the controllers that set the readiness gates of a controller's pods, and that the
@@ -562,7 +586,10 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             let mut members: Vec<(WorkloadPod, WorkloadId, Option<ControllerId>)> = Vec::new();
             for index in workloads {
                 let workload = &self.workloads[index];
-                for group in self.scope.baseline.workload_pods(&workload.key).iter() {
+                let owners = self.owning_workloads(workload);
+                let by_owner: Vec<_> =
+                    owners.iter().map(|key| self.scope.baseline.workload_pods(key)).collect();
+                for group in by_owner.iter().flat_map(|groups| groups.iter()) {
                     let controller = self.scaled_controller(index, &group.controller);
                     let pods = group.pods.iter().filter(|member| {
                         self.shares_workload_role(workload, self.scope.baseline.pod(member.index))

@@ -1,25 +1,20 @@
-//! Determines which pods of one owner are replicas of each other, and which fail together.
+//! Determines which pods of one owner are replicas of each other.
 //!
 //! Built-in controllers create all pods from one template. A custom resource may own pods with
-//! different roles, such as the prefill and decode pods of a model, and each role is simulated as a
-//! workload of its own.
+//! different roles, and each role is simulated as a workload of its own. `catalog::models` has the
+//! roles of the systems that serve models.
 
-use crate::catalog::operators;
 use crate::cluster::objects::Pod;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::snapshot::Snapshot;
-use crate::gpustack::tenants;
 use crate::kubernetes::workloads;
 
 /// Labels that name a pod's role, most specific first. Labels such as `role: primary` are left out,
 /// because a failover moves them to another pod.
-const ROLE_LABELS: [&str; 6] = [
-    "ray.io/node-type",
+const ROLE_LABELS: [&str; 4] = [
     "training.kubeflow.org/replica-type",
     "volcano.sh/task-spec",
     "app.kubernetes.io/component",
     "component",
-    "modeldeployment.gpustack.ai/role-kind",
 ];
 
 /// Returns the role of a pod that no built-in controller created.
@@ -31,15 +26,15 @@ pub(super) fn pod_role(pod: &Pod) -> Option<&str> {
     label.filter(|role| !role.is_empty()).or(container.map(|container| container.name.as_str()))
 }
 
-/// Returns the other pods that stop serving when this pod is lost.
-pub(super) fn pods_lost_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'a Pod> {
-    if tenants::classify_tenant(pod).is_some() {
-        return tenants::replica_peers(snapshot, pod).unwrap_or_default();
-    }
-    // Each group of a LeaderWorkerSet has its own StatefulSet of workers, whose outage does not
-    // matter while another group serves.
-    let info =
-        operators::identify_operator(snapshot, pod).filter(|info| info.restarts_whole_group());
-    let without_peer = info.filter(|info| info.has_no_peer() == Some(true));
-    without_peer.and_then(|info| info.pods_lost_with_it().ok()).unwrap_or_default()
+/// Returns whether pods differ in what they run. Replicas often differ in other fields, such as
+/// their claims.
+pub(super) fn run_different_containers<'a>(mut pods: impl Iterator<Item = &'a Pod>) -> bool {
+    let programs = |pod: &'a Pod| {
+        pod.spec
+            .containers
+            .iter()
+            .map(|it| (&it.name, &it.image, &it.command, &it.args, &it.resources))
+    };
+    let Some(first) = pods.next() else { return false };
+    pods.any(|pod| programs(pod).ne(programs(first)))
 }

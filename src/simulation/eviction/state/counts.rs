@@ -4,7 +4,7 @@ use crate::document::gap::GapClass;
 use crate::kubernetes::disruption::BudgetPod;
 use crate::kubernetes::eviction::{self, Allowance};
 
-use super::super::ids::{BackendId, BudgetId, CandidateId, IdVec, WorkloadId};
+use super::super::ids::{BackendId, BudgetId, IdVec, WorkloadId};
 use super::super::model::{Budget, Model, saturating_i64, to_budget_pod};
 use super::{MinCount, PodFate, ReplacementStage, RunState, SimulatedPod};
 
@@ -57,35 +57,37 @@ impl<'a> RunState<'a> {
             workload.0 += 1;
             workload.1 += i64::from(replacement.certainly_ready);
         }
-        for workload in model.workloads.ids() {
-            ready[workload].0 -= self.ready_in_broken_groups(model, workload, false);
-            ready[workload].1 -= self.ready_in_broken_groups(model, workload, true);
+        for (workload, _) in model.workloads.with_ids().filter(|(_, workload)| workload.has_groups)
+        {
+            let count = |only_certain: bool| {
+                self.count_serving(model, workload, |new| {
+                    self.is_ready(model, new) && (new.certainly_ready || !only_certain)
+                })
+            };
+            ready[workload] = count(false).zip(count(true)).unwrap_or(ready[workload]);
         }
         ready
     }
 
-    /// Counts a workload's Ready pods that serve nothing, because their group lacks a member. With
-    /// `only_certain`, replacements count only if they were certainly Ready in time.
-    pub(crate) fn ready_in_broken_groups(
+    /// Counts the pods that serve in a workload with groups, or returns `None` if it has none. A
+    /// lost pod is back if `is_back` holds for its replacement.
+    pub(crate) fn count_serving(
         &self,
         model: &Model<'a>,
         workload: WorkloadId,
-        only_certain: bool,
-    ) -> i64 {
-        let mut idle = 0;
-        for group in &model.workloads[workload].groups {
-            let (in_place, lost): (Vec<CandidateId>, Vec<_>) =
-                group.candidates.iter().partition(|id| self.is_in_place(**id));
-            let recovered = self.count_ready_replacements(model, only_certain, |replacement| {
-                replacement.replaces.is_some_and(|old| lost.contains(&old))
-            });
-            if recovered < saturating_i64(lost.len()) {
-                let pods = in_place.iter().map(|id| model.candidates[*id].pod);
-                let ready = pods.filter(|pod| pod.is_ready() && !pod.metadata.is_terminating());
-                idle += group.ready_staying + saturating_i64(ready.count()) + recovered;
+        is_back: impl Fn(&SimulatedPod) -> bool,
+    ) -> Option<i64> {
+        model.count_serving(workload, |id| {
+            let candidate = &model.candidates[id];
+            // The pods of a failed node stop serving before they are deleted.
+            let has_failed = model.failure.is_some() && !candidate.is_victim;
+            if self.fates[id].is_in_place() && !has_failed {
+                return candidate.pod.is_ready();
             }
-        }
-        idle
+            let mut replacements =
+                candidate.workload.iter().flat_map(|own| self.replacements.of_workload(*own));
+            replacements.any(|(_, new)| new.replaces == Some(id) && is_back(new))
+        })
     }
 
     /// Returns the number of endpoints of a backend. With `only_certain`, replacements count only

@@ -1,0 +1,81 @@
+//! Generates LeaderWorkerSets, each with its own namespace and nodes, and an update or a drain.
+
+use fastrand::Rng;
+use serde_json::{Value, json};
+
+pub const NAME: &str = "model";
+const NAME_LABEL: &str = "leaderworkerset.sigs.k8s.io/name";
+
+/// What happens to a LeaderWorkerSet.
+pub enum Event {
+    Update(Value),
+    /// The drain of the node at this position among those that run its pods.
+    Drain(usize),
+}
+
+pub struct Case {
+    pub namespace: String,
+    pub nodes: Vec<Value>,
+    pub resource: Value,
+    pub budget: Option<Value>,
+    pub event: Event,
+}
+
+impl Case {
+    pub fn size(&self) -> usize {
+        number(&self.resource["spec"]["leaderWorkerTemplate"]["size"])
+    }
+
+    pub fn replicas(&self) -> usize {
+        number(&self.resource["spec"]["replicas"])
+    }
+}
+
+pub fn number(value: &Value) -> usize {
+    usize::try_from(value.as_u64().expect("a number")).expect("a small number")
+}
+
+/// Returns the cases of a seed. Every second one is a drain.
+pub fn cases(seed: u64, count: usize) -> Vec<Case> {
+    let mut rng = Rng::with_seed(seed);
+    (0..count).map(|index| case(&mut rng, format!("case-{index}"), index % 2 == 1)).collect()
+}
+
+fn case(rng: &mut Rng, namespace: String, is_drain: bool) -> Case {
+    let (replicas, size) = (rng.usize(1..=3), rng.usize(2..=3));
+    let (per_node, spare) = (rng.usize(1..=2), rng.usize(0..=size));
+    let nodes = (0..(replicas * size + spare).div_ceil(per_node)).map(|index| {
+        json!({"name": format!("{namespace}-n{index}"), "labels": {"pool": namespace},
+            "allocatable": {"nvidia.com/gpu": per_node.to_string()}})
+    });
+
+    let (surge, unavailable) =
+        [(0, 1), (0, 1), (0, 2), (1, 0), (1, 0), (1, 1), (2, 1)][rng.usize(..7)];
+    let startup = ["LeaderCreated", "LeaderCreated", "LeaderReady"][rng.usize(..3)];
+    let resource = |image: &str| {
+        let template = json!({"metadata": {"annotations": {"test.gpustack-ha/start-delay": "2"}},
+            "spec": {"nodeSelector": {"pool": namespace}, "containers": [{"name": "model", "image": image,
+                "resources": {"limits": {"nvidia.com/gpu": "1"}}}]}});
+        json!({"apiVersion": "leaderworkerset.x-k8s.io/v1", "kind": "LeaderWorkerSet",
+            "metadata": {"namespace": namespace, "name": NAME},
+            "spec": {"replicas": replicas, "startupPolicy": startup,
+                "rolloutStrategy": {"type": "RollingUpdate", "rollingUpdateConfiguration": {"maxSurge": surge, "maxUnavailable": unavailable}},
+                "leaderWorkerTemplate": {"size": size, "workerTemplate": template}}})
+    };
+
+    let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"namespace": namespace, "name": NAME},
+        "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {NAME_LABEL: NAME}}}});
+    let has_budget = is_drain && rng.bool();
+    let event = if is_drain {
+        Event::Drain(rng.usize(..100))
+    } else {
+        Event::Update(resource("example:2"))
+    };
+    Case {
+        nodes: nodes.collect(),
+        resource: resource("example:1"),
+        budget: has_budget.then_some(budget),
+        event,
+        namespace,
+    }
+}
