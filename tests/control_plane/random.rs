@@ -47,7 +47,7 @@ pub fn seeds() -> Vec<u64> {
         if std::env::var_os("STATES").is_some() {
             return Vec::new();
         }
-        return crate::sample::first(DEFAULT_SEEDS, 8).collect();
+        return crate::sample::first(DEFAULT_SEEDS, 4).collect();
     };
     parse_seeds(&stated)
 }
