@@ -32,10 +32,8 @@ pub fn trials() -> Vec<Trial> {
                 package::ensure_downloaded()?;
                 harness::run_isolated_trial(&[(variable, &helm.binary()?)])
             })
-            // The search is the same for both versions, and takes minutes.
-            .with_ignored_flag(
-                variable == VALUES_ENV_VAR && helm.name == "helm3" && !sample::is_exhaustive(),
-            )
+            // Each takes minutes, and other trials cover the differences of Helm 3.
+            .with_ignored_flag(helm.name == "helm3" && !sample::is_exhaustive())
         }));
     }
     trials.extend(lint::trials());
