@@ -20,3 +20,9 @@ cases:
     exit: 1
     findings: [{probe-missing: at-risk}]
     shows: [publishNotReadyAddresses]
+  without Services, the answer states its assumption:
+    ask: [rollout-preflight, deployment/llm, -n, ai]
+    without: [Service]
+    verdict: safe
+    exit: 0
+    shows: [exactly the Ready pods]
