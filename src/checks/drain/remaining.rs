@@ -74,9 +74,10 @@ fn describe_pods_left(
     let (size, unit) = (entry.replica_size(), entry.unit());
     let (before, least) = (entry.ready_before / size, least / size);
     // The full outage comes first, even if fewer replicas last longer.
-    let name = match least > 0 && is_down_in_every_run(trace, index) {
-        true => format!("{name} has no {unit} until a replacement is Ready. Then it"),
-        false => name,
+    let name = if least > 0 && is_down_in_every_run(trace, index) {
+        format!("{name} has no {unit} until a replacement is Ready. Then it")
+    } else {
+        name
     };
     Some(match least {
         0 => format!("{name} {} no {unit}", word("has", "may have")),

@@ -201,13 +201,15 @@ fn service_finding(
     id: BackendId,
 ) -> Option<Finding> {
     let (model, backend) = (context.model, &context.model.backends[id]);
+    if backend.initial_endpoints() > 0 {
+        return None;
+    }
     let lost = context.failure.lost_endpoints[id].pods.iter();
     let keeps_pods = |id: &WorkloadId| {
         model.count_serving(*id, |_| false).unwrap_or(model.workloads[*id].ready_staying) > 0
     };
     let mut workloads = lost.filter_map(|pod| model.candidates[*pod].workload);
-    let workload = workloads.find(keeps_pods).filter(|_| backend.initial_endpoints() == 0)?;
-    let workload = &model.workloads[workload];
+    let workload = &model.workloads[workloads.find(keeps_pods)?];
     let blocked =
         facts.dependent_outages.iter().find(|it| it.object == workload_ref(&workload.key));
     let remedy = blocked.map_or_else(

@@ -223,7 +223,7 @@ pub(super) struct RolloutModel<'a> {
     pub webhooks: Vec<Interception<'a>>,
 }
 
-/// What decides whether a pod of one template starts on a node.
+/// The obstacles and host ports that can keep a template's pods from starting on a node.
 pub(super) struct StartConditions {
     pub obstacles: Vec<runnability::StartupObstacle>,
     pub ports: Vec<BoundPort>,

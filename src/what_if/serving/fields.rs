@@ -22,7 +22,7 @@ pub(super) const CONTAINER_FIELDS: [&str; 10] = [
     "startupProbe",
 ];
 
-/// The same for a pod's spec.
+/// The fields of a pod's spec whose change is simulated.
 pub(super) const POD_FIELDS: [&str; 6] = [
     "affinity",
     "nodeSelector",

@@ -24,7 +24,7 @@ use super::manifest::Manifests;
 /// Largest number of new pods of a resource that is simulated.
 const MAX_PODS: i64 = 1000;
 
-/// What an operator does about the change of its resource.
+/// An operator's response to a change of its resource.
 #[derive(Debug, Default)]
 pub(super) struct Reaction {
     /// The objects that it edits, each with whether that restarts its pods.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 pub const NAME: &str = "model";
 const NAME_LABEL: &str = "leaderworkerset.sigs.k8s.io/name";
 
-/// What happens to a LeaderWorkerSet.
+/// The update or the drain that a case runs.
 pub enum Event {
     Update(Value),
     /// The drain of the node at this position among those that run its pods.

@@ -451,7 +451,10 @@ impl<'a> Model<'a> {
         is_up: impl Fn(CandidateId) -> bool,
     ) -> Option<i64> {
         let entry = &self.workloads[workload];
-        let model = entry.model.as_ref().filter(|_| entry.has_groups)?;
+        if !entry.has_groups {
+            return None;
+        }
+        let model = entry.model.as_ref()?;
         Some(model.count_serving(entry.role, |pod| match self.removable_candidate(pod) {
             Some(candidate) => is_up(candidate),
             None => pod.is_ready() && self.baseline.is_kubelet_reachable(pod),
