@@ -6,11 +6,24 @@
 //! `systems.rs` has the labels of each system.
 
 mod systems;
+
+/// Returns the other pods of a pod's group, if its operator deletes them when it loses the pod.
+pub(crate) fn restarted_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'a Pod> {
+    if !is_member(pod) || !replica_set::is_active(pod) {
+        return Vec::new();
+    }
+    match operators::identify_operator(snapshot, pod) {
+        Some(operator) if operator.restarts_whole_group() => group_peers(snapshot, pod),
+        _ => Vec::new(),
+    }
+}
+
 #[cfg(test)]
 mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::operators;
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::tenants;
@@ -53,6 +66,11 @@ pub struct ModelPods<'a> {
 
 fn identify(pod: &Pod) -> Option<(&'static System, Member<'_>)> {
     SYSTEMS.iter().find_map(|system| Some((system, system.member(pod)?)))
+}
+
+/// Returns whether a pod belongs to a model that may need several.
+pub(crate) fn is_member(pod: &Pod) -> bool {
+    identify(pod).is_some()
 }
 
 /// Returns the workload under which a pod's model is reported, if that may not be the pod's own.

@@ -196,6 +196,12 @@ pub(super) const KUBERAY: Operator = Operator {
                 ends the workers, too",
             )
         },
+        PodClass {
+            resources: &[RAY_CLUSTER],
+            role: &[("ray.io/worker-group-replica-name", "")],
+            recreation: Recreation::WholeGroup,
+            ..PodClass::OWNED
+        },
         PodClass { resources: &[RAY_CLUSTER], recreation: Recreation::NewName, ..PodClass::OWNED },
     ],
     ..Operator::DEFAULTS

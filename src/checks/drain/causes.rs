@@ -10,8 +10,10 @@ use crate::document::helm_values::HelmSetting;
 use crate::document::script::Script;
 use crate::gpustack::values;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::ids::WorkloadId;
 use crate::simulation::eviction::model::{Controller, Workload};
+use crate::simulation::eviction::state::Preempted;
 use crate::simulation::eviction::state::{ReplacementStage, RunState, SimulatedPod};
 use crate::simulation::eviction::trace::Trace;
 use crate::simulation::frequency::Frequency;
@@ -306,9 +308,14 @@ fn is_recreated(trace: &Trace<'_>, workload: WorkloadId) -> bool {
 
 fn why_no_ready_pod(trace: &Trace<'_>, workload: WorkloadId) -> &'static str {
     let entry = &trace.model.workloads[workload];
-    if entry.members.iter().any(|member| trace.model.candidates[*member].is_victim) {
+    let is_preempted = |member: &CandidateId| {
+        let victim = Preempted::Candidate(*member);
+        trace.final_states.iter().flat_map(|end| &end.preempted).any(|(_, pod)| *pod == victim)
+    };
+    let has_victim = entry.members.iter().any(|member| trace.model.candidates[*member].is_victim);
+    if entry.members.iter().any(is_preempted) {
         "pods of a higher priority preempt its Ready pods"
-    } else if entry.has_groups && entry.ready_staying > 0 {
+    } else if entry.has_groups && (entry.ready_staying > 0 || has_victim) {
         "its pods on other nodes serve only together with the evicted ones"
     } else if trace.model.nodes.len() == 1 {
         "all of its Ready pods are on the drained node"

@@ -12,6 +12,7 @@ use crate::document::preflight::{OutageImpact, WorkloadLoss};
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::{scheduling, startup};
 use crate::simulation::eviction::ids::WorkloadId;
+use crate::simulation::eviction::state::Preempted;
 
 use super::leaders::DrainedLeader;
 use super::{CheckContext, serving};
@@ -85,9 +86,12 @@ pub(super) fn estimate_downtime(
         && context.snapshot.quotas.loaded_in_namespace(&loss.namespace).is_empty();
     let own = evicted_pods(context, workload).filter(|_| !overlaps);
     // A replacement that preempts other pods waits until they have ended.
-    let victims =
-        model.candidates.with_ids().filter(|(id, it)| it.is_victim && context.may_be_removed(*id));
-    let terminating = own.chain(victims.map(|(_, victim)| victim.pod));
+    let preemptions = context.trace.final_states.iter().flat_map(|end| &end.preempted);
+    let victims = preemptions.filter_map(|(_, victim)| match victim {
+        Preempted::Candidate(id) => Some(model.candidates[*id].pod),
+        Preempted::Replacement(_) => None,
+    });
+    let terminating = own.chain(victims);
     let shutdown = terminating.map(|pod| startup::shutdown_seconds(&pod.spec)).max().unwrap_or(0);
     // Unless the old leader releases its lease, a new pod waits a whole lease duration from when it
     // first sees it (`k8s.io/client-go/tools/leaderelection/leaderelection.go`, tryAcquireOrRenew).

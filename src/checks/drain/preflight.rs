@@ -348,7 +348,7 @@ fn with_traces<T>(
     effort: Effort,
     evaluate: impl FnOnce(&[Trace<'_>]) -> T,
 ) -> T {
-    let plain = PodTemplates::new(baseline.snapshot(), &request.nodes, &BTreeSet::new())
+    let plain = PodTemplates::for_drain(baseline.snapshot(), &request.nodes, &BTreeSet::new())
         .with_later_drains(&request.later_nodes, effort);
     let preempting;
     let mut traces = simulate_all_assumptions(baseline, &plain, request);
@@ -401,7 +401,7 @@ fn templates_with_victims(
     };
     let mut victims = victims_in(traces);
     loop {
-        let pod_templates = PodTemplates::new(baseline.snapshot(), &request.nodes, &victims)
+        let pod_templates = PodTemplates::for_drain(baseline.snapshot(), &request.nodes, &victims)
             .with_later_drains(&request.later_nodes, effort);
         let next = victims_in(&simulate_all_assumptions(baseline, &pod_templates, request));
         if next.is_empty() || victims.len() + next.len() > trace::MAX_VICTIMS {

@@ -244,7 +244,7 @@ fn workload_findings(
     findings
 }
 
-/// Returns whether the workload has a pod on a drained node, or one that may be preempted.
+/// Returns whether the workload has a pod on a drained node, or a victim that may be removed.
 fn is_affected(trace: &Trace<'_>, entry: &Workload<'_>) -> bool {
     entry.members.iter().any(|candidate| {
         let victim = trace.model.candidates[*candidate].is_victim;

@@ -463,6 +463,7 @@ fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> RunState<'a> {
     state.new_templates_fail =
         model.controllers.iter().any(|controller| controller.template_untried)
             && chooser.pick_bool();
+    state.retries_restarted_pods = model.may_retry_restarted_pod() && chooser.pick_bool();
     // Creation order matters if a quota cannot fit all replacements.
     let mut left: Vec<ControllerId> = model
         .controllers

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use typed_arena::Arena;
 
+use crate::catalog::models;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, Job, Node, Pod, PodStatus, StringMap};
@@ -174,7 +175,12 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
                     name_replacement(&mut pod, old, counted);
                 }
                 pod.metadata.owner_references = old.metadata.owner_references.clone();
-                pod.metadata.labels = old.metadata.labels.reuse_or_intern(occupant.labels);
+                // A webhook adds the label of a leader's group, which its template lacks.
+                pod.metadata.labels = if models::is_member(old) {
+                    old.metadata.labels.clone()
+                } else {
+                    old.metadata.labels.reuse_or_intern(occupant.labels)
+                };
                 pod.spec = match node.is_empty() || old.node().is_none() {
                     true => Pod::intern_spec(occupant.spec.clone(), node),
                     false => old.spec.reuse_or_intern(occupant.spec),

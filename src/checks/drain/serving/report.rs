@@ -67,11 +67,17 @@ pub(super) fn describe_endpoints(context: &CheckContext<'_>, backend: BackendId)
         .iter()
         .map(|candidate| {
             let candidate = &trace.model.candidates[*candidate];
+            let how = if !candidate.is_victim {
+                "which is drained"
+            } else if candidate.restarts.is_empty() {
+                "where it may be preempted"
+            } else {
+                "where it may restart with its group"
+            };
             format!(
-                "endpoint {} on {}, {}",
+                "endpoint {} on {}, {how}",
                 candidate.pod.metadata.name,
                 trace.model.node_of(candidate),
-                if candidate.is_victim { "where it may be preempted" } else { "which is drained" }
             )
         })
         .collect();

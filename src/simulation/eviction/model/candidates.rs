@@ -1,8 +1,9 @@
-//! Collects the candidates: pods on the drained nodes, and pods that replacements may preempt.
+//! Collects the candidates: pods on the drained nodes, and the victims on other nodes.
 
 use foldhash::HashMap;
 use jiff::Timestamp;
 
+use crate::catalog::models::restarted_with;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, Snapshot};
@@ -18,17 +19,20 @@ use super::super::baseline::Baseline;
 use super::super::ids::{BudgetId, CandidateId, ControllerId, IdVec, WorkloadId};
 use super::{DeletionBlocker, Gaps, PodTemplates, RemovalRequests};
 
-/// A pod on a drained node, or a pod on another node that a replacement may preempt.
+/// A pod on a drained node, or a victim: a pod on another node that a replacement may preempt, or
+/// that restarts with its group.
 #[derive(Clone, Debug)]
 pub struct Candidate<'a> {
     pub pod: &'a Pod,
     pub index: PodId,
-    /// The position of the pod's node in the drain order, or `usize::MAX` for a preemption victim.
+    /// The position of the pod's node in the drain order, or `usize::MAX` for a victim.
     pub drain_position: usize,
     /// The pod's node, as an index into the placement.
     pub node: NodeId,
-    /// Whether the pod is on a node that is not drained, so that only preemption removes it.
+    /// Whether the pod is on a node that is not drained, so that kubectl does not remove it.
     pub is_victim: bool,
+    /// The other pods of its group, if its operator deletes them when it loses this one.
+    pub restarts: Vec<CandidateId>,
     /// The result of kubectl's drain filters.
     pub filter_result: FilterResult,
     /// The owner that the pod's controller reference resolves to.
@@ -104,12 +108,33 @@ impl<'a> DrainScope<'a> {
         let (baseline, flags) = (baseline.clone(), flags.clone());
         let by_pod =
             candidates.ids().rev().map(|id| (address_of(candidates[id].pod), id)).collect();
-        let scope =
+        let mut scope =
             Self { baseline, snapshot, flags, nodes, placement, assumptions, candidates, by_pod };
+        if pod_templates.restarts_groups {
+            scope.link_groups();
+        }
         (scope, gaps)
     }
 
-    /// Returns the pod's candidate id if the pod may be evicted or preempted.
+    fn link_groups(&mut self) {
+        for id in self.candidates.ids() {
+            let peers = restarted_with(self.snapshot, self.candidates[id].pod);
+            self.candidates[id].restarts =
+                peers.iter().filter_map(|peer| self.removable_candidate(peer)).collect();
+        }
+    }
+
+    /// Returns whether kubectl may still retry a pod's eviction when its group restarts.
+    pub(crate) fn may_retry_restarted_pod(&self) -> bool {
+        self.candidates.iter().any(|candidate| {
+            let mut peers = candidate.restarts.iter().map(|peer| &self.candidates[*peer]);
+            !candidate.is_victim
+                && !candidate.budgets.is_empty()
+                && peers.any(|peer| peer.drain_position == candidate.drain_position)
+        })
+    }
+
+    /// Returns the pod's candidate id if the pod may be removed.
     pub(super) fn removable_candidate(&self, pod: &Pod) -> Option<CandidateId> {
         self.candidate_of(pod).filter(|candidate| self.may_be_removed(&self.candidates[*candidate]))
     }
@@ -131,7 +156,7 @@ impl<'a> DrainScope<'a> {
         candidate.filter_result == FilterResult::Remove && !candidate.is_victim
     }
 
-    /// Returns whether the pod may be removed, by the drain or by preemption.
+    /// Returns whether the pod may be removed, by the drain or as a victim.
     pub(crate) fn may_be_removed(&self, candidate: &Candidate<'_>) -> bool {
         candidate.filter_result == FilterResult::Remove
     }
@@ -216,7 +241,7 @@ fn apply_drain_filters(
     (assumed, Some(gap.with_class(GapClass::Replacements)))
 }
 
-/// Builds the candidate for a pod that only preemption can remove.
+/// Builds the candidate for a pod that kubectl does not remove.
 fn victim_candidate(snapshot: &Snapshot, index: PodId, node: NodeId) -> Candidate<'_> {
     let pod = snapshot.pods.at(index);
     Candidate {
@@ -225,6 +250,7 @@ fn victim_candidate(snapshot: &Snapshot, index: PodId, node: NodeId) -> Candidat
         drain_position: usize::MAX,
         node,
         is_victim: true,
+        restarts: Vec::new(),
         filter_result: FilterResult::Remove,
         owner: workloads::resolve_owner(snapshot, pod),
         controller: None,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::models::restarted_with;
 use crate::cluster::dry_run_results::CreationResult;
 use crate::cluster::objects::{Pod, PodDisruptionBudget, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
@@ -25,8 +26,10 @@ pub struct PodTemplates {
     pub(super) names: IdVec<CandidateId, String>,
     /// The placeholder for PDBs that were not read.
     pub(super) unread_budget: PodDisruptionBudget,
-    /// The namespace and name of each pod on other nodes that a replacement may preempt.
+    /// The namespace and name of each pod on other nodes that may be preempted or restarted.
     pub(super) victims: BTreeSet<(String, String)>,
+    /// Whether `victims` includes the pods that restart with their group.
+    pub(super) restarts_groups: bool,
     /// Nodes that later drains will take. It matters which of these a pod lands on, even if they
     /// are otherwise equivalent.
     pub(super) later_nodes: Vec<String>,
@@ -47,6 +50,24 @@ impl PodTemplates {
     /// Sets the effort, and the nodes that are known to be drained afterwards.
     pub(crate) fn with_later_drains(self, later: &[String], effort: Effort) -> Self {
         Self { later_nodes: later.to_vec(), effort, ..self }
+    }
+
+    /// Like [`Self::new`], and adds the pods that restart with the group of a removed pod.
+    pub(crate) fn for_drain(
+        snapshot: &Snapshot,
+        nodes: &[String],
+        preempted: &BTreeSet<(String, String)>,
+    ) -> Self {
+        let on_nodes = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
+        let elsewhere =
+            preempted.iter().filter_map(|(namespace, name)| snapshot.pods.find(namespace, name));
+        let mut victims = preempted.clone();
+        for peer in on_nodes.chain(elsewhere).flat_map(|pod| restarted_with(snapshot, pod)) {
+            if peer.node().is_some() {
+                victims.insert((peer.metadata.namespace.to_string(), peer.metadata.name.clone()));
+            }
+        }
+        Self { restarts_groups: true, ..Self::new(snapshot, nodes, &victims) }
     }
 
     /// Builds templates and placeholder names for the replacements of the pods on `nodes` and of

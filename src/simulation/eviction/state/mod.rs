@@ -209,6 +209,9 @@ pub struct RunState<'a> {
     pub eviction_webhooks_deny: bool,
     /// Whether pods of a template that has never run fail to become Ready.
     pub new_templates_fail: bool,
+    /// Whether kubectl still has to evict a pod that restarts with its group. It retries by name,
+    /// and may reach the pod's successor (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods).
+    pub retries_restarted_pods: bool,
     /// Candidates whose eviction was rejected at first, but whose operator then unblocked them.
     pub unblocked_by_operator: BTreeSet<CandidateId>,
     /// The timing of a node failure. Empty in a drain.
@@ -238,6 +241,7 @@ impl PartialEq for RunState<'_> {
             operators_deny,
             eviction_webhooks_deny,
             new_templates_fail,
+            retries_restarted_pods,
             unblocked_by_operator,
             timeline: _,
         } = self;
@@ -257,6 +261,7 @@ impl PartialEq for RunState<'_> {
             && *operators_deny == other.operators_deny
             && *eviction_webhooks_deny == other.eviction_webhooks_deny
             && *new_templates_fail == other.new_templates_fail
+            && *retries_restarted_pods == other.retries_restarted_pods
             && *unblocked_by_operator == other.unblocked_by_operator
     }
 }
@@ -313,6 +318,7 @@ impl<'a> RunState<'a> {
             operators_deny: false,
             eviction_webhooks_deny: false,
             new_templates_fail: false,
+            retries_restarted_pods: false,
             unblocked_by_operator: BTreeSet::new(),
             timeline: Timeline::default(),
         };
@@ -504,10 +510,7 @@ impl<'a> RunState<'a> {
         for victim in victims {
             match *victim {
                 Victim::Candidate(victim) => {
-                    let candidate = &model.candidates[victim];
-                    self.fates[victim] = PodFate::Terminating(self.round);
-                    let meta = &candidate.pod.metadata;
-                    self.placement.terminate(node, &meta.namespace, &meta.name);
+                    self.evict(model, victim);
                     self.preempted.insert((controller, Preempted::Candidate(victim)));
                 }
                 Victim::Replacement(victim) => {
@@ -537,8 +540,20 @@ impl<'a> RunState<'a> {
         self.record_minimums(model);
     }
 
-    /// Starts terminating a pod whose removal was accepted in this round.
+    /// Starts terminating a pod whose removal was accepted in this round, and the pods that restart
+    /// with it. No PDB holds those back, because their operator deletes them.
     pub fn evict(&mut self, model: &Model<'a>, candidate: CandidateId) {
+        self.terminate(model, candidate);
+        for peer in &model.candidates[candidate].restarts {
+            let is_retried = self.retries_restarted_pods
+                && model.candidates[*peer].drain_position == self.drain_position;
+            if self.fates[*peer] == PodFate::InPlace && !is_retried {
+                self.terminate(model, *peer);
+            }
+        }
+    }
+
+    fn terminate(&mut self, model: &Model<'a>, candidate: CandidateId) {
         self.fates[candidate] = PodFate::Terminating(self.round);
         let entry = &model.candidates[candidate];
         let meta = &entry.pod.metadata;
