@@ -87,7 +87,6 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
         &admission,
         "admission accepts the new pods as it accepted the running ones",
     );
-    assume_ordinary_services(snapshot);
     let callouts = unread_kinds(snapshot, CALLOUT_KINDS);
     if callouts.len() == CALLOUT_KINDS.len() {
         let services = unread_kinds(snapshot, &[Kind::Service, Kind::EndpointSlice]);
@@ -101,18 +100,6 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
         record_assumption(snapshot, &[callouts, services].concat(), assumption);
     }
     snapshot.objects.sort_and_dedup();
-}
-
-/// Records that no unread Service selects a single pod or publishes unready ones. Both are too rare
-/// to make a verdict unknown.
-fn assume_ordinary_services(snapshot: &mut Snapshot) {
-    if permanent_read_failure(snapshot, Kind::Service).is_some() {
-        snapshot.assumptions.push(Assumption {
-            what: "each Service uses exactly the Ready pods of a workload".to_owned(),
-            why: format!("not read: {}", Kind::Service.resource()),
-            basis: AssumptionBasis::Unread,
-        });
-    }
 }
 
 /// Records what a prediction assumes about the add-ons whose objects were not read. Older snapshots

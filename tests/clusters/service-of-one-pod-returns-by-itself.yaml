@@ -24,6 +24,12 @@ cases:
     outcome: finishes
     exit: 0
     hides: [until you fix it]
+  without Services, the failure of its node is not safe:
+    ask: [node-failure, n1]
+    without: [Service]
+    verdict: unknown
+    exit: 3
+    notAssessed: [whether a Service selects only db-0]
 ---
 apiVersion: v1
 kind: Service

@@ -20,9 +20,16 @@ cases:
     exit: 1
     findings: [{probe-missing: at-risk}]
     shows: [publishNotReadyAddresses]
-  without Services, the answer states its assumption:
+  without Services, a rollout of a model server is not safe:
     ask: [rollout-preflight, deployment/llm, -n, ai]
     without: [Service]
-    verdict: safe
-    exit: 0
-    shows: [exactly the Ready pods]
+    verdict: unknown
+    exit: 3
+    notAssessed: [whether a Service sends requests to unready pods of llm]
+  without Services, its eviction is not safe:
+    ask: [g1]
+    without: [Service]
+    verdict: unknown
+    outcome: finishes
+    exit: 3
+    notAssessed: [whether a Service sends requests to unready pods of llm]

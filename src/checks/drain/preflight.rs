@@ -266,6 +266,7 @@ impl DrainSummary {
             outages::assign_harm_and_duration(&mut findings, &losses);
             findings.append(&mut context.circumstances.dependent_outages);
             gaps.append(&mut context.circumstances.gaps);
+            gaps.extend(super::requests::unread_services_gaps(&context));
             findings
         });
         let mut alternatives = Alternatives::new(findings_per_trace.collect(), &request.accept);

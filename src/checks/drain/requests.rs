@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::checks::impact::requests::RequestCheck;
 use crate::document::finding::Finding;
+use crate::document::gap::Gap;
 
 use super::{CheckContext, DrainCheck};
 
@@ -30,4 +31,22 @@ fn check_failed_requests(context: &CheckContext<'_>) -> Vec<Finding> {
         own.into_iter().map(|it| it.on_node(model.node_of(candidate)))
     });
     findings.collect()
+}
+
+/// Returns a gap for each evicted model server whose Services were not read.
+pub(super) fn unread_services_gaps(context: &CheckContext<'_>) -> Vec<Gap> {
+    let model = &context.trace.model;
+    let check = RequestCheck::new(context.snapshot);
+    let mut gaps = Vec::new();
+    for (id, candidate) in model.candidates.with_ids() {
+        if let Some(workload) = candidate.workload
+            && let Some(gap) =
+                check.ignored_probe_gap(&model.workloads[workload].key, candidate.pod)
+            && candidate.pod.is_ready()
+            && context.may_be_removed(id)
+        {
+            gaps.push(gap);
+        }
+    }
+    gaps
 }

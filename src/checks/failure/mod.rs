@@ -103,6 +103,7 @@ impl<'a> FailureContext<'a> {
         findings.extend(control_plane::findings(self));
         findings.append(&mut facts.dependent_outages);
         gaps.append(&mut facts.gaps);
+        gaps.extend(services::unread_services_gaps(self));
         gaps.extend(
             rows.iter().filter_map(|row| severity::unread_services_gap(self, &row.recovery)),
         );

@@ -10,9 +10,11 @@ use crate::cluster::objects::{Lease, Pod};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
+use crate::document::gap::{Gap, GapSubjects};
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::admission;
 use crate::kubernetes::leases::{self, HolderFormat};
+use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::failure::replacement_key;
 use crate::simulation::eviction::ids::{BackendId, WorkloadId};
@@ -229,6 +231,33 @@ fn service_finding(
             .with_consequence("connections to it fail, unless an operator points it to another pod")
             .with_remedy(remedy);
     Some(finding)
+}
+
+/// Returns a gap for each workload that keeps Ready pods, if an unread Service could select only a
+/// failed one. That takes a label that the others lack, such as the name of a StatefulSet's pod.
+pub(super) fn unread_services_gaps(context: &FailureContext<'_>) -> Vec<Gap> {
+    let mut gaps = Vec::new();
+    for workload in context.model.workloads.iter().filter(|workload| workload.ready_staying > 0) {
+        let Some(missing) = context.snapshot.unread_services(&workload.key.namespace) else {
+            continue;
+        };
+        let has_stand_in = |pod: &Pod| {
+            let mut ready = workload.staying.iter().filter(|other| other.is_ready());
+            ready.any(|other| {
+                selectors::contains_labels(&pod.metadata.labels, &other.metadata.labels)
+            })
+        };
+        for candidate in workload.members.iter().map(|id| &context.model.candidates[*id]) {
+            let pod = candidate.pod;
+            if !candidate.is_victim && pod.is_ready() && !has_stand_in(pod) {
+                let what = format!("whether a Service selects only {}", pod.metadata.name);
+                let subjects = GapSubjects::One(workload_ref(&workload.key));
+                gaps.push(Gap::unread(what, &missing).about(subjects).decisive());
+                break;
+            }
+        }
+    }
+    gaps
 }
 
 /// Reports a Lease whose holder fails while another replica runs. Without such a replica, the

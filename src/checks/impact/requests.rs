@@ -13,6 +13,7 @@ use crate::cluster::objects::{Container, ContainerPort, Pod, PodSpec, PortRef, S
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::gap::{Gap, GapSubjects};
 use crate::gpustack::{accelerators, models};
 use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
@@ -111,6 +112,22 @@ impl<'a> RequestCheck<'a> {
             findings.push(Finding { is_minor: exposed.is_none(), ..finding });
         }
         findings
+    }
+
+    /// Returns a gap for a model server, if an unread Service may ignore its probe. Only for such a
+    /// slow starter does that change the verdict.
+    pub(crate) fn ignored_probe_gap(&self, key: &WorkloadKey, old: &Pod) -> Option<Gap> {
+        let is_probed_server = |container: &Container| {
+            has_probe(container)
+                && !container.ports.is_empty()
+                && describe_accelerator(container).is_some()
+        };
+        if models::is_made_by_gpustack(old) || !old.spec.containers.iter().any(is_probed_server) {
+            return None;
+        }
+        let missing = self.snapshot.unread_services(&key.namespace)?;
+        let what = format!("whether a Service sends requests to unready pods of {}", key.name);
+        Some(Gap::unread(what, &missing).about(GapSubjects::One(workload_ref(key))).decisive())
     }
 
     pub(crate) fn lacks_services(&self, namespace: &str) -> bool {

@@ -314,7 +314,7 @@ impl<'a> Assessment<'a> {
                 self.abandoned_nodes_finding(rollout),
             ];
             self.findings.extend(new_findings.into_iter().flatten());
-            self.findings.extend(self.request_findings(rollout, predicted));
+            self.check_requests(rollout, predicted);
             self.findings.extend(self.single_pod_service_findings(rollout, predicted));
             let called = prediction.outages.iter().filter(|it| it.rollouts.contains(&index));
             let criticality = called.flat_map(|it| self.criticality(it, None)).max();
@@ -334,7 +334,7 @@ impl<'a> Assessment<'a> {
         self.gaps.extend(prediction.gaps);
     }
 
-    fn request_findings(&self, rollout: &Rollout, predicted: &Predicted) -> Vec<Finding> {
+    fn check_requests(&mut self, rollout: &Rollout, predicted: &Predicted) {
         let key = rollout.key();
         let deleted =
             predicted.deleted.iter().filter_map(|it| self.original.pods.find(&key.namespace, it));
@@ -342,9 +342,13 @@ impl<'a> Assessment<'a> {
         let is_leader =
             |pod: &Pod| rollout.workload.groups().is_none_or(|set| set.leader.has_label(pod));
         let mut deleted = deleted.filter(|pod| is_leader(pod));
-        let old = deleted.find(|it| it.is_ready()).filter(|_| rollout.replaces_pods());
-        let new = &rollout.workload.template().spec;
-        old.map(|old| self.requests.findings(&key, old, new)).unwrap_or_default()
+        if let Some(old) = deleted.find(|pod| pod.is_ready())
+            && rollout.replaces_pods()
+        {
+            let new = &rollout.workload.template().spec;
+            self.findings.extend(self.requests.findings(&key, old, new));
+            self.gaps.extend(self.requests.ignored_probe_gap(&key, old));
+        }
     }
 
     /// Records the unread objects that decide a rollout, or what its outage takes down.
