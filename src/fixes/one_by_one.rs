@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::models::{ReadyCount, ready_count, reported_workload};
 use crate::catalog::operators::{self, Recreation};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod};
@@ -56,6 +57,8 @@ struct WaitTargets {
     workloads: BTreeSet<WorkloadKey>,
     /// Pods that are recreated under the same name.
     pods: BTreeSet<String>,
+    /// Models that need more than the evicted pod, or whose pods get new names.
+    models: BTreeSet<ReadyCount>,
 }
 
 /// Builds the commands that wait for the evicted pods to be Ready again after the nodes in
@@ -74,7 +77,12 @@ pub(crate) fn wait_commands<'r>(
         row.action.removes_pod() || row.action == PodAction::Keep && is_model_pod(row, snapshot)
     };
     for row in evictions.filter(is_stopped) {
-        if let Some(workload) = rollout_target(row, snapshot) {
+        if let Some(model) = model_to_wait_for(row, snapshot, losses) {
+            let targets = moved.entry(&row.namespace).or_default();
+            // Its status may not show the eviction yet, so the new pod is awaited first.
+            targets.pods.extend(same_name_pod_ref(row, snapshot));
+            targets.models.insert(model);
+        } else if let Some(workload) = rollout_target(row, snapshot) {
             moved.entry(&row.namespace).or_default().workloads.insert(workload);
         } else if let Some(pod) = same_name_pod_ref(row, snapshot) {
             moved.entry(&row.namespace).or_default().pods.insert(pod);
@@ -111,6 +119,10 @@ pub(crate) fn wait_commands<'r>(
             commands.extend(pods.chunks(1).map(|pod| wait(["wait", "--for=create"], pod)));
             commands.push(wait(["wait", "--for=condition=Ready"], &pods));
         }
+        for ReadyCount { resource, field, count } in moved.models {
+            let until = format!("--for=jsonpath={{.status.{field}}}={count}");
+            commands.push(wait(["wait", &until], &[resource]));
+        }
     }
     commands
 }
@@ -124,6 +136,21 @@ fn wait_command(
 ) -> String {
     let words = words.into_iter().chain(objects.iter().map(String::as_str));
     kubectl.command_line(words.chain(["-n", namespace, WAIT_TIMEOUT]))
+}
+
+/// Returns the count that the pod's model regains, unless some of its replicas never recover.
+fn model_to_wait_for(
+    row: &EvictionRow,
+    snapshot: &Snapshot,
+    losses: &[WorkloadLoss],
+) -> Option<ReadyCount> {
+    let pod = row.find_pod(snapshot)?;
+    let count = ready_count(snapshot, pod)?;
+    let workload = reported_workload(pod).or_else(|| workloads::workload_key(snapshot, pod))?;
+    let stays_short = |loss: &WorkloadLoss| {
+        loss.matches_workload(&workload) && loss.after_uncordon.most < loss.before
+    };
+    (!losses.iter().any(stays_short)).then_some(count)
 }
 
 fn is_model_pod(row: &EvictionRow, snapshot: &Snapshot) -> bool {

@@ -6,6 +6,7 @@
 
 use std::collections::HashMap;
 
+use crate::catalog::models::restarted_with;
 use crate::cluster::objects::{OwnerReference, Pod};
 
 use crate::document::drain_plan::TimeEstimate;
@@ -56,7 +57,12 @@ struct StartTimes<'a, 'c> {
 
 impl<'a> StartTimes<'a, '_> {
     fn estimate_pod_start_time(&mut self, pod: &'a Pod) -> Option<DurationRange> {
-        if let Some(own) = startup::estimate(self.cluster.snapshot(), [pod]) {
+        // A group that restarts is back with its slowest pod.
+        let mut group = restarted_with(self.cluster.snapshot(), pod);
+        group.push(pod);
+        if let Some(own) =
+            startup::estimate_groups(self.cluster.snapshot(), std::iter::once(&group[..]))
+        {
             return Some(own.into());
         }
         let (namespace, controller) = (pod.metadata.namespace.as_str(), pod.metadata.controller()?);

@@ -274,9 +274,9 @@ fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
 /// only the worst and counts the rest.
 pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
     let all = sorted_by_harm(all).into_iter();
-    let outages = all.filter(|it| {
+    let outages = all.filter(|downtime| {
         matches!(
-            it.kind,
+            downtime.kind,
             OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod | OutageKind::ModelUnavailable
         )
     });

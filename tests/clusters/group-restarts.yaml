@@ -85,6 +85,12 @@ cases:
     outcome: finishes
     exit: 0
     hides: [preempt]
+  the next drain waits for the new hosts of a Ray replica:
+    ask: [--one-by-one, r1, r3]
+    verdict: safe
+    outcome: finishes
+    exit: 0
+    shows: ["{.status.readyWorkerReplicas}=4' raycluster/serve"]
   a recreated leader stays in its group:
     ask: [--one-by-one, c1, c2, c3, c4]
     outcome: finishes

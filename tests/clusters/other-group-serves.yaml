@@ -38,6 +38,7 @@ run:
     container: {image: 'registry.example/vllm:0.11', resources: {requests: {cpu: '4', nvidia.com/gpu: '8'}, limits: {nvidia.com/gpu: '8'}}}
     pod:
       metadata:
+        name: llama-0-1
         annotations: {leaderworkerset.sigs.k8s.io/size: '2', leaderworkerset.sigs.k8s.io/leader-name: llama-0}
         labels: {leaderworkerset.sigs.k8s.io/worker-index: '1'}
     startup: 60
@@ -55,6 +56,7 @@ run:
     container: {image: 'registry.example/vllm:0.11', resources: {requests: {cpu: '4', nvidia.com/gpu: '8'}, limits: {nvidia.com/gpu: '8'}}}
     pod:
       metadata:
+        name: llama-1-1
         annotations: {leaderworkerset.sigs.k8s.io/size: '2', leaderworkerset.sigs.k8s.io/leader-name: llama-1}
         labels: {leaderworkerset.sigs.k8s.io/worker-index: '1'}
     startup: 60
@@ -78,6 +80,17 @@ cases:
     findings: [failure-fewer-replicas]
     absent: [single-replica]
     shows: [which operators run]
+  a step that evicts a worker lasts until its leader is back:
+    ask: [drain-plan]
+    verdict: safe
+    exit: 0
+    hides: [~60s]
+  the next drain waits for the whole group:
+    ask: [--one-by-one, gpu-2, gpu-4]
+    verdict: safe
+    outcome: finishes
+    exit: 0
+    shows: ["{.status.readyReplicas}=2' leaderworkerset/llama"]
   placement counts complete groups:
     ask: [placement, -A]
     verdict: safe

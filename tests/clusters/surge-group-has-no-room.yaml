@@ -44,6 +44,7 @@ run:
       resources: {requests: {cpu: '4', nvidia.com/gpu: '8'}, limits: {nvidia.com/gpu: '8'}}
     pod:
       metadata:
+        name: llama-0-1
         annotations: {leaderworkerset.sigs.k8s.io/size: '2', leaderworkerset.sigs.k8s.io/leader-name: llama-0}
         labels: {leaderworkerset.sigs.k8s.io/worker-index: '1'}
     startup: 60
@@ -65,6 +66,7 @@ run:
       resources: {requests: {cpu: '4', nvidia.com/gpu: '8'}, limits: {nvidia.com/gpu: '8'}}
     pod:
       metadata:
+        name: llama-1-1
         annotations: {leaderworkerset.sigs.k8s.io/size: '2', leaderworkerset.sigs.k8s.io/leader-name: llama-1}
         labels: {leaderworkerset.sigs.k8s.io/worker-index: '1'}
     startup: 60

@@ -71,10 +71,11 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         let _controller = controller::Controller::start(scene, &folder);
         let groups = CompleteGroups::watch(scene);
         install(scene, &cases, &groups);
+        cordon_other_nodes(scene, &cases);
 
         let documents: Vec<Value> = cases.iter().map(|case| predict(scene, case)).collect();
         groups.forget_lowest();
-        let endings = run_events(scene, &cases, &groups);
+        let endings = run_events(scene, &cases, &documents, &groups);
 
         let mut problems = compare(&cases, &documents, &endings);
         problems.extend(follow_advice(scene, &cases, &documents, &groups));
@@ -106,7 +107,24 @@ fn pods_of(scene: &Harness, case: &Case) -> Vec<Arc<Value>> {
     pods
 }
 
-/// Returns the arguments of kubectl for a case's event.
+/// Returns the node at `position` among those that run a case's pods.
+fn node_with_pods(scene: &Harness, case: &Case, position: usize) -> String {
+    let pods = pods_of(scene, case);
+    let nodes: BTreeSet<&str> = pods.iter().map(|pod| str_at(pod, "/spec/nodeName")).collect();
+    nodes.iter().nth(position % nodes.len()).expect("a node").to_string()
+}
+
+fn cordon_other_nodes(scene: &Harness, cases: &[Case]) {
+    for case in cases.iter().filter(|case| case.has_cordoned_node) {
+        if let Event::Drain(position) = case.event {
+            let arguments = ["cordon".to_owned(), node_with_pods(scene, case, position + 1)];
+            let output = scene.cluster.run_kubectl(&arguments);
+            assert!(output.status.success(), "{output:?}");
+        }
+    }
+}
+
+/// Returns the arguments of kubectl for a case's event, or the nodes to drain one by one.
 fn kubectl_arguments(scene: &Harness, case: &Case) -> Vec<String> {
     match &case.event {
         Event::Update(resource) => {
@@ -115,11 +133,13 @@ fn kubectl_arguments(scene: &Harness, case: &Case) -> Vec<String> {
             ["apply", "-f", &file.to_string_lossy()].map(str::to_owned).to_vec()
         }
         Event::Drain(position) => {
+            vec!["drain".to_owned(), node_with_pods(scene, case, *position)]
+        }
+        Event::OneByOne => {
             let pods = pods_of(scene, case);
-            let nodes: BTreeSet<&str> =
-                pods.iter().map(|pod| str_at(pod, "/spec/nodeName")).collect();
-            let node = nodes.iter().nth(position % nodes.len()).expect("a node");
-            ["drain", node].map(str::to_owned).to_vec()
+            let workers =
+                pods.iter().filter(|pod| str_at(pod, "/metadata/name").matches('-').count() == 2);
+            workers.map(|pod| str_at(pod, "/spec/nodeName").to_owned()).collect()
         }
     }
 }
@@ -133,6 +153,7 @@ fn predict(scene: &Harness, case: &Case) -> Value {
             &format!("kubectl {}", arguments.join(" ")),
         ]),
         Event::Drain(_) => command.args(["drain-preflight", &arguments[1]]),
+        Event::OneByOne => command.args(["drain-preflight", "--one-by-one"]).args(arguments),
     };
     command.args(["-o", "json", "--kubeconfig"]).arg(&scene.cluster.kubeconfig);
     preflight::run_to_document(&mut command)
@@ -146,14 +167,32 @@ fn is_updated(scene: &Harness, case: &Case, groups: &CompleteGroups) -> bool {
         && pods.iter().all(|pod| str_at(pod, "/spec/containers/0/image") == "example:2")
 }
 
-fn run_events(scene: &Harness, cases: &[Case], groups: &CompleteGroups) -> Vec<Ending> {
-    let commands: Vec<Vec<String>> =
-        cases.iter().map(|case| kubectl_arguments(scene, case)).collect();
-    let start = |arguments: &Vec<String>| {
-        let mut command = scene.cluster.kubectl(arguments);
+fn event_command(scene: &Harness, case: &Case, document: &Value) -> Command {
+    let kubectl = scene.cluster.kubectl(&kubectl_arguments(scene, case));
+    if !matches!(case.event, Event::OneByOne) {
+        return kubectl;
+    }
+    let mut shell = Command::new("/bin/sh");
+    shell.args(["-c", str_at(document, "/drainCommand")]);
+    shell.env("PATH", Path::new(kubectl.get_program()).parent().expect("a folder"));
+    shell
+}
+
+fn run_events(
+    scene: &Harness,
+    cases: &[Case],
+    documents: &[Value],
+    groups: &CompleteGroups,
+) -> Vec<Ending> {
+    let commands: Vec<Command> = cases
+        .iter()
+        .zip(documents)
+        .map(|(case, document)| event_command(scene, case, document))
+        .collect();
+    let start = |mut command: Command| {
         command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("kubectl")
     };
-    let mut children: Vec<_> = commands.iter().map(start).collect();
+    let mut children: Vec<_> = commands.into_iter().map(start).collect();
     settling::settle(&scene.api, PATIENCE, DEADLINE, || false);
 
     let mut endings = Vec::new();
@@ -164,7 +203,7 @@ fn run_events(scene: &Harness, cases: &[Case], groups: &CompleteGroups) -> Vec<E
         let _ = child.wait();
         let (after, lowest) = groups.of(case);
         let finishes = has_succeeded
-            && (matches!(case.event, Event::Drain(_)) || is_updated(scene, case, groups));
+            && (!matches!(case.event, Event::Update(_)) || is_updated(scene, case, groups));
         endings.push(Ending { finishes, lowest, after });
     }
     endings
@@ -174,7 +213,7 @@ fn run_events(scene: &Harness, cases: &[Case], groups: &CompleteGroups) -> Vec<E
 fn predicted_endings(case: &Case, document: &Value) -> (Ending, Ending) {
     let (result, counts) = match case.event {
         Event::Update(_) => (&document["rollouts"][0], &document["rollouts"][0]),
-        Event::Drain(_) => (&document["drain"], &document["losses"][0]),
+        Event::Drain(_) | Event::OneByOne => (&document["drain"], &document["losses"][0]),
     };
     let count = |value: &Value| if value.is_null() { case.replicas() } else { number(value) };
     let worst = Ending {
@@ -199,7 +238,11 @@ fn compare(cases: &[Case], documents: &[Value], endings: &[Ending]) -> Vec<Strin
             (false, true) => "among the possible",
             (_, false) => "wrong",
         };
-        let event = if matches!(case.event, Event::Update(_)) { "update" } else { "drain" };
+        let event = match case.event {
+            Event::Update(_) => "update",
+            Event::Drain(_) => "drain",
+            Event::OneByOne => "one by one",
+        };
         *figures.entry(format!("{event} {grade}")).or_default() += 1;
         *figures.entry(format!("{event} that does not finish")).or_default() +=
             usize::from(!real.finishes);

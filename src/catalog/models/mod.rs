@@ -18,6 +18,31 @@ pub(crate) fn restarted_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'
     }
 }
 
+/// Returns what shows that a pod's model is whole again, or `None` if its system has no such field
+/// or nothing is Ready.
+pub(crate) fn ready_count(snapshot: &Snapshot, pod: &Pod) -> Option<ReadyCount> {
+    let (system, member) = identify(pod)?;
+    let field = system.ready_field.as_ref()?;
+    let model = ModelPods::of(snapshot, pod)?;
+    let is_complete = |group: &&Group<'_>| group.is_complete(Pod::is_ready);
+    let count = match field.counts {
+        Counted::CompleteGroups => model.groups.iter().filter(is_complete).count(),
+        Counted::CompleteSets => {
+            let mut sets: BTreeSet<&str> = model.groups.iter().map(|group| group.set).collect();
+            for broken in model.groups.iter().filter(|group| !is_complete(group)) {
+                sets.remove(broken.set);
+            }
+            sets.len()
+        }
+        Counted::ReadyPodsOfRole(role) => {
+            let has_role = |pod: &Pod| system.member(pod).is_some_and(|other| other.role == role);
+            model.pods().filter(|pod| has_role(pod) && pod.is_ready()).count()
+        }
+    };
+    let resource = format!("{}/{}", field.resource, member.model);
+    (count > 0).then_some(ReadyCount { resource, field: field.name, count })
+}
+
 #[cfg(test)]
 mod tests;
 
@@ -30,8 +55,8 @@ use crate::gpustack::tenants;
 use crate::kubernetes::startup::{self, StartupRange};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 
+use systems::{Counted, ReportedAs, SYSTEMS, System};
 pub(crate) use systems::{LEADER_WORKER_SET_GROUP, LEADER_WORKER_SET_NAME};
-use systems::{ReportedAs, SYSTEMS, System};
 
 /// The place of a pod in its model. An empty field does not apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -62,6 +87,15 @@ pub struct ModelPods<'a> {
     system: &'static System,
     groups: Vec<Group<'a>>,
     has_several_sets: bool,
+}
+
+/// The value that a status field of a model's resource has while its Ready pods are up.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ReadyCount {
+    /// The resource as `TYPE/NAME`.
+    pub resource: String,
+    pub field: &'static str,
+    pub count: usize,
 }
 
 fn identify(pod: &Pod) -> Option<(&'static System, Member<'_>)> {

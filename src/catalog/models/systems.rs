@@ -20,6 +20,24 @@ pub(super) struct System {
     pub has_equal_groups: bool,
     /// Whether its labels show that the model needs each role.
     pub declares_roles: bool,
+    /// `None` if waiting for the pods or their own workloads is enough.
+    pub ready_field: Option<ReadyField>,
+}
+
+/// A status field of a model's resource, which shows that the model is whole again after a drain.
+#[derive(Debug)]
+pub(super) struct ReadyField {
+    /// The resource type for kubectl.
+    pub resource: &'static str,
+    pub name: &'static str,
+    pub counts: Counted,
+}
+
+#[derive(Debug)]
+pub(super) enum Counted {
+    CompleteGroups,
+    CompleteSets,
+    ReadyPodsOfRole(&'static str),
 }
 
 /// How the pods of a system are recognized.
@@ -60,7 +78,12 @@ impl System {
             workload,
             has_equal_groups: true,
             declares_roles: true,
+            ready_field: None,
         }
+    }
+
+    const fn ready_in(self, resource: &'static str, name: &'static str, counts: Counted) -> Self {
+        Self { ready_field: Some(ReadyField { resource, name, counts }), ..self }
     }
 
     /// Returns the place of a pod in its model, or `None` if it belongs to another system.
@@ -98,7 +121,8 @@ pub(super) static SYSTEMS: [System; 7] =
 const LEADER_WORKER_SET: System = System::of_labels(
     Labels { model: LEADER_WORKER_SET_NAME, group: LEADER_WORKER_SET_GROUP, ..NO_LABELS },
     ReportedAs::Object { kind: "StatefulSet", suffix: "" },
-);
+)
+.ready_in("leaderworkerset", "readyReplicas", Counted::CompleteGroups);
 
 /// ray-project/kuberay 1.7.0: `ray-operator/controllers/ray/raycluster_controller.go`. Only the
 /// pods of a group with `numOfHosts` above 1 have a replica name.
@@ -114,6 +138,7 @@ const KUBERAY: System = System {
         },
         ReportedAs::Owner,
     )
+    .ready_in("raycluster", "readyWorkerReplicas", Counted::ReadyPodsOfRole("worker"))
 };
 
 /// kserve/kserve 0.20.0: `reconcilers/deployment/deployment_reconciler.go`. With a `workerSpec`,
@@ -139,7 +164,8 @@ const AIBRIX: System = System::of_labels(
         ..NO_LABELS
     },
     ReportedAs::Object { kind: "StormService", suffix: "" },
-);
+)
+.ready_in("stormservice", "readyReplicas", Counted::CompleteSets);
 
 /// ai-dynamo/grove 0.1.0-alpha.11: `operator/api/common/labels.go`. A PodClique outside a scaling
 /// group is a workload of its own.
@@ -150,7 +176,8 @@ const GROVE: System = System::of_labels(
         ..NO_LABELS
     },
     ReportedAs::Object { kind: "PodCliqueScalingGroup", suffix: "" },
-);
+)
+.ready_in("podcliquescalinggroup", "availableReplicas", Counted::CompleteGroups);
 
 /// gpustack/gpustack-operator: `docs/modules/model-deployment/`.
 const MODEL_DEPLOYMENT: System = System {
@@ -158,6 +185,7 @@ const MODEL_DEPLOYMENT: System = System {
     workload: ReportedAs::Owner,
     has_equal_groups: true,
     declares_roles: true,
+    ready_field: None,
 };
 
 /// gpustack/gpustack 2.3.0: `server/controllers.py`. Its scheduler decides for each instance how
@@ -167,4 +195,5 @@ const GPUSTACK: System = System {
     workload: ReportedAs::Owner,
     has_equal_groups: false,
     declares_roles: true,
+    ready_field: None,
 };

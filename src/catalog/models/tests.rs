@@ -101,3 +101,29 @@ fn a_scaling_group_spans_its_cliques() {
     assert_eq!(serving(&pods, "leader-0", &["worker-0"]), 2);
     assert_eq!(serving(&pods, "leader-0", &["worker-0", "leader-1"]), 0);
 }
+
+#[test]
+fn the_ready_count_has_the_unit_of_its_status_field() {
+    let count = |pods: &[String], name: &str| {
+        let cluster = snapshot(&pods.concat());
+        let count = ready_count(&cluster, cluster.pods.find("n", name).unwrap())?;
+        Some(format!("{} {}={}", count.resource, count.field, count.count))
+    };
+    let pods = [("m-0", 0), ("m-0-1", 0), ("m-1", 1), ("m-1-unready", 1)];
+    let pods = pods.map(|(name, group)| member_of_set(name, group));
+    assert_eq!(count(&pods, "m-1").unwrap(), "leaderworkerset/m readyReplicas=1");
+    assert_eq!(count(&pods[2..], "m-1"), None);
+
+    let pods = ["head", "worker-a", "worker-b", "worker-unready"].map(|name| {
+        let kind = name.split('-').next().unwrap();
+        pod(name, "RayCluster/m", &format!("ray.io/cluster: m, ray.io/node-type: {kind}"))
+    });
+    assert_eq!(count(&pods, "worker-a").unwrap(), "raycluster/m readyWorkerReplicas=2");
+
+    let pods = ["a-prefill", "a-decode", "b-prefill", "b-unready"].map(|name| {
+        let (set, role) = name.split_once('-').unwrap();
+        let labels = format!("storm-service-name: m, roleset-name: {set}, role-name: {role}");
+        pod(name, &format!("RoleSet/{set}"), &labels)
+    });
+    assert_eq!(count(&pods, "a-decode").unwrap(), "stormservice/m readyReplicas=1");
+}

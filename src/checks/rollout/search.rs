@@ -106,8 +106,10 @@ pub(crate) fn try_patch(
     index: usize,
     patch: Patch,
 ) -> Option<PatchedRollout> {
-    let rollout = Some(&rollouts[index])
-        .filter(|it| matches!(it.workload, Workload::Deployment(_) | Workload::Groups(_)))?;
+    let rollout = &rollouts[index];
+    if !matches!(rollout.workload, Workload::Deployment(_) | Workload::Groups(_)) {
+        return None;
+    }
     let mut patched = rollouts.to_vec();
     patched[index] = patch.apply(rollout)?;
     let result = simulator.predict(&patched).rollouts.into_iter().nth(index)?;

@@ -11,6 +11,7 @@
 //! has not finished by then has stalled. Runs differ in the order of events, in the nodes that the
 //! scheduler picks, and in the old pods that a ReplicaSet deletes first.
 
+mod admission;
 mod controllers;
 pub(crate) mod daemon_set;
 mod group_set;

@@ -15,18 +15,18 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::gap::Gap;
 use crate::document::phrasing::format_duration;
 use crate::gpustack::tenants;
-use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
+use crate::kubernetes::admission;
 use crate::kubernetes::api_extensions::{self, Extension};
 use crate::kubernetes::cache::address_of;
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports::{self, BoundPort};
-use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
-use crate::kubernetes::pod_admission::{self, AdmissionObstacle, pod_security};
+use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement, PreparedPod};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::kubernetes::{preemption, probes, readiness, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 
+use super::admission::{Interception, counts};
 use super::plan::{MAX_REPLICAS, Plan, Rollout, Strategy, Workload};
 use super::{daemon_set, revision};
 
@@ -40,11 +40,11 @@ pub(crate) struct Simulator<'a> {
     pub(super) placement: Placement<'a>,
     pub(super) backends: Vec<Backend<'a>>,
     /// The webhooks that fail closed, each with its index into `backends`.
-    webhooks: Vec<(&'a Webhook, usize)>,
+    pub(super) webhooks: Vec<(&'a Webhook, usize)>,
     /// The webhooks that fail closed and whose Service was not read.
-    unread_webhooks: Vec<(&'a Webhook, NotRead)>,
+    pub(super) unread_webhooks: Vec<(&'a Webhook, NotRead)>,
     /// Terminating pods that no longer count.
-    leaving: Vec<&'a Pod>,
+    pub(super) leaving: Vec<&'a Pod>,
     /// Pods that wait for a node, and so may take the room that a rollout frees.
     pending: Vec<&'a Pod>,
     /// Whether only room counts: nodes, ports, volumes and quotas.
@@ -239,24 +239,6 @@ pub(super) enum ReadinessDoubt {
     NeedsLease(String),
 }
 
-/// A request about a pod that a webhook can reject.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum PodRequest {
-    Create,
-    Bind,
-    ReportStatus,
-    Delete,
-}
-
-/// A webhook that fails closed on a request about a rollout's pods.
-pub(super) struct Interception<'a> {
-    pub request: PodRequest,
-    pub webhook: &'a str,
-    pub backend: usize,
-    /// Whether the API server is known to call it.
-    pub certain: bool,
-}
-
 /// A pod that exists or may be created.
 pub(super) struct PodModel<'a> {
     pub pod: &'a Pod,
@@ -325,27 +307,6 @@ impl<'a> GroupModel<'a> {
 
     pub(super) fn add_gap(&self, gap: Gap) {
         self.gaps.borrow_mut().insert(gap);
-    }
-
-    fn add_quotas(&mut self, namespace: &str) {
-        for resource_quota in quota::pod_quotas(self.snapshot(), namespace).unwrap_or_default() {
-            let quota = match Quota::new(resource_quota) {
-                Ok(quota) => quota,
-                Err(why) => {
-                    let what =
-                        format!("whether quota {} admits new pods", resource_quota.metadata.name);
-                    self.add_gap(Gap::undecided(what, why).decisive());
-                    continue;
-                }
-            };
-            let mut change = QuotaUsage::zero();
-            for pod in self.simulator.leaving.iter().filter(|pod| counts(&quota, pod)) {
-                change.subtract(
-                    &QuotaUsage::for_pod(&pod.spec, pod.is_finished()).unwrap_or_default(),
-                );
-            }
-            self.quotas.push((quota, change));
-        }
     }
 
     fn add_rollout(&mut self, plan: &'a Plan<'a>, own: &BTreeSet<(&str, &str)>) {
@@ -484,81 +445,6 @@ impl<'a> GroupModel<'a> {
         }
     }
 
-    /// Returns the message with which admission rejects every pod of the new template.
-    fn refusal(&self, plan: &Plan<'_>) -> Option<String> {
-        let IncomingPod { namespace, labels, spec } = IncomingPod::from_pod(&plan.template);
-        if let Some(why) = pod_security::refusal(self.snapshot(), namespace, spec) {
-            return Some(why);
-        }
-        let violates = |spec| pod_security::is_violated_by(self.snapshot(), namespace, spec);
-        if violates(spec) && !plan.existing_pods().any(|pod| violates(&pod.spec)) {
-            let what =
-                format!("whether Pod Security admits the new pods of {}", plan.rollout.key().name);
-            let why =
-                "they violate the level of their namespace, but so do other pods that run there";
-            self.add_gap(Gap::undecided(what, why).decisive());
-        }
-
-        for obstacle in pod_admission::obstacles(self.snapshot(), namespace, labels, spec) {
-            // The running pods are evidence that what cannot be evaluated admits such pods.
-            self.add_gap(match obstacle {
-                AdmissionObstacle::Refused(why) => return Some(why),
-                AdmissionObstacle::Unread { what, missing } => Gap::unread(what, &missing),
-                AdmissionObstacle::Undecided { what, why, .. } => Gap::undecided(what, why),
-            });
-        }
-        let mut quotas = self.quotas.iter().filter(|(quota, _)| counts(quota, &plan.template));
-        quotas.find_map(|(quota, _)| quota.missing_resources(spec))
-    }
-
-    fn interceptions(&self, pod: &Pod) -> Vec<Interception<'a>> {
-        let requests = [
-            (PodRequest::Create, Operation::Create, ""),
-            (PodRequest::Bind, Operation::Create, "binding"),
-            (PodRequest::ReportStatus, Operation::Update, "status"),
-            (PodRequest::Delete, Operation::Delete, ""),
-        ];
-        let (meta, mut interceptions) = (&pod.metadata, Vec::new());
-        for (webhook, backend) in self.simulator.webhooks.iter().copied() {
-            for (request, operation, subresource) in requests {
-                let sent = AdmissionRequest::for_pod(
-                    operation,
-                    subresource,
-                    &meta.namespace,
-                    &meta.labels,
-                );
-                let called = admission::matches_request(self.snapshot(), webhook, &sent);
-                if called != admission::WebhookMatch::No {
-                    let certain = called == admission::WebhookMatch::Yes;
-                    interceptions.push(Interception {
-                        request,
-                        webhook: &webhook.name,
-                        backend,
-                        certain,
-                    });
-                }
-            }
-        }
-        interceptions
-    }
-
-    /// Records the webhooks that must admit the new pods, and may have no endpoint.
-    fn add_unread_webhooks(&self, plan: &Plan<'_>) {
-        let meta = &plan.template.metadata;
-        let creation =
-            AdmissionRequest::for_pod(Operation::Create, "", &meta.namespace, &meta.labels);
-        for (webhook, missing) in
-            self.simulator.unread_webhooks.iter().filter(|_| plan.replicas > 0)
-        {
-            if admission::matches_request(self.snapshot(), webhook, &creation)
-                != admission::WebhookMatch::No
-            {
-                let what = format!("whether webhook {} has an endpoint", webhook.name);
-                self.add_gap(Gap::unread(what, missing).decisive());
-            }
-        }
-    }
-
     /// Records what decides a rollout but is not simulated.
     fn add_unmodeled(&self, plan: &Plan<'_>, part: &Plan<'_>) {
         let name = &plan.rollout.workload.metadata().name;
@@ -637,10 +523,6 @@ impl<'a> GroupModel<'a> {
     fn is_unaffected(&self, backend: usize) -> bool {
         self.simulator.backends[backend].endpoints > 0 && self.rollouts_behind(backend).is_empty()
     }
-}
-
-fn counts(quota: &Quota<'_>, pod: &Pod) -> bool {
-    pod.metadata.namespace == quota.namespace() && quota.matches_scopes(&pod.spec) != Some(false)
 }
 
 fn never_ready(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<String> {

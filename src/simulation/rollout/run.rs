@@ -9,8 +9,9 @@ use crate::cluster::objects::{Condition, Pod};
 use crate::kubernetes::pod_admission::quota::QuotaUsage;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
+use super::admission::PodRequest;
 use super::controllers::Controller;
-use super::model::{self, GroupModel, PodModel, PodRequest, RolloutModel};
+use super::model::{self, GroupModel, PodModel, RolloutModel};
 use super::plan::{REVISION_HASH, Workload};
 use super::{RunResult, Stall, Step, daemon_set};
 

@@ -10,7 +10,7 @@ use crate::kubernetes::scheduling::{
 };
 use std::collections::BTreeMap;
 
-use super::model::PodRequest;
+use super::admission::PodRequest;
 use super::run::{GroupRun, Luck, Phase};
 
 /// Largest number of nodes on which preemption is tried.

@@ -11,7 +11,8 @@ use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
 use crate::simulation::apply::admission::TerminationBlocker;
 
-use super::model::{PodRequest, ReadinessDoubt, RolloutModel};
+use super::admission::PodRequest;
+use super::model::{ReadinessDoubt, RolloutModel};
 use super::plan::Strategy;
 use super::run::{GroupRun, Luck, Phase};
 

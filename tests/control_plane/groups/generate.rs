@@ -11,6 +11,8 @@ pub enum Event {
     Update(Value),
     /// The drain of the node at this position among those that run its pods.
     Drain(usize),
+    /// The command that `--one-by-one` prints for the nodes of one worker of each group.
+    OneByOne,
 }
 
 pub struct Case {
@@ -19,6 +21,8 @@ pub struct Case {
     pub resource: Value,
     pub budget: Option<Value>,
     pub event: Event,
+    /// Whether another node with pods is cordoned before the drain, as in a pool upgrade.
+    pub has_cordoned_node: bool,
 }
 
 impl Case {
@@ -35,27 +39,52 @@ pub fn number(value: &Value) -> usize {
     usize::try_from(value.as_u64().expect("a number")).expect("a small number")
 }
 
-/// Returns the cases of a seed. Every second one is a drain.
+/// Returns the cases of a seed, of which every second one is a drain, and one fixed case.
 pub fn cases(seed: u64, count: usize) -> Vec<Case> {
     let mut rng = Rng::with_seed(seed);
-    (0..count).map(|index| case(&mut rng, format!("case-{index}"), index % 2 == 1)).collect()
+    let seeded = (0..count).map(|index| case(&mut rng, format!("case-{index}"), index % 2 == 1));
+    seeded.chain([slow_leaders("one-by-one".to_owned())]).collect()
+}
+
+fn node(namespace: &str, index: usize, gpus: usize) -> Value {
+    json!({"name": format!("{namespace}-n{index}"), "labels": {"pool": namespace},
+        "allocatable": {"nvidia.com/gpu": gpus.to_string()}})
+}
+
+fn template(namespace: &str, image: &str, start_seconds: u32) -> Value {
+    json!({"metadata": {"annotations": {"test.gpustack-ha/start-delay": start_seconds.to_string()}},
+        "spec": {"nodeSelector": {"pool": namespace}, "containers": [{"name": "model", "image": image,
+            "resources": {"limits": {"nvidia.com/gpu": "1"}}}]}})
+}
+
+/// Two groups whose workers are Ready long before their leaders.
+fn slow_leaders(namespace: String) -> Case {
+    let resource = json!({"apiVersion": "leaderworkerset.x-k8s.io/v1", "kind": "LeaderWorkerSet",
+        "metadata": {"namespace": namespace, "name": NAME},
+        "spec": {"replicas": 2, "leaderWorkerTemplate": {"size": 2,
+            "leaderTemplate": template(&namespace, "example:1", 12),
+            "workerTemplate": template(&namespace, "example:1", 1)}}});
+    Case {
+        nodes: (0..5).map(|index| node(&namespace, index, 1)).collect(),
+        resource,
+        budget: None,
+        event: Event::OneByOne,
+        has_cordoned_node: false,
+        namespace,
+    }
 }
 
 fn case(rng: &mut Rng, namespace: String, is_drain: bool) -> Case {
     let (replicas, size) = (rng.usize(1..=3), rng.usize(2..=3));
     let (per_node, spare) = (rng.usize(1..=2), rng.usize(0..=size));
-    let nodes = (0..(replicas * size + spare).div_ceil(per_node)).map(|index| {
-        json!({"name": format!("{namespace}-n{index}"), "labels": {"pool": namespace},
-            "allocatable": {"nvidia.com/gpu": per_node.to_string()}})
-    });
+    let node_count = (replicas * size + spare).div_ceil(per_node);
+    let nodes = (0..node_count).map(|index| node(&namespace, index, per_node));
 
     let (surge, unavailable) =
         [(0, 1), (0, 1), (0, 2), (1, 0), (1, 0), (1, 1), (2, 1)][rng.usize(..7)];
     let startup = ["LeaderCreated", "LeaderCreated", "LeaderReady"][rng.usize(..3)];
     let resource = |image: &str| {
-        let template = json!({"metadata": {"annotations": {"test.gpustack-ha/start-delay": "2"}},
-            "spec": {"nodeSelector": {"pool": namespace}, "containers": [{"name": "model", "image": image,
-                "resources": {"limits": {"nvidia.com/gpu": "1"}}}]}});
+        let template = template(&namespace, image, 2);
         json!({"apiVersion": "leaderworkerset.x-k8s.io/v1", "kind": "LeaderWorkerSet",
             "metadata": {"namespace": namespace, "name": NAME},
             "spec": {"replicas": replicas, "startupPolicy": startup,
@@ -76,6 +105,7 @@ fn case(rng: &mut Rng, namespace: String, is_drain: bool) -> Case {
         resource: resource("example:1"),
         budget: has_budget.then_some(budget),
         event,
+        has_cordoned_node: is_drain && rng.bool(),
         namespace,
     }
 }
