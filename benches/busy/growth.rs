@@ -3,13 +3,11 @@
 //! `CLUSTER=FILE` selects the small cluster on which `audit` is compared with its three questions.
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
 use tempfile::TempDir;
-use wait4::Wait4;
 
 use crate::cluster::BusyCluster;
-use crate::{EXAMPLE, TOOL, write_cluster};
+use crate::{EXAMPLE, tool, write_cluster};
 
 /// The first three are the questions that `audit` combines.
 const QUESTIONS: [&[&str]; 5] = [
@@ -39,23 +37,12 @@ struct Usage {
 fn measure(words: &[&str], file: &Path) -> Usage {
     let (mut total, mut runs) = (Usage { seconds: 0.0, megabytes: 0.0 }, 0.0);
     while total.seconds < MIN_SECONDS {
-        let usage = measure_once(words, file);
-        total.seconds += usage.seconds;
-        total.megabytes = total.megabytes.max(usage.megabytes);
+        let run = tool::run(words, file);
+        total.seconds += run.cpu_time.as_secs_f64();
+        total.megabytes = total.megabytes.max(run.peak_bytes as f64 / 1e6);
         runs += 1.0;
     }
     Usage { seconds: total.seconds / runs, ..total }
-}
-
-fn measure_once(words: &[&str], file: &Path) -> Usage {
-    let mut command = Command::new(TOOL);
-    command.args(words).args(["--complete", "-f"]).arg(file).stdout(Stdio::null());
-    let usage = command.spawn().unwrap().wait4().unwrap();
-    assert!(matches!(usage.status.code(), Some(0 | 1 | 3)), "{command:?}: {}", usage.status);
-    Usage {
-        seconds: (usage.rusage.utime + usage.rusage.stime).as_secs_f64(),
-        megabytes: usage.rusage.maxrss as f64 / 1e6,
-    }
 }
 
 /// The usage of each question on each file.

@@ -4,24 +4,24 @@
 //! commands (including reading their file), the time with `-o name` (which skips the search for a
 //! fix), and the number of `unknown` verdicts. `-- growth drain` runs only the named rows. `-- write
 //! NODES FULL SEED` prints a cluster that is FULL percent full, for manual testing.
+//! `BASELINE=BINARY` adds a table that compares each question with that binary.
 
 #![allow(clippy::unwrap_used)]
 
 mod cluster;
 mod growth;
+mod tool;
 
 use std::fs::File;
-use std::io::{BufWriter, Read, Write};
+use std::io::BufWriter;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::Duration;
 
 use cluster::{BusyCluster, SingleReplicaCluster, node_name};
 use serde_json::Value;
 use tempfile::TempDir;
-use wait4::Wait4;
 
-const TOOL: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 const EXAMPLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/high-availability.yaml");
 
 /// Number of clusters in the single-node drain benchmark. Each has its own seed.
@@ -101,6 +101,7 @@ fn main() {
             print_row(words[0], &format!("`{}`, {nodes} nodes", words.join(" ")), took, "");
         }
     }
+    tool::print_comparisons();
 }
 
 fn first_node_names(nodes: usize) -> Vec<String> {
@@ -205,17 +206,6 @@ fn timed_preflight(words: &[&str], file: &Path) -> (Duration, Value) {
 
 /// Runs a command and returns its CPU time and output.
 fn timed_run(words: &[&str], file: &Path) -> (Duration, String) {
-    let mut command = Command::new(TOOL);
-    command.args(words).args(["--complete", "-f"]).arg(file).stdout(Stdio::piped());
-    let mut child = command.spawn().unwrap();
-    let mut output = String::new();
-    child.stdout.take().unwrap().read_to_string(&mut output).unwrap();
-    let usage = child.wait4().unwrap();
-    assert!(
-        matches!(usage.status.code(), Some(0 | 1 | 3)),
-        "{command:?} ended with {}",
-        usage.status
-    );
-    std::io::stdout().flush().unwrap();
-    (usage.rusage.utime + usage.rusage.stime, output)
+    let run = tool::run(words, file);
+    (run.cpu_time, run.output)
 }
