@@ -15,6 +15,7 @@ use crate::cluster::objects::{
     Container, ContainerStatus, DeviceClass, PodSpec, PodStatus, QuantityText, ResourceList,
 };
 use crate::cluster::snapshot::MISSING_NODE_STATUS;
+use crate::kubernetes::cache::address_of;
 use crate::kubernetes::quantity::Quantity;
 
 const PLUGIN: FilterPlugin = FilterPlugin::new("NodeResourcesFit").with_retry_on_pod_deletion();
@@ -309,13 +310,19 @@ pub(crate) fn nodes_too_small<'n>(
     spec: &PodSpec,
 ) -> impl Iterator<Item = &'n Node> {
     let wanted = requests(spec);
-    nodes.filter(move |node| {
-        let allocatable = parse_allocatable(&node.status.allocatable);
+    let is_too_small = move |resources: &ResourceList| {
+        let allocatable = parse_allocatable(resources);
         let lacks = |(name, amount): &(String, i64)| {
             let has = allocatable.get(name.as_str()).copied().unwrap_or(Some(0));
             is_checked_resource(name) && has.is_some_and(|has| has < i128::from(*amount))
         };
         !allocatable.is_empty() && wanted.iter().any(lacks)
+    };
+    // Nodes of one size share their list. Parsing it for each would dominate on a large cluster.
+    let mut by_list = foldhash::HashMap::default();
+    nodes.filter(move |node| {
+        let resources: &ResourceList = &node.status.allocatable;
+        *by_list.entry(address_of(resources)).or_insert_with(|| is_too_small(resources))
     })
 }
 
