@@ -90,7 +90,7 @@ cases:
     verdict: safe
     outcome: finishes
     exit: 0
-    shows: ["{.status.readyReplicas}=2' leaderworkerset/llama"]
+    shows: ['{.status.readyReplicas}=2', leaderworkerset/llama, pod/llama-0-1]
   placement counts complete groups:
     ask: [placement, -A]
     verdict: safe
