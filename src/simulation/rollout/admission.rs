@@ -110,12 +110,13 @@ impl<'a> GroupModel<'a> {
 
     /// Records the webhooks that must admit the new pods, and may have no endpoint.
     pub(super) fn add_unread_webhooks(&self, plan: &Plan<'_>) {
+        if plan.replicas == 0 {
+            return;
+        }
         let meta = &plan.template.metadata;
         let creation =
             AdmissionRequest::for_pod(Operation::Create, "", &meta.namespace, &meta.labels);
-        for (webhook, missing) in
-            self.simulator.unread_webhooks.iter().filter(|_| plan.replicas > 0)
-        {
+        for (webhook, missing) in &self.simulator.unread_webhooks {
             if admission::matches_request(self.snapshot(), webhook, &creation)
                 != admission::WebhookMatch::No
             {
