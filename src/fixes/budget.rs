@@ -37,6 +37,8 @@ pub(crate) enum BudgetEdit {
     MinAvailable(IntOrPercent),
     /// An integer `minAvailable`, which is the only threshold that needs no scale subresource.
     IntegerMinAvailable(i64),
+    /// A new value for a PDB that has `maxUnavailable`.
+    MaxUnavailable(IntOrPercent),
     /// Pods that are not Ready may always be evicted.
     EvictUnready,
     /// The selector matches no pod.
@@ -65,6 +67,7 @@ impl BudgetEdit {
             }
             (Self::MinAvailable(count), _) => (MIN_AVAILABLE, json!(count)),
             (Self::IntegerMinAvailable(count), _) => (MIN_AVAILABLE, json!(count)),
+            (Self::MaxUnavailable(count), _) => (MAX_UNAVAILABLE, json!(count)),
             _ => (MAX_UNAVAILABLE, json!(1)),
         }
     }
@@ -78,7 +81,10 @@ impl BudgetEdit {
     /// Returns the merge patch that makes the change, and the one that reverts it.
     pub(crate) fn patches(&self, old: &PodDisruptionBudget) -> [Value; 2] {
         let specs = match self {
-            Self::AllowOneOf(_) | Self::MinAvailable(_) | Self::IntegerMinAvailable(_) => {
+            Self::AllowOneOf(_)
+            | Self::MinAvailable(_)
+            | Self::IntegerMinAvailable(_)
+            | Self::MaxUnavailable(_) => {
                 let (field, value) = self.threshold(old);
                 let mut saved = json!({MIN_AVAILABLE: old.spec.min_available, MAX_UNAVAILABLE: old.spec.max_unavailable});
                 let mut changed = json!({MIN_AVAILABLE: null, MAX_UNAVAILABLE: null});
@@ -125,7 +131,8 @@ pub(crate) fn edit(
     let text = match edit {
         BudgetEdit::AllowOneOf(_)
         | BudgetEdit::MinAvailable(_)
-        | BudgetEdit::IntegerMinAvailable(_) => "allow one eviction",
+        | BudgetEdit::IntegerMinAvailable(_)
+        | BudgetEdit::MaxUnavailable(_) => "allow one eviction",
         BudgetEdit::EvictUnready => "release unready pods",
         BudgetEdit::Disable => "select no pod",
     };

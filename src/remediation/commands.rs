@@ -10,6 +10,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction, WaitCondition, WorkloadTargets};
 use crate::document::preflight::{OutageEnd, ServedKind};
+use crate::fixes::budget::BudgetEdit;
 use crate::fixes::{self, Fix, FixContext, group_workloads_by_namespace, restart, scale};
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads;
@@ -198,11 +199,16 @@ impl ActionBuilder<'_> {
             }
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
-            let mut simulated = self.evaluation.budgets.iter().filter(|new| {
+            let simulated = self.evaluation.budgets.iter().find(|new| {
                 new.metadata.namespace == old.metadata.namespace && new.metadata.name == budget.1
             });
-            let min_available = simulated.find_map(|new| new.spec.min_available.as_ref());
-            let edit = change.budget_edit(min_available.unwrap_or(&IntOrPercent::Int(0)));
+            let spec = &simulated.unwrap_or(old).spec;
+            let edit = match (change, &spec.max_unavailable) {
+                (Change::RelaxBudget(..), Some(count)) => BudgetEdit::MaxUnavailable(count.clone()),
+                _ => {
+                    change.budget_edit(spec.min_available.as_ref().unwrap_or(&IntOrPercent::Int(0)))
+                }
+            };
             actions.extend(fixes::budget::edit(self.snapshot, old, &edit));
         }
         for budget in self.budgets_needing_resync(changes) {

@@ -213,11 +213,26 @@ pub(crate) fn pending_copy(snapshot: &Snapshot, pod: &Pod) -> Pod {
     copy.status.phase = "Pending".to_owned().into();
     // The existing pod may have been relabeled.
     if let Some(template) = workloads::resolve_owner(snapshot, pod).template() {
-        for (key, value) in template.metadata.labels.iter() {
-            copy.metadata.labels.insert(key.clone(), value.clone());
+        copy.metadata.labels = template.metadata.labels.clone();
+        for (key, value) in pod.metadata.labels.iter() {
+            if !template.metadata.labels.contains_key(key)
+                && all_replicas_have_label(snapshot, pod, key)
+            {
+                copy.metadata.labels.insert(key.clone(), value.clone());
+            }
         }
     }
     copy
+}
+
+/// Returns whether all running pods of a pod's controller have a label. The controller or a webhook
+/// then adds it, so a new pod gets it, too.
+fn all_replicas_have_label(snapshot: &Snapshot, pod: &Pod, label: &str) -> bool {
+    let Some(key) = workloads::workload_key(snapshot, pod) else { return true };
+    let mut replicas = workloads::pods_of(snapshot, &key).into_iter().filter(|other| {
+        other.metadata.controller() == pod.metadata.controller() && snapshot.is_pod_running(other)
+    });
+    replicas.all(|other| other.metadata.labels.contains_key(label))
 }
 
 /// Returns a pending pod of a template.
