@@ -8,6 +8,8 @@ run:
   grouped/web: {on: [l5, l5, n6, n6], spec: {nodeSelector: {kubernetes.io/os: linux}, securityContext: {supplementalGroupsPolicy: Strict}}}
   many/web: {on: [l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7]}
 cases:
+  without Nodes, a replacement may land where it does not run:
+    {ask: [node-failure, l3], without: [Node], verdict: unknown, exit: 3, notAssessed: [no nodes], document: {/provided/verdict: safe}}
   a Windows kubelet rejects a pod whose spec.os is linux:
     ask: [l1]
     verdict: at-risk

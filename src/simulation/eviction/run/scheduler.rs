@@ -1,6 +1,7 @@
 //! The scheduler's part in a simulation run: which pod it tries next, and which node it picks.
 
 use crate::cluster::ids::NodeId;
+use crate::cluster::kinds::Kind;
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, PreparedPod};
 use crate::simulation::eviction::chooser::Chooser;
@@ -382,21 +383,17 @@ impl<'a> Run<'_, 'a, '_> {
         }
         if unknown {
             // A decision names only its first cause, so list whatever else is missing, too.
+            // The worst assumption leaves the pod Pending. It does not cover a node that takes the
+            // pod and cannot run it, or a preemption, so unread Nodes and CSINodes always decide.
+            let mut gaps = self.sampler.gaps.borrow_mut();
             if let Err(missing) = state.placement.check_nodes_read() {
                 let gap = Gap::unread(format!("where the replacement of {key} fits"), &missing);
-                // Neither assumption covers a preemption, which would harm another workload.
-                let controller = &self.model.controllers[replacement.controller];
-                let decisive = controller.preempts
-                    && controller.priority > self.model.baseline.lowest_priority();
-                self.sampler
-                    .gaps
-                    .borrow_mut()
-                    .insert(Gap { decisive, ..gap.with_class(GapClass::Nodes) });
+                gaps.insert(gap.with_class(GapClass::Nodes).decisive());
             }
             for missing in scheduling::unread_storage_lists(&state.placement, incoming) {
-                let gap = Gap::unread(format!("where the volumes of {key} can be used"), &missing)
-                    .with_class(GapClass::Nodes);
-                self.sampler.gaps.borrow_mut().insert(gap);
+                let gap = Gap::unread(format!("where the volumes of {key} can be used"), &missing);
+                let decisive = missing.kind == Kind::CsiNode;
+                gaps.insert(Gap { decisive, ..gap.with_class(GapClass::Nodes) });
             }
         }
         RunState::feasible_nodes(self.model, &decisions)
