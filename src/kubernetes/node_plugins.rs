@@ -8,7 +8,7 @@
 use std::fmt;
 
 use crate::cluster::objects::Pod;
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// The interface of a node plugin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,6 +70,29 @@ pub(crate) fn blocking_plugin(snapshot: &Snapshot, pod: &Pod) -> Option<PluginOu
     let of_devices = dra.into_iter().find(|plugin| has_devices && !plugin.is_ready());
     let outages = of_volumes.chain(of_devices.map(|plugin| unready(PluginKind::Dra, plugin)));
     outages.min_by_key(PluginOutage::may_end)
+}
+
+/// Returns the unread list that would tell whether a CSI plugin keeps a deleted pod Terminating.
+/// It matters only if something suggests that a plugin of the pod's node is down.
+pub(crate) fn list_hiding_outage(snapshot: &Snapshot, pod: &Pod) -> Option<NotRead> {
+    let node = pod.node().filter(|_| pod.status.phase == "Running")?;
+    let missing = pod.spec.claim_names().find_map(|claim| {
+        match snapshot.claims.get(&pod.metadata.namespace, claim) {
+            Ok(claim) => snapshot.volumes.get("", &claim?.spec.volume_name).err(),
+            Err(missing) => Some(missing),
+        }
+    })?;
+
+    let has_unready_plugin = snapshot.pods.loaded_on_node(node).any(|other| {
+        is_plugin(other) && is_csi_plugin(other) && !other.is_finished() && !other.is_ready()
+    });
+    (has_unready_plugin || lacks_driver_of_other_node(snapshot, node)).then_some(missing)
+}
+
+fn lacks_driver_of_other_node(snapshot: &Snapshot, node: &str) -> bool {
+    let Some(own) = snapshot.csi_nodes.find("", node) else { return false };
+    let mut drivers = snapshot.csi_nodes.loaded().iter().flat_map(|other| &other.spec.drivers);
+    drivers.any(|driver| own.spec.drivers.iter().all(|known| known.name != driver.name))
 }
 
 fn csi_outage(

@@ -5,6 +5,8 @@ run:
   both/db: {on: [n2, n2, n4, n4], spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]}}
   inline/web: {on: [n5, n5, n4, n4], spec: {volumes: [{name: certificate, csi: {driver: inline.example.com}}]}}
 cases:
+  without CSINodes, a rollout may put a pod where its driver is missing:
+    {ask: [rollout-preflight, -n, inline], without: [CSINode], verdict: unknown, exit: 3, notAssessed: [csinodes]}
   a volume is never mounted on a node without its CSI driver:
     ask: [n1]
     verdict: at-risk

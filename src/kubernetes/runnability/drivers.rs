@@ -7,7 +7,8 @@
 
 use super::StartupObstacle;
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::Node;
+use crate::cluster::objects::{Node, PodSpec};
+use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::scheduling::{IncomingPod, NodeSet, Placement, pod_csi_drivers};
 
 /// Returns the nodes that lack a required driver. A driver is only known to need registration if it
@@ -27,6 +28,16 @@ pub(super) fn obstacles(
         .into_iter()
         .filter_map(|driver| nodes_without_driver(placement, old_node, driver))
         .collect()
+}
+
+/// Returns the driver of a pod's inline volume and the unread list, if it is unknown which nodes have
+/// that driver. For a claim, the scheduler's volume limits need the same list.
+pub(crate) fn unread_inline_driver<'s>(
+    snapshot: &Snapshot,
+    spec: &'s PodSpec,
+) -> Option<(&'s str, NotRead)> {
+    let volume = spec.volumes.iter().find_map(|volume| volume.csi.as_ref())?;
+    Some((&volume.driver, snapshot.csi_nodes.all().err()?))
 }
 
 /// Returns the nodes without a driver, provided that it is registered on `old_node`.

@@ -17,6 +17,8 @@ use crate::cluster::objects::Node;
 
 use super::scheduling::{IncomingPod, NodeSet, Placement};
 
+pub(crate) use drivers::unread_inline_driver;
+
 /// A set of nodes that pass scheduling, but on which the pod does not run or does not last.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StartupObstacle {

@@ -23,7 +23,7 @@ use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement, PreparedPod};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
-use crate::kubernetes::{preemption, probes, readiness, runnability, startup};
+use crate::kubernetes::{node_plugins, preemption, probes, readiness, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 
 use super::admission::{Interception, counts};
@@ -386,6 +386,7 @@ impl<'a> GroupModel<'a> {
                 self.add_unmodeled(plan, part);
                 self.add_unread_webhooks(part);
             }
+            self.add_unread_storage(plan, waits_for_deletion);
         }
         self.rollouts.push(rollout);
     }
@@ -442,6 +443,29 @@ impl<'a> GroupModel<'a> {
                 .claim_names()
                 .filter_map(|it| disk(self.snapshot(), namespace, it, own))
                 .collect(),
+        }
+    }
+
+    /// Records the unread objects that tell whether the CSI drivers let pods start and stop.
+    fn add_unread_storage(&self, plan: &Plan<'_>, waits_for_deletion: bool) {
+        let snapshot = self.snapshot();
+        // A DaemonSet's pod stays on its node.
+        if !matches!(plan.rollout.workload, Workload::DaemonSet(_))
+            && !plan.new.is_empty()
+            && let Some((driver, missing)) =
+                runnability::unread_inline_driver(snapshot, &plan.template.spec)
+        {
+            let what = format!("which nodes have the driver {driver}");
+            self.add_gap(Gap::unread(what, &missing).decisive());
+        }
+        if !waits_for_deletion {
+            return;
+        }
+        for pod in &plan.old {
+            if let Some(missing) = node_plugins::list_hiding_outage(snapshot, pod) {
+                let what = format!("whether {} needs a CSI plugin that is down", pod.metadata.name);
+                self.add_gap(Gap::unread(what, &missing).decisive());
+            }
         }
     }
 

@@ -266,11 +266,10 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
     /// whose driver may be missing on other nodes.
     fn record_volume_gaps(&mut self, controller: &Controller<'_>) {
         let Some(template) = controller.template else { return };
-        if let Err(missing) = self.scope.snapshot.csi_nodes.all()
-            && let Some(volume) =
-                template.spec.volumes.iter().find_map(|volume| volume.csi.as_ref())
+        if let Some((driver, missing)) =
+            runnability::unread_inline_driver(self.scope.snapshot, template.spec)
         {
-            let what = format!("which nodes have the driver {}", volume.driver);
+            let what = format!("which nodes have the driver {driver}");
             self.gaps.insert(Gap::unread(what, &missing).decisive());
         }
         let claims = template
