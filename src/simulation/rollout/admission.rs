@@ -19,6 +19,21 @@ pub(super) enum PodRequest {
     Delete,
 }
 
+impl PodRequest {
+    const ALL: [Self; 4] = [Self::Create, Self::Bind, Self::ReportStatus, Self::Delete];
+
+    fn about(self, pod: &Pod) -> AdmissionRequest<'_> {
+        let (operation, subresource) = match self {
+            Self::Create => (Operation::Create, ""),
+            Self::Bind => (Operation::Create, "binding"),
+            Self::ReportStatus => (Operation::Update, "status"),
+            Self::Delete => (Operation::Delete, ""),
+        };
+        let meta = &pod.metadata;
+        AdmissionRequest::for_pod(operation, subresource, &meta.namespace, &meta.labels)
+    }
+}
+
 /// A webhook that fails closed on a request about a rollout's pods.
 pub(super) struct Interception<'a> {
     pub request: PodRequest,
@@ -78,22 +93,11 @@ impl<'a> GroupModel<'a> {
     }
 
     pub(super) fn interceptions(&self, pod: &Pod) -> Vec<Interception<'a>> {
-        let requests = [
-            (PodRequest::Create, Operation::Create, ""),
-            (PodRequest::Bind, Operation::Create, "binding"),
-            (PodRequest::ReportStatus, Operation::Update, "status"),
-            (PodRequest::Delete, Operation::Delete, ""),
-        ];
-        let (meta, mut interceptions) = (&pod.metadata, Vec::new());
+        let mut interceptions = Vec::new();
         for (webhook, backend) in self.simulator.webhooks.iter().copied() {
-            for (request, operation, subresource) in requests {
-                let sent = AdmissionRequest::for_pod(
-                    operation,
-                    subresource,
-                    &meta.namespace,
-                    &meta.labels,
-                );
-                let called = admission::matches_request(self.snapshot(), webhook, &sent);
+            for request in PodRequest::ALL {
+                let called =
+                    admission::matches_request(self.snapshot(), webhook, &request.about(pod));
                 if called != admission::WebhookMatch::No {
                     let certain = called == admission::WebhookMatch::Yes;
                     interceptions.push(Interception {
@@ -108,18 +112,18 @@ impl<'a> GroupModel<'a> {
         interceptions
     }
 
-    /// Records the webhooks that must admit the new pods, and may have no endpoint.
+    /// Records the webhooks that must admit a request about the pods, and may have no endpoint.
     pub(super) fn add_unread_webhooks(&self, plan: &Plan<'_>) {
         if plan.replicas == 0 {
             return;
         }
-        let meta = &plan.template.metadata;
-        let creation =
-            AdmissionRequest::for_pod(Operation::Create, "", &meta.namespace, &meta.labels);
+        let requests = PodRequest::ALL.map(|request| request.about(&plan.template));
         for (webhook, missing) in &self.simulator.unread_webhooks {
-            if admission::matches_request(self.snapshot(), webhook, &creation)
-                != admission::WebhookMatch::No
-            {
+            let is_called = requests.iter().any(|request| {
+                admission::matches_request(self.snapshot(), webhook, request)
+                    != admission::WebhookMatch::No
+            });
+            if is_called {
                 let what = format!("whether webhook {} has an endpoint", webhook.name);
                 self.add_gap(Gap::unread(what, missing).decisive());
             }
