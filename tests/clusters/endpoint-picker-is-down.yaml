@@ -5,6 +5,8 @@ run:
   ai/picker: {on: [n1], startup: 20, service: {ports: [{port: 9002}]}}
   ai/qwen: {on: [n2, n3]}
 cases:
+  without the picker's Service, the model's outage is unknown:
+    {ask: [audit, deploy/llama, -n, ai], without: [Service], verdict: unknown, exit: 3, notAssessed: [endpoint picker]}
   only the pool that fails closed is down:
     ask: [n1]
     verdict: at-risk

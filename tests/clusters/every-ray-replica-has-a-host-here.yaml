@@ -57,6 +57,8 @@ run:
             ray.io/replica-host-index: '1'
     startup: 30
 cases:
+  an unread Service may send requests to a slow starter that declares no port:
+    {ask: [gpu-1], without: [Service], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [sends requests]}
   no replica stays complete:
     ask: [gpu-2]
     verdict: at-risk

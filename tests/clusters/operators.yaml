@@ -12,6 +12,10 @@ run:
     pod: {status: {phase: Pending}}
   hooks/hooks: {on: [spare, other]}
 cases:
+  without its Service, a webhook may still reject evictions:
+    {ask: [broker], without: [Service], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [rejects evictions]}
+  an unread Service may select only the pod that an operator may not recreate:
+    {ask: [front], without: [Service], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [selects only front-0]}
   the only pod of a custom resource is reported as a single replica:
     {ask: [ring], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
   the last Ready backend of a Service is reported, although its owner has another pod:

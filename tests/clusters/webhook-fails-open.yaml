@@ -14,6 +14,8 @@ run:
   other-kind/hook: {on: [other-kind]}
   other-kind/web: {on: [other-kind, spare]}
 cases:
+  without its Service, it is unknown whether a replacement misses the change:
+    {ask: [identity, --accept=single-replica], without: [Service], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [no services]}
   a replacement may miss an unknown mutation:
     ask: [identity]
     verdict: at-risk

@@ -2,6 +2,7 @@
 //! becomes Ready without its sidecar or credentials, and stays so until it is deleted.
 
 use crate::cluster::objects::{Container, PodSpec, Webhook};
+use crate::document::gap::Gap;
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
 use crate::simulation::eviction::ids::{BackendId, CandidateId, WebhookId};
 use crate::simulation::eviction::model::Candidate;
@@ -47,6 +48,31 @@ pub(super) fn describe_missed_mutation(
     ))
 }
 
+/// Returns a gap for each webhook with unknown endpoints whose change a replacement may miss.
+pub(super) fn unread_backend_gaps(context: &CheckContext<'_>) -> Vec<Gap> {
+    let model = &context.trace.model;
+    let mut gaps = Vec::new();
+    for (hook, entry) in model.webhooks.with_ids() {
+        let Some(id) = entry.backend else { continue };
+        let (backend, webhook) = (&model.backends[id], entry.configured.webhook);
+        let Some(missing) = &backend.unknown else { continue };
+        // A Service selects only pods of its own namespace.
+        let may_be_evicted = model.candidates.with_ids().any(|(pod, candidate)| {
+            candidate.pod.metadata.namespace == backend.namespace && context.may_be_removed(pod)
+        });
+        // A webhook that is down already is reported only for a pod with a sidecar.
+        let may_be_missed = model.candidates.with_ids().any(|(pod, candidate)| {
+            (may_be_evicted || has_sidecar_of(candidate, webhook))
+                && may_miss_mutation(context, id, hook, pod)
+        });
+        if may_be_missed && !admission::fails_closed(webhook) {
+            let what = format!("whether webhook {} keeps an endpoint", webhook.name);
+            gaps.push(Gap::unread(what, missing).decisive());
+        }
+    }
+    gaps
+}
+
 /// Returns whether the pod is replaced, and the webhook may change its replacement.
 fn may_miss_mutation(
     context: &CheckContext<'_>,
@@ -59,22 +85,25 @@ fn may_miss_mutation(
     let Some(template) = model.controller_of(id).and_then(|it| it.template) else { return false };
     let backend = &model.backends[backend];
     let sidecar = sidecar_of(configured.webhook);
-    // The name also identifies a sidecar where the owner's template is not known.
-    let has_sidecar = match sidecar {
-        Some(name) => all_containers(&candidate.pod.spec).any(|it| it.name.starts_with(name)),
-        None => injected_container(candidate).is_some(),
-    };
     // A webhook can change fields that are not read, such as `env`, so a matching rule is enough.
     // Better evidence is needed where it most likely left the running pod alone.
     let needs_evidence =
         sidecar.is_some() || backend.was_already_down() || backend.candidates.contains(&id);
-    if !configured.mutating || needs_evidence && !has_sidecar {
+    if !configured.mutating || needs_evidence && !has_sidecar_of(candidate, configured.webhook) {
         return false;
     }
     let request =
         AdmissionRequest::for_pod(Operation::Create, "", template.namespace, template.labels);
     admission::matches_request(context.snapshot, configured.webhook, &request) != WebhookMatch::No
         && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
+}
+
+fn has_sidecar_of(candidate: &Candidate<'_>, webhook: &Webhook) -> bool {
+    match sidecar_of(webhook) {
+        // The name also identifies a sidecar where the owner's template is not known.
+        Some(name) => all_containers(&candidate.pod.spec).any(|it| it.name.starts_with(name)),
+        None => injected_container(candidate).is_some(),
+    }
 }
 
 fn sidecar_of(webhook: &Webhook) -> Option<&'static str> {

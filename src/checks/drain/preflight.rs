@@ -267,6 +267,7 @@ impl DrainSummary {
             findings.append(&mut context.circumstances.dependent_outages);
             gaps.append(&mut context.circumstances.gaps);
             gaps.extend(super::requests::unread_services_gaps(&context));
+            gaps.extend(super::missed_mutations::unread_backend_gaps(&context));
             findings
         });
         let mut alternatives = Alternatives::new(findings_per_trace.collect(), &request.accept);

@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 
 use crate::checks::impact::requests::RequestCheck;
+use crate::cluster::objects::Pod;
 use crate::document::finding::Finding;
 use crate::document::gap::Gap;
+use crate::simulation::eviction::model::Controller;
 
 use super::{CheckContext, DrainCheck};
 
@@ -17,9 +19,7 @@ fn check_failed_requests(context: &CheckContext<'_>) -> Vec<Finding> {
     // A declared port is the sign of a server whose Service was not read.
     let may_serve = model.candidates.ids_where(|candidate| {
         let pod = candidate.pod;
-        check.lacks_services(&pod.metadata.namespace)
-            && pod.is_ready()
-            && pod.spec.containers.iter().any(|container| !container.ports.is_empty())
+        check.lacks_services(&pod.metadata.namespace) && pod.is_ready() && declares_port(pod)
     });
     let evicted = serving
         .chain(&may_serve)
@@ -33,20 +33,29 @@ fn check_failed_requests(context: &CheckContext<'_>) -> Vec<Finding> {
     findings.collect()
 }
 
-/// Returns a gap for each evicted model server whose Services were not read.
+/// Returns a gap for each evicted workload whose verdict depends on Services that were not read.
 pub(super) fn unread_services_gaps(context: &CheckContext<'_>) -> Vec<Gap> {
     let model = &context.trace.model;
     let check = RequestCheck::new(context.snapshot);
     let mut gaps = Vec::new();
     for (id, candidate) in model.candidates.with_ids() {
-        if let Some(workload) = candidate.workload
-            && let Some(gap) =
-                check.ignored_probe_gap(&model.workloads[workload].key, candidate.pod)
-            && candidate.pod.is_ready()
-            && context.may_be_removed(id)
-        {
-            gaps.push(gap);
+        let (Some(workload), pod) = (candidate.workload, candidate.pod) else { continue };
+        if !check.lacks_services(pod.key().0) || !pod.is_ready() || !context.may_be_removed(id) {
+            continue;
+        }
+        let key = &model.workloads[workload].key;
+        gaps.extend(check.ignored_probe_gap(key, pod));
+        if !declares_port(pod) {
+            gaps.extend(check.missing_probe_gap(key, pod));
+        }
+        // Any other controller replaces the pod, and a short outage of a Service is only an info.
+        if model.controller_of(id).is_some_and(Controller::has_unknown_operator) {
+            gaps.extend(check.only_endpoint_gap(&model.workloads[workload], pod));
         }
     }
     gaps
+}
+
+fn declares_port(pod: &Pod) -> bool {
+    pod.spec.containers.iter().any(|container| !container.ports.is_empty())
 }

@@ -5,16 +5,16 @@ use crate::checks::impact::autoscaler::NewNode;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::conclusion::keep_worst_per_object;
 use crate::checks::impact::event::Circumstances;
+use crate::checks::impact::requests::RequestCheck;
 use crate::checks::{join_names, new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Lease, Pod};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
-use crate::document::gap::{Gap, GapSubjects};
+use crate::document::gap::Gap;
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::admission;
 use crate::kubernetes::leases::{self, HolderFormat};
-use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::failure::replacement_key;
 use crate::simulation::eviction::ids::{BackendId, WorkloadId};
@@ -233,29 +233,14 @@ fn service_finding(
     Some(finding)
 }
 
-/// Returns a gap for each workload that keeps Ready pods, if an unread Service could select only a
-/// failed one. That takes a label that the others lack, such as the name of a StatefulSet's pod.
+/// Returns a gap for each workload of which an unread Service could select only a failed pod.
 pub(super) fn unread_services_gaps(context: &FailureContext<'_>) -> Vec<Gap> {
+    let check = RequestCheck::new(context.snapshot);
     let mut gaps = Vec::new();
-    for workload in context.model.workloads.iter().filter(|workload| workload.ready_staying > 0) {
-        let Some(missing) = context.snapshot.unread_services(&workload.key.namespace) else {
-            continue;
-        };
-        let has_stand_in = |pod: &Pod| {
-            let mut ready = workload.staying.iter().filter(|other| other.is_ready());
-            ready.any(|other| {
-                selectors::contains_labels(&pod.metadata.labels, &other.metadata.labels)
-            })
-        };
-        for candidate in workload.members.iter().map(|id| &context.model.candidates[*id]) {
-            let pod = candidate.pod;
-            if !candidate.is_victim && pod.is_ready() && !has_stand_in(pod) {
-                let what = format!("whether a Service selects only {}", pod.metadata.name);
-                let subjects = GapSubjects::One(workload_ref(&workload.key));
-                gaps.push(Gap::unread(what, &missing).about(subjects).decisive());
-                break;
-            }
-        }
+    for workload in context.model.workloads.iter() {
+        let members = workload.members.iter().map(|id| &context.model.candidates[*id]);
+        let mut failed = members.filter(|member| !member.is_victim && member.pod.is_ready());
+        gaps.extend(failed.find_map(|member| check.only_endpoint_gap(workload, member.pod)));
     }
     gaps
 }

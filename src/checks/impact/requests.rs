@@ -9,7 +9,9 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::checks::{new_finding, workload_ref};
-use crate::cluster::objects::{Container, ContainerPort, Pod, PodSpec, PortRef, Service};
+use crate::cluster::objects::{
+    Container, ContainerPort, Pod, PodSpec, PortRef, Service, WorkloadKind,
+};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -19,6 +21,7 @@ use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::kubernetes::{inference_pools, routes, selectors, startup};
+use crate::simulation::eviction::model::Workload;
 
 /// The initial delay of a liveness probe from which a pod counts as a slow starter.
 const SLOW_START_SECONDS: i64 = 60;
@@ -125,8 +128,40 @@ impl<'a> RequestCheck<'a> {
         if models::is_made_by_gpustack(old) || !old.spec.containers.iter().any(is_probed_server) {
             return None;
         }
-        let missing = self.snapshot.unread_services(&key.namespace)?;
         let what = format!("whether a Service sends requests to unready pods of {}", key.name);
+        self.unread_services_gap(key, what)
+    }
+
+    /// Returns a gap for a slow starter without a probe, if an unread Service may send it requests.
+    pub(crate) fn missing_probe_gap(&self, key: &WorkloadKey, old: &Pod) -> Option<Gap> {
+        // A Job that requests accelerators is a training run, and not a server.
+        if key.kind == WorkloadKind::Job
+            || !self.of_replacement(key, old).iter().any(Finding::affects_verdict)
+        {
+            return None;
+        }
+        self.unread_services_gap(key, format!("whether a Service sends requests to {}", key.name))
+    }
+
+    /// Returns a gap if a workload keeps Ready pods, but an unread Service could select only `lost`.
+    /// That takes a label that the others lack, such as the name of a StatefulSet's pod.
+    pub(crate) fn only_endpoint_gap(&self, workload: &Workload<'_>, lost: &Pod) -> Option<Gap> {
+        if workload.ready_staying == 0 || !self.lacks_services(&workload.key.namespace) {
+            return None;
+        }
+        let has_stand_in = workload.staying.iter().any(|other| {
+            other.is_ready()
+                && selectors::contains_labels(&lost.metadata.labels, &other.metadata.labels)
+        });
+        if has_stand_in {
+            return None;
+        }
+        let what = format!("whether a Service selects only {}", lost.metadata.name);
+        self.unread_services_gap(&workload.key, what)
+    }
+
+    fn unread_services_gap(&self, key: &WorkloadKey, what: String) -> Option<Gap> {
+        let missing = self.snapshot.unread_services(&key.namespace)?;
         Some(Gap::unread(what, &missing).about(GapSubjects::One(workload_ref(key))).decisive())
     }
 

@@ -4,9 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::providers;
 use crate::checks::impact::event::{Circumstances, Event, key_of};
-use crate::cluster::objects::Pod;
+use crate::checks::workload_ref;
+use crate::cluster::objects::{InferencePool, Pod};
 use crate::document::finding::{Finding, Remedy};
+use crate::document::gap::{Gap, GapSubjects};
 use crate::kubernetes::inference_pools;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
 
 use super::users::describe_duration;
@@ -43,23 +46,20 @@ impl Event<'_> {
         for namespace in namespaces {
             for pool in inference_pools::in_namespace(self.snapshot, namespace) {
                 let Some(picker) = inference_pools::required_picker(pool) else { continue };
+                facts.gaps.extend(self.unread_picker_gaps(pool));
                 let outage = self.service_outage(namespace, picker);
                 let Some(outage) = outage.filter(|outage| outage.goes_down != Frequency::Never)
                 else {
                     continue;
                 };
 
-                let (service, name) = (inference_pools::as_service(pool), &pool.metadata.name);
+                let name = &pool.metadata.name;
                 let gets = if outage.goes_down == Frequency::Always { "gets" } else { "may get" };
                 let message = format!(
                     "InferencePool {name} {gets} no requests{}, because its endpoint picker is down",
                     describe_duration(&outage)
                 );
-                let pods = self.snapshot.pods.loaded_in_namespace(namespace).iter();
-                let servers =
-                    pods.filter(|pod| pod.is_ready() && providers::selects(&service, pod));
-                let servers: BTreeMap<_, _> =
-                    servers.map(|pod| (key_of(self.snapshot, pod), pod)).collect();
+                let servers = self.servers_of(pool);
                 let findings =
                     servers.values().filter_map(|pod| self.dependent_outage(pod, outage, &message));
                 facts
@@ -67,6 +67,36 @@ impl Event<'_> {
                     .extend(findings.map(|finding| explain(finding, name, picker)));
             }
         }
+    }
+
+    /// Returns a Ready pod of each workload behind a pool.
+    fn servers_of(&self, pool: &InferencePool) -> BTreeMap<WorkloadKey, &Pod> {
+        let service = inference_pools::as_service(pool);
+        let pods = self.snapshot.pods.loaded_in_namespace(&pool.metadata.namespace).iter();
+        let servers = pods.filter(|pod| pod.is_ready() && providers::selects(&service, pod));
+        servers.map(|pod| (key_of(self.snapshot, pod), pod)).collect()
+    }
+
+    /// Returns a gap for each workload behind a pool, if the picker's Service was not read and
+    /// another workload of its namespace goes down.
+    fn unread_picker_gaps(&self, pool: &InferencePool) -> Vec<Gap> {
+        let meta = &pool.metadata;
+        let Some(missing) = self.snapshot.unread_services(&meta.namespace) else {
+            return Vec::new();
+        };
+        let servers = self.servers_of(pool);
+        let may_stop_picker = self.stopped.iter().any(|stopped| {
+            stopped.pod.metadata.namespace == meta.namespace
+                && stopped.outage.goes_down != Frequency::Never
+                && !servers.contains_key(&key_of(self.snapshot, stopped.pod))
+        });
+        if !may_stop_picker {
+            return Vec::new();
+        }
+
+        let what = format!("whether the endpoint picker of InferencePool {} stays up", meta.name);
+        let gap = Gap::unread(what, &missing).decisive();
+        servers.keys().map(|key| gap.clone().about(GapSubjects::One(workload_ref(key)))).collect()
     }
 }
 

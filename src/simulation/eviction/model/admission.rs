@@ -2,7 +2,7 @@
 
 use crate::catalog::operators::{self, EvictionWebhook, Operator};
 use crate::cluster::dry_run_results::{CreationResult, Denial};
-use crate::cluster::objects::{Pod, StringMap};
+use crate::cluster::objects::{Pod, StringMap, Webhook};
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
@@ -246,6 +246,7 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         }
         let mut gaps = termination.add_obstacles(denials, GapClass::Webhooks);
         if by_eviction && self.scope.snapshot.dry_runs.eviction(pod).is_none() {
+            gaps.extend(self.unread_eviction_webhooks(pod, &evict));
             gaps.extend(
                 eviction.add_obstacles(may_deny(&evict, "the eviction of"), GapClass::Webhooks),
             );
@@ -339,10 +340,7 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         );
         self.serving.webhooks.find(|hook| {
             let webhook = hook.configured.webhook;
-            let mut resources = webhook.rules.iter().flat_map(|rule| &rule.resources);
-            let known = operators::OPERATORS.iter().filter_map(|known| known.webhook.as_ref());
-            resources.any(|resource| matches!(resource.as_str(), "pods/eviction" | "*/eviction"))
-                && !known.into_iter().any(|known| known.name == webhook.name)
+            is_unknown_eviction_webhook(webhook)
                 && hook.backend.map_or(hook.url.is_some(), |backend| {
                     let backend = &self.serving.backends[backend];
                     backend.broken.is_none() && backend.initial_endpoints() > 0
@@ -354,17 +352,55 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         })
     }
 
+    /// Returns a gap for each webhook that may reject an eviction, if its endpoints are unknown.
+    fn unread_eviction_webhooks(&self, pod: &Pod, eviction: &AdmissionRequest<'_>) -> Vec<Gap> {
+        let mut gaps = Vec::new();
+        for hook in self.serving.webhooks.iter() {
+            let webhook = hook.configured.webhook;
+            if let Some(backend) = hook.backend
+                && let Some(missing) = &self.serving.backends[backend].unknown
+                && (is_unknown_eviction_webhook(webhook)
+                    || operators::rejecting_webhook(&webhook.name, pod).is_some())
+                && admission::matches_request(self.scope.snapshot, webhook, eviction)
+                    != WebhookMatch::No
+            {
+                let what = format!("whether webhook {} rejects evictions", webhook.name);
+                gaps.push(Gap::unread(what, missing).decisive());
+            }
+        }
+        gaps
+    }
+
     /// Builds the request that cordons a node. A node that is already cordoned needs none.
     fn cordon_request(&mut self, position: usize) -> ApiCall {
         let node = self.scope.placement.node(self.scope.nodes[position]).node();
         if node.spec.unschedulable {
             return ApiCall::default();
         }
-        let labels = &node.metadata.labels;
-        self.api_call([AdmissionRequest {
+        let request = AdmissionRequest {
             resource: "nodes",
-            ..AdmissionRequest::for_pod(Operation::Update, "", "", labels)
-        }])
+            ..AdmissionRequest::for_pod(Operation::Update, "", "", &node.metadata.labels)
+        };
+        self.record_unread_labels(&node.metadata.name, &request);
+        self.api_call([request])
+    }
+
+    /// Records a gap for each webhook without an endpoint that may select a node that was not read.
+    fn record_unread_labels(&mut self, node: &str, cordon: &AdmissionRequest<'_>) {
+        let snapshot = self.scope.snapshot;
+        let Err(missing) = snapshot.nodes.all() else { return };
+        for hook in self.serving.webhooks.iter() {
+            let webhook = hook.configured.webhook;
+            let for_any_labels = Webhook { object_selector: None, ..webhook.clone() };
+            if admission::fails_closed(webhook)
+                && webhook.object_selector.is_some()
+                && hook.backend.is_some_and(|id| self.serving.backends[id].was_already_down())
+                && admission::matches_request(snapshot, &for_any_labels, cordon) != WebhookMatch::No
+            {
+                let what = format!("whether webhook {} selects {node}", webhook.name);
+                self.gaps.insert(Gap::unread(what, &missing).decisive());
+            }
+        }
     }
 
     /// Registers a controller's replacements with the quotas of their namespace. Returns the usage
@@ -455,4 +491,12 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
             })
             .collect()
     }
+}
+
+/// Returns whether a webhook names the eviction subresource, and belongs to no known operator.
+fn is_unknown_eviction_webhook(webhook: &Webhook) -> bool {
+    let mut resources = webhook.rules.iter().flat_map(|rule| &rule.resources);
+    let mut known = operators::OPERATORS.iter().filter_map(|known| known.webhook.as_ref());
+    resources.any(|resource| matches!(resource.as_str(), "pods/eviction" | "*/eviction"))
+        && !known.any(|known| known.name == webhook.name)
 }
