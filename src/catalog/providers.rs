@@ -266,6 +266,8 @@ pub(crate) struct ProviderIndex {
     pub storage_servers: BTreeMap<StorageServer, BTreeSet<String>>,
     /// The nodes of the Ready pods that mount a volume that was not read.
     pub nodes_with_unread_volumes: BTreeSet<String>,
+    /// Whether a claim that several nodes can mount has a volume that was not read.
+    pub has_unread_shared_volume: bool,
     pub autoscalers: Vec<NodeAutoscaler>,
 }
 
@@ -286,6 +288,10 @@ impl ProviderIndex {
         Self {
             storage_servers,
             nodes_with_unread_volumes: nodes.collect(),
+            has_unread_shared_volume: snapshot.claims.loaded().iter().any(|claim| {
+                claim.spec.access_modes.iter().any(|mode| mode.ends_with("Many"))
+                    && snapshot.volumes.get("", &claim.spec.volume_name).is_err()
+            }),
             autoscalers: autoscalers.into_iter().flatten().collect(),
         }
     }

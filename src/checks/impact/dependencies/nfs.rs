@@ -102,9 +102,12 @@ impl Event<'_> {
             }
         }
         for name in self.failed_nodes {
-            // Nobody exports data from a machine that its pool may replace at any time.
+            // A machine that its pool may replace at any time rarely exports data, so it takes a
+            // claim that several nodes can mount.
             let node = self.snapshot.nodes.find("", name);
-            if node.is_some_and(autoscaling::is_in_managed_pool) {
+            if node.is_some_and(autoscaling::is_in_managed_pool)
+                && !self.providers.has_unread_shared_volume
+            {
                 continue;
             }
             facts.gaps.extend(self.unread_volumes_gap(name));
