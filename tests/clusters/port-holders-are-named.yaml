@@ -2,6 +2,8 @@
 nodes: []
 recording: ha-one-node
 cases:
+  an unknown control plane is no finding if the failure is unsafe anyway:
+    {ask: [node-failure, n1], verdict: unsafe, exit: 1, findings: [webhook-unserved], absent: [not-assessed]}
   the evidence names the pods that hold the port now:
     ask: [rollout-preflight, deployment/csi-nfs-controller, -n, gpustack-system]
     verdict: unsafe

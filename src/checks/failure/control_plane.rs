@@ -27,7 +27,9 @@ pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {
     let reboot =
         control_plane::evaluate_reboot(context.snapshot, Ok(plane), context.nodes, context.kubectl);
     let advice = redundancy_advice(context);
-    reboot.findings.into_iter().map(|finding| reword_for_failure(finding, advice)).collect()
+    // `unknown_members_gap` reports what is unknown, so that it is settled like any other gap.
+    let known = reboot.findings.into_iter().filter(|finding| finding.code != Code::NotAssessed);
+    known.map(|finding| reword_for_failure(finding, advice)).collect()
 }
 
 /// Returns a node whose failure leaves no API server, or costs etcd its quorum.
@@ -93,6 +95,9 @@ pub(super) fn unknown_members_gap(context: &FailureContext<'_>) -> Option<Gap> {
         Err(missing) => Gap::unread(CHECK_NAME, missing),
         Ok(plane) => match plane.store {
             Datastore::Unknown(why) => Gap::undecided(CHECK_NAME, why),
+            _ if plane.servers.is_empty() && plane.voters.is_empty() => {
+                Gap::undecided(CHECK_NAME, "what was read shows no API server")
+            }
             _ => return None,
         },
     };
