@@ -7,6 +7,8 @@ run:
     on: [git]
     deployment: {metadata: {annotations: {argocd.argoproj.io/tracking-id: "shop:apps/Deployment:shop/web"}}}
 cases:
+  the audit grades a pod that owns another pod:
+    {ask: [audit, pod/virt-launcher-files-x7k2m, -n, vms], verdict: at-risk, exit: 1, document: {/workloads/0/nodeFailure: at-risk}}
   Strimzi's drain cleaner allows the eviction of a pod that is not a broker:
     {ask: [topic], verdict: safe, outcome: finishes, exit: 0, absent: [webhook-blocks-eviction]}
   Strimzi's drain cleaner rejects the eviction of a broker:

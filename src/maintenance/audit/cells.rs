@@ -73,6 +73,14 @@ impl<'a> Residents<'a> {
         if event.kind() != EventKind::Rollout {
             concerned.extend(self.model_parts.get(&problem.subject).into_iter().flatten().cloned());
         }
+        // A pod that owns other pods has a row, although its problems go to its own controller.
+        let ObjectRef { kind, namespace, name } = &problem.object;
+        if problem.object != problem.subject
+            && let Some(namespace) = namespace
+            && self.nodes.contains_key(&WorkloadKey::new(kind, namespace, name))
+        {
+            concerned.push(problem.object.clone());
+        }
         concerned.push(problem.subject.clone());
         concerned
     }
