@@ -9,6 +9,8 @@ run:
   two/there: {on: [two-large], spec: {containers: [{name: main, resources: {requests: {cpu: "5"}}}]}}
   two/also: {on: [two-small], spec: {containers: [{name: main, resources: {requests: {cpu: "6"}}}]}}
 cases:
+  "--with places restarts that compete for room by their scores, as the plan does":
+    {ask: [n1, --with, kubectl cordon n1, --with, kubectl rollout restart deploy/large deploy/small -n one], verdict: safe, outcome: finishes, exit: 0}
   a small pod goes to the emptier node, and leaves the only node that fits a large pod:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-pending]}
   a small pod may take the only node that fits a large pod if that node is emptier:

@@ -65,7 +65,7 @@ pub(crate) fn apply(
             _ => scale(&old, &mut new, key, seed)?,
         }
     }
-    if let Some(failed) = rollout::run(&mut new, &rollouts, seed).first() {
+    if let Some(failed) = rollout::run_assumed(&mut new, &rollouts, seed).first() {
         return Err(failed.to_string());
     }
     scheduler::schedule_without_preemption(&mut new, seed)?;

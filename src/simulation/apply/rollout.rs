@@ -13,7 +13,7 @@ use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use crate::simulation::rollout::{
-    Replaces, Rollout, RunResult, Simulator, Stall, TEMPLATE_HASH, Workload, revision,
+    Replaces, Rollout, RunResult, Simulator, Stall, TEMPLATE_HASH, Workload, likely_seed, revision,
 };
 
 use super::normalize::normalize_spec;
@@ -119,6 +119,28 @@ pub(crate) fn run(
     pods::replace(snapshot, &old_pods, new_pods);
     pods::resize_replica_sets(snapshot, &keys);
     failed
+}
+
+/// Like [`run`], for rollouts that precede the predicted event. Some seeds ignore the scheduler's
+/// scores, so one rollout may take the only node that fits another. As in a drain and in the proof
+/// of a plan, the scores then decide.
+pub(super) fn run_assumed(
+    snapshot: &mut Snapshot,
+    rollouts: &[Rollout],
+    seed: usize,
+) -> Vec<FailedRollout> {
+    if rollouts.len() < 2 {
+        return run(snapshot, rollouts, seed);
+    }
+    let before = snapshot.clone();
+    let failed = run(snapshot, rollouts, seed);
+    let lacks_node =
+        |failed: &FailedRollout| matches!(failed.cause, FailureCause::Stalls(Stall::NoNode { .. }));
+    if failed.is_empty() || !failed.iter().all(lacks_node) {
+        return failed;
+    }
+    *snapshot = before;
+    run(snapshot, rollouts, likely_seed(seed))
 }
 
 /// Attributes the decisive gaps of a run to its rollouts, by running each rollout alone.
