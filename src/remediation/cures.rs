@@ -20,6 +20,7 @@ use crate::fixes::{Fix, FixContext};
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::text::ONE_EVENT;
 use crate::remediation::risks::{self, Hazard, Part, Prover, steps};
+use crate::what_if;
 
 use super::change::Change;
 use super::search::{Evaluation, Search};
@@ -108,7 +109,9 @@ fn cure(
     // Commands alone do not cure what also needs another drain command.
     let is_same_drain = after.document.drain_command == document.drain_command
         && actions.iter().all(|it| !matches!(it, PlanAction::Drain(_) | PlanAction::Manual(_)));
-    let actions = actions.into_iter().filter(|_| is_same_drain);
+    // `--with` must accept the commands of a cure. The plan still prints them.
+    let is_accepted = !actions.iter().any(|action| what_if::is_unsimulated_scale(snapshot, action));
+    let actions = if is_same_drain && is_accepted { actions } else { Vec::new() };
     Cure {
         kind: CureKind::Proven,
         commands: PlanCommand::from_actions(&request.kubectl, actions),

@@ -21,7 +21,10 @@ struct RolloutPatches<'a>(&'a CommandBuilder);
 
 impl Prover for RolloutPatches<'_> {
     fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
-        let parts = split_by(group, |hazard| hazard.proposed_fix().map(|fix| fix.applicability));
+        // The commands of a cure must cover every workload that it names.
+        let parts = split_by(group, |hazard| {
+            hazard.proposed_fix().map(|fix| (fix.applicability, fix.actions.is_empty()))
+        });
         let parts = parts.into_values().map(|hazards| {
             let fixes: Vec<&Fix> =
                 hazards.iter().filter_map(|hazard| hazard.proposed_fix()).collect();

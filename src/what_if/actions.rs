@@ -40,6 +40,11 @@ pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
     })
 }
 
+/// Returns whether an action scales a kind that `--with` does not simulate, such as an Argo Rollout.
+pub(crate) fn is_unsimulated_scale(snapshot: &Snapshot, action: &PlanAction) -> bool {
+    matches!(action, PlanAction::Scale { .. }) && action_has_edits(snapshot, action).is_err()
+}
+
 fn action_has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, String> {
     let command = action_to_kubectl_command(action)?;
     let edits = match kubectl::unvalidated_effect(snapshot, command, &Invocation::default())? {

@@ -38,6 +38,7 @@ mod usage;
 mod validation;
 mod waiting;
 
+pub(crate) use actions::is_unsimulated_scale;
 pub use actions::{apply_actions, is_simulatable_change};
 pub use helm::flags::{HELM_FLAGS, HelmFlag};
 pub(crate) use helm::search::Effects;

@@ -2,6 +2,8 @@
 nodes: [n1, n2, n3, n4]
 namespaces: [app]
 cases:
+  a cure has no commands that --with rejects:
+    {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, document: {/risks/0/cure/commands: []}, shows: [kubectl scale rollout/web]}
   an Argo Rollout is scaled, not its ReplicaSet:
     ask: [n1]
     verdict: at-risk

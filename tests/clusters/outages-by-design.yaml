@@ -3,6 +3,8 @@ run:
   app/web: {on: [n1, n2], deployment: {spec: {strategy: {type: Recreate}}}}
   app/tool: {on: [n1], deployment: {spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}}}
 cases:
+  a cure with a command names only the workloads that it patches:
+    {ask: [rollout-preflight, -A], verdict: at-risk, exit: 1, findings: [single-replica], hides: [for tool and web]}
   verify does not list Recreate rollouts or a PDB that allows a full outage as passed:
     ask: [verify]
     verdict: at-risk
