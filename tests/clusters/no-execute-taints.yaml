@@ -18,7 +18,7 @@ cases:
     findings: [replacement-not-running: at-risk]
     document:
       /findings/0/certainty: possible
-      /findings/0/evidence/0: "n3: it tolerates the taint maintenance:NoExecute for 60 s, and is then deleted"
+      /findings/0/evidence/0: "n3: taint maintenance:NoExecute evicts it after 60 s"
   a replacement that tolerates the taint indefinitely keeps running:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   the replacement is at risk if one of several nodes has a briefly tolerated taint:

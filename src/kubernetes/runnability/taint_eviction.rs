@@ -55,7 +55,7 @@ fn eviction_obstacle(nodes: NodeSet, taint: &str, seconds: i64) -> StartupObstac
         nodes,
         certain: seconds == 0,
         only_as_last_resort: false,
-        why: format!("it tolerates the taint {taint} for {seconds} s, and is then deleted"),
+        why: format!("taint {taint} evicts it after {seconds} s"),
     }
 }
 
@@ -93,19 +93,10 @@ mod tests {
             "{key: l, operator: Exists, tolerationSeconds: 9}, {operator: Exists, \
                 tolerationSeconds: 60}",
         );
-        assert_eq!(
-            actual,
-            [on_first_node(
-                "it tolerates the taint l:NoExecute for 9 s, and is then deleted",
-                false
-            )]
-        );
+        assert_eq!(actual, [on_first_node("taint l:NoExecute evicts it after 9 s", false)]);
         assert_eq!(
             obstacles_with("{key: k, value: v, tolerationSeconds: 0}"),
-            [on_first_node(
-                "it tolerates the taint k=v:NoExecute for 0 s, and is then deleted",
-                true
-            )]
+            [on_first_node("taint k=v:NoExecute evicts it after 0 s", true)]
         );
     }
 }
