@@ -322,6 +322,16 @@ impl<'a> Run<'_, 'a, '_> {
                 placed_siblings.push(node);
             }
         }
+        // The scoring inputs omit the pods of the drained nodes, but a drain that hangs leaves some.
+        let drained = &self.sampler.drained;
+        if nodes.first().is_some_and(|node| drained.contains(*node)) {
+            for member in &self.model.workloads[workload].members {
+                let node = self.model.candidates[*member].node;
+                if drained.contains(node) && state.fates[*member].is_in_place() {
+                    placed_siblings.push(node);
+                }
+            }
+        }
         self.sampler.scoring_inputs(controller, incoming).score_nodes(
             &state.placement,
             nodes,
