@@ -33,6 +33,9 @@ pub mod maintenance;
 pub mod remediation;
 pub mod render;
 pub mod simulation;
+#[cfg(test)]
+#[path = "../tests/support/switches.rs"]
+mod switches;
 pub mod text;
 pub mod values;
 pub mod what_if;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 
 use crate::cluster::BusyCluster;
-use crate::{EXAMPLE, tool, write_cluster};
+use crate::{EXAMPLE, switches, tool, write_cluster};
 
 /// The first three are the questions that `audit` combines.
 const QUESTIONS: [&[&str]; 5] = [
@@ -58,7 +58,7 @@ fn measure_round([fewer, more, small]: &[PathBuf; 3]) -> Round {
 
 pub fn bench(folder: &TempDir) {
     let busy = |nodes| write_cluster(folder, BusyCluster { nodes, percent_full: 70, seed: 1 });
-    let small = std::env::var_os("CLUSTER").map_or_else(|| EXAMPLE.into(), PathBuf::from);
+    let small = switches::CLUSTER.value().map_or_else(|| EXAMPLE.into(), PathBuf::from);
     let files = [busy(300), busy(3000), small];
     let rounds: [Round; ROUNDS] = std::array::from_fn(|_| measure_round(&files));
     // A ratio is taken within a round, because the machine's speed differs between rounds.

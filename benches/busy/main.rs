@@ -10,6 +10,8 @@
 
 mod cluster;
 mod growth;
+#[path = "../../tests/support/switches.rs"]
+mod switches;
 mod tool;
 
 use std::fs::File;

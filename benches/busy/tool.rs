@@ -11,6 +11,8 @@ use std::time::Duration;
 
 use wait4::Wait4;
 
+use crate::switches;
+
 const TOOL: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 
 /// The runs of each question with both binaries.
@@ -30,7 +32,7 @@ pub struct Run {
 }
 
 pub fn run(words: &[&str], file: &Path) -> Run {
-    let Some(baseline) = std::env::var_os("BASELINE") else {
+    let Some(baseline) = switches::BASELINE.value() else {
         return run_binary(TOOL.as_ref(), words, file);
     };
     let mut comparisons = COMPARISONS.lock().unwrap();

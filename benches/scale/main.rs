@@ -12,6 +12,8 @@ mod cluster;
 #[path = "../../tests/control_plane/components.rs"]
 mod components;
 mod control_plane;
+#[path = "../../tests/support/switches.rs"]
+mod switches;
 
 use std::ffi::OsStr;
 use std::fs::File;

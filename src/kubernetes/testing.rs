@@ -4,6 +4,7 @@ use serde::Deserialize;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::switches;
 
 /// Builds a complete snapshot that contains exactly these objects.
 pub(crate) fn snapshot(yaml: &str) -> Snapshot {
@@ -36,6 +37,6 @@ pub(crate) fn snapshot_without(kinds: &[Kind], yaml: &str) -> Snapshot {
 
 /// Returns the number of cases of a seeded sweep. Plain `cargo test` takes a fifth of them.
 pub(crate) fn sweep_size(whole: u64) -> u64 {
-    let is_whole = ["SWEEPS", "ALL"].into_iter().any(|name| std::env::var_os(name).is_some());
+    let is_whole = switches::SWEEPS.is_on() || switches::ALL.is_on();
     if is_whole { whole } else { whole / 5 }
 }

@@ -322,7 +322,7 @@ fn published_schemas_are_current() {
             (format!("{name}.schema.json"), serde_json::to_string_pretty(schema).unwrap() + "\n")
         })
         .collect();
-    if std::env::var_os("BLESS").is_some() {
+    if crate::switches::BLESS.is_on() {
         for (file, text) in &expected {
             fs::write(directory.join(file), text).unwrap();
         }

@@ -5,7 +5,6 @@ run:
     labels: {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator, app.kubernetes.io/name: gpustack-operator-worker}
   two/gpustack-operator-worker: *worker
 eachFlags: [--release, gpustack-operator-device-manager, -n, one]
-skipsLaws: true
 cases:
   gpu does not need to choose an installation:
     {ask: [gpu], verdict: safe, exit: 0}

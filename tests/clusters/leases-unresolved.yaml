@@ -12,7 +12,6 @@ run:
   old/worker: {on: [n3], labels: &worker {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator, helm.sh/chart: gpustack-operator-0.11.2}}
   odd/worker: {on: [n1, n2], labels: *worker}
 eachFlags: [--release, gpustack-operator, -n, old]
-skipsLaws: true
 cases:
   leases reports an election that uses Endpoints:
     reports: ["https://github.com/operator-framework/operator-sdk/issues/784", "https://github.com/operator-framework/operator-sdk/issues/1643"]

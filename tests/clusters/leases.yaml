@@ -29,7 +29,6 @@ run:
   twice/worker: {on: [n1.example.org], labels: *worker}
   twice/node-feature-discovery-master: {on: [n2, n2, n3], labels: *master, spec: {containers: [{name: master, args: [-enable-leader-election]}]}}
 eachFlags: [--release, gpustack-operator, -n, led]
-skipsLaws: true
 cases:
   every format of a holder identity is resolved:
     ask: [leases, -n, led, --fail-on, at-risk]

@@ -23,7 +23,6 @@ run:
     labels: *worker
     spec: {containers: [{name: main, readinessProbe: {httpGet: {port: 31443}}}]}
 eachFlags: [--release, gpustack-operator, -n, zone]
-skipsLaws: true
 cases:
   findings about the layout are infos if only one node is eligible:
     ask: [placement, -n, lonely]

@@ -88,7 +88,6 @@ run:
   other/half: {on: [n1, n2], each: [{}, {status: {conditions: [{type: Ready, status: "False"}]}}]}
 
 eachFlags: [--release, gpustack-operator, -n, crowded]
-skipsLaws: true
 cases:
   a healthy installation has no findings:
     ask: [placement, -n, well, --fail-on, at-risk]

@@ -1,29 +1,20 @@
 //! Summarizes how well the predictions for random states match the real drains.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, OpenOptions};
-use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::fs;
+use std::path::Path;
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::compare;
 use crate::observed::Reality;
-use crate::{preflight, random};
 
 /// The result of one random state.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TrialResult {
-    /// The generator version. The parent process fills in this and the seed, because the child does
-    /// not know them.
-    #[serde(default)]
-    generator: u32,
-    #[serde(default)]
-    seed: u64,
     /// Every mismatch between the prediction and the real drain.
     problems: Vec<String>,
     /// Whether `kubectl drain --dry-run=server` succeeded.
@@ -51,8 +42,6 @@ impl TrialResult {
         dry_run: bool,
     ) -> Self {
         Self {
-            generator: 0,
-            seed: 0,
             problems: problems.to_vec(),
             dry_run,
             document: document.cloned().unwrap_or_default(),
@@ -126,36 +115,10 @@ impl TrialResult {
         let markers = ["replacements", "after.pending", "refused", "nothing of it is Ready"];
         self.problems.iter().any(|problem| markers.iter().any(|word| problem.contains(word)))
     }
-
-    /// Reruns the preflight on a kept capture. Returns the time it took and the updated result.
-    fn rerun_preflight(file: &Path) -> (Duration, Self) {
-        let text = fs::read_to_string(file).expect("a kept result");
-        let mut result: Self = serde_json::from_str(&text).expect("a result");
-        let start = Instant::now();
-        let prediction = preflight::run_on_capture(&file.with_extension("yaml"), &result.reality);
-        let elapsed = start.elapsed();
-        (result.document, result.problems) = match prediction {
-            Ok(document) => {
-                let problems = compare::compare(&document, &result.reality);
-                (document, problems)
-            }
-            Err(problem) => (Value::Null, vec![problem]),
-        };
-        (elapsed, result)
-    }
-
-    /// Parses one line of a results file, and repeats the comparison with the current rules.
-    fn parse_and_compare(line: &str) -> Self {
-        let mut result: Self = serde_json::from_str(line).expect("a result");
-        if !result.document.is_null() {
-            result.problems = compare::compare(&result.document, &result.reality);
-        }
-        result
-    }
 }
 
-/// Results by generator version and seed; `None` if the trial did not complete.
-type BySeed = BTreeMap<(u32, u64), Option<TrialResult>>;
+/// Results by seed; `None` if the trial did not complete.
+type BySeed = BTreeMap<u64, Option<TrialResult>>;
 
 /// The results of all random states of a run.
 #[derive(Clone, Default)]
@@ -164,33 +127,14 @@ pub struct Results(Arc<Mutex<BySeed>>);
 impl Results {
     /// Adds the result file of a trial, and returns whether the state should be kept for review.
     pub fn add(&self, seed: u64, file: &Path) -> bool {
-        let mut result: Option<TrialResult> =
+        let result: Option<TrialResult> =
             fs::read_to_string(file).ok().and_then(|text| serde_json::from_str(&text).ok());
-        if let Some(result) = &mut result {
-            (result.generator, result.seed) = (random::GENERATOR_VERSION, seed);
-            append_result(result);
-            keep_result(result);
-        }
         let is_accurate = |result: &TrialResult| {
             result.class() <= Accuracy::WithinRange && !result.is_false_alarm()
         };
         let notable = !result.as_ref().is_some_and(is_accurate);
-        self.0.lock().expect("rows").insert((random::GENERATOR_VERSION, seed), result);
+        self.0.lock().expect("rows").insert(seed, result);
         notable
-    }
-
-    /// Reads the results of earlier runs from a comma-separated list of paths. For a directory that
-    /// `KEEP` filled, the preflight runs again on each capture.
-    pub fn read(files: &str) -> Self {
-        let text =
-            |file: &str| fs::read_to_string(file).unwrap_or_else(|error| panic!("{file}: {error}"));
-        let load = |file: &str| match Path::new(file).is_dir() {
-            true => rerun_captures(Path::new(file)),
-            false => text(file).lines().map(TrialResult::parse_and_compare).collect(),
-        };
-        let all = files.split(',').flat_map(load);
-        let all = all.map(|result| ((result.generator, result.seed), Some(result)));
-        Self(Arc::new(Mutex::new(all.collect())))
     }
 
     /// Prints the tables, unless no random state was run.
@@ -199,7 +143,7 @@ impl Results {
         if rows.is_empty() {
             return;
         }
-        for ((generator, seed), result) in rows.iter() {
+        for (seed, result) in rows.iter() {
             let Some(result) = result else {
                 println!("seed {seed}: not played");
                 continue;
@@ -211,7 +155,7 @@ impl Results {
                 continue;
             }
             println!(
-                "seed {seed} of generator {generator}: {}, predicted {} {}, really {}",
+                "seed {seed}: {}, predicted {} {}, really {}",
                 result.document["verdict"],
                 result.document["drain"]["outcome"],
                 result.document["drain"]["certainty"],
@@ -222,22 +166,9 @@ impl Results {
                 println!("    a false alarm");
             }
         }
-        let generators: BTreeSet<u32> = rows.keys().map(|(generator, _)| *generator).collect();
-        let each = generators.iter().map(Some).filter(|_| generators.len() > 1);
-        for wanted in each.chain([None]) {
-            let is_wanted =
-                |(generator, _): &&(u32, u64)| wanted.is_none_or(|wanted| wanted == generator);
-            let all: Vec<Option<&TrialResult>> =
-                rows.keys().filter(is_wanted).map(|key| rows[key].as_ref()).collect();
-            let completed: Vec<&TrialResult> = all.iter().filter_map(|result| *result).collect();
-            let title =
-                wanted.map_or_else(String::new, |generator| format!("generator {generator}: "));
-            println!(
-                "\n{title}{}\n{}",
-                format_classes(&all, &completed),
-                format_targets(&completed)
-            );
-        }
+        let all: Vec<Option<&TrialResult>> = rows.values().map(Option::as_ref).collect();
+        let completed: Vec<&TrialResult> = rows.values().flatten().collect();
+        println!("\n{}\n{}", format_classes(&all, &completed), format_targets(&completed));
         println!("files of what is worth a look: target/random/");
     }
 }
@@ -384,48 +315,4 @@ fn format_targets(completed: &[&TrialResult]) -> String {
         );
     }
     text
-}
-
-/// Reruns the preflight on each capture in `folder`, with one thread per core, and prints timings.
-fn rerun_captures(folder: &Path) -> Vec<TrialResult> {
-    let entries =
-        fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-    let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("an entry").path()).collect();
-    files.retain(|path| path.extension().is_some_and(|extension| extension == "json"));
-    let (queue, results) = (Mutex::new(files), Mutex::new(Vec::new()));
-    std::thread::scope(|scope| {
-        for _ in 0..std::thread::available_parallelism().map_or(2, usize::from) {
-            scope.spawn(|| {
-                while let Some(file) = { queue.lock().expect("files").pop() } {
-                    let result = TrialResult::rerun_preflight(&file);
-                    results.lock().expect("answers").push(result);
-                }
-            });
-        }
-    });
-    let (mut times, all): (Vec<Duration>, Vec<TrialResult>) =
-        results.into_inner().expect("answers").into_iter().unzip();
-    times.sort();
-    if let Some(longest) = times.last() {
-        let median = times[times.len() / 2];
-        println!("{} answers in {median:.2?} each, the longest in {longest:.2?}", times.len());
-    }
-    all
-}
-
-/// Writes a result next to its capture in the `KEEP` directory, if that is set.
-fn keep_result(result: &TrialResult) {
-    if let Some(folder) = std::env::var_os("KEEP") {
-        let file = Path::new(&folder).join(format!("random-{}.json", result.seed));
-        fs::write(file, serde_json::to_string(result).expect("JSON")).expect("the kept result");
-    }
-}
-
-/// Appends a result to the `RESULTS` file, from which a table over many runs can be built.
-fn append_result(result: &TrialResult) {
-    if let Some(path) = std::env::var_os("RESULTS") {
-        let line = serde_json::to_string(result).expect("JSON") + "\n";
-        let file = OpenOptions::new().create(true).append(true).open(path);
-        file.and_then(|mut file| file.write_all(line.as_bytes())).expect("the file of results");
-    }
 }

@@ -16,13 +16,13 @@ use crate::cluster::Cluster;
 use crate::harness::Harness;
 use crate::harness::plugin_binary;
 use crate::state::Drain;
-use crate::{COMPONENTS_ENV_VAR, components, observed, random, settling};
+use crate::{COMPONENTS_ENV_VAR, components, observed, random, settling, switches};
 
 /// Environment variable that tells the isolated child process which state file to test.
 pub const ADVICE_ENV_VAR: &str = "CONTROL_PLANE_ADVICE";
 
 /// Seeds of states whose drain hangs, fails, is refused or takes something down.
-const SEEDS: &str = "1,4,6,14";
+const SEEDS: [u64; 4] = [1, 4, 6, 14];
 
 /// Fixed states in which an extra replica looks like a fix, but is not.
 const STATES: [&str; 5] = [
@@ -36,28 +36,17 @@ const STATES: [&str; 5] = [
 /// Time limit for one command.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(180);
 
-/// Returns the trials that `ADVICE` selects: seeds of random states, such as `1..200`, or a folder
-/// of states. The default is a few of each.
+/// Returns a trial for the random state of each of `SEEDS`, or else for a few seeds and fixed states.
 pub fn trials() -> Vec<Trial> {
-    let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane");
-    match std::env::var("ADVICE") {
-        Ok(folder) if Path::new(&folder).is_dir() => {
-            trials_for_folder(Path::new(&folder)).collect()
-        }
-        Ok(seeds) => trials_for_seeds(&seeds).collect(),
-        Err(_) => {
-            let states =
-                STATES.map(|name| trial_for_file(here.join(format!("states/{name}.yaml"))));
-            crate::sample::first(trials_for_seeds(SEEDS), 2)
-                .chain(trials_for_folder(&here.join("advice")))
-                .chain(crate::sample::first(states, 2))
-                .collect()
-        }
+    let seeds = switches::seeds_or(crate::sample::first(SEEDS, 2));
+    let mut trials: Vec<Trial> = seeds.into_iter().map(trial_for_seed).collect();
+    if !switches::SEEDS.is_on() {
+        let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane");
+        let states = STATES.map(|name| trial_for_file(here.join(format!("states/{name}.yaml"))));
+        trials.extend(trials_for_folder(&here.join("advice")));
+        trials.extend(crate::sample::first(states, 2));
     }
-}
-
-fn trials_for_seeds(seeds: &str) -> impl Iterator<Item = Trial> {
-    random::parse_seeds(seeds).into_iter().map(trial_for_seed)
+    trials
 }
 
 fn trial_for_seed(seed: u64) -> Trial {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
-use std::{env, fs, thread};
+use std::{fs, thread};
 
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
@@ -12,21 +12,19 @@ use serde_json::{Value, json};
 use crate::api::{has_condition, str_at};
 use crate::cluster::Cluster;
 use crate::harness::{self, Harness, plugin_binary};
+use crate::switches;
 
 /// Holds the seed for the process of a trial.
 pub const AUDIT_ENV_VAR: &str = "CONTROL_PLANE_AUDIT";
 
-/// Returns a trial for each seed of `AUDITS=FIRST..LAST`, or for two.
+/// Returns a trial for each seed of `SEEDS`, or for two.
 pub fn trials() -> Vec<Trial> {
-    let range = env::var("AUDITS").unwrap_or_else(|_| "1..2".to_owned());
-    let (first, last) = range.split_once("..").expect("AUDITS=FIRST..LAST");
-    let seeds = first.parse::<u64>().expect("a seed")..=last.parse().expect("a seed");
     let trial = |seed: u64| {
         Trial::test(format!("audit-{seed}"), move || {
             harness::run_isolated_trial(&[(AUDIT_ENV_VAR, Path::new(&seed.to_string()))])
         })
     };
-    seeds.map(trial).collect()
+    switches::seeds_or(1..=2).into_iter().map(trial).collect()
 }
 
 /// A webhook that must admit its own pod, and a StatefulSet whose PDB allows no eviction.

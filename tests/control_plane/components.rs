@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
+use crate::switches;
+
 const PROGRAMS: [&str; 5] =
     ["server", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"];
 
@@ -18,9 +20,9 @@ pub fn ensure_built() -> Result<PathBuf, String> {
 /// Returns the Go module that pins the versions: `components`, or `components-VERSION` if
 /// `KUBERNETES` is set.
 fn go_module() -> PathBuf {
-    let folder = match std::env::var("KUBERNETES") {
-        Ok(version) if !version.is_empty() => format!("components-{version}"),
-        _ => "components".to_owned(),
+    let folder = match switches::KUBERNETES.value() {
+        Some(version) => format!("components-{version}"),
+        None => "components".to_owned(),
     };
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane").join(folder)
 }

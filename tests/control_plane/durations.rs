@@ -2,7 +2,7 @@
 //! `drain` command, as a user with the role that `drain --explain-rbac` prints.
 //!
 //! Durations depend on the machine's load, so the default run is small and only checks bounds that
-//! hold under any load. `DURATIONS=1` runs the whole measurement.
+//! hold under any load. `REAL_TIMES=1` runs the whole measurement.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -18,6 +18,7 @@ use crate::api::{Api, has_condition, str_at};
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::settling;
+use crate::switches;
 
 /// The environment variable that passes the state file to the namespaced child process.
 pub const DURATIONS_ENV_VAR: &str = "CONTROL_PLANE_DURATIONS";
@@ -53,7 +54,7 @@ impl Outage {
 
 /// Drains the nodes in turn, and returns what is wrong.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    let is_whole = std::env::var_os("DURATIONS").is_some();
+    let is_whole = switches::REAL_TIMES.is_on();
     let (delays, nodes): (&[u32], &[&str]) =
         if is_whole { (&DELAYS, &["n1", "n2", "n1"]) } else { (&[8], &["n1"]) };
     Harness::run(file, components, |harness| {

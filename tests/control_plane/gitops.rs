@@ -10,30 +10,47 @@ use serde_json::{Value, json};
 use crate::api::str_at;
 use crate::harness::{self, Harness};
 use crate::real_chart::journey::{Step, User, ensure};
-use crate::third_party::HELMS;
+use crate::tools::{self, FLUX, HELM4};
 
 /// The variable that names the Helm binary in the trial's own process.
 pub const HELM_ENV_VAR: &str = "CONTROL_PLANE_GITOPS";
 
+/// The same, for the comparison with Flux.
+pub const FLUX_ENV_VAR: &str = "CONTROL_PLANE_FLUX";
+
 const PREFLIGHT: &str = "kubectl gpustack-ha rollout-preflight";
 const TRACKING_ID: &str = "argocd.argoproj.io/tracking-id";
 
-pub fn trial() -> Trial {
-    Trial::test("gitops", || harness::run_isolated_trial(&[(HELM_ENV_VAR, &HELMS[1].binary()?)]))
+pub fn trials() -> [Trial; 2] {
+    let run = |variable| harness::run_isolated_trial(&[(variable, &HELM4.path()?)]);
+    [
+        tools::trial("gitops", &[HELM4], move || run(HELM_ENV_VAR)),
+        tools::trial("gitops-flux", &[HELM4, FLUX], move || run(FLUX_ENV_VAR)),
+    ]
 }
 
 pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
+    run_steps(helm, components, |user| {
+        let requests = requests().into_iter().enumerate();
+        let mut steps: Vec<Step> =
+            requests.map(|(index, case)| compare_request(user, index, &case)).collect();
+        steps.extend([check_pruning(user), check_helm_release(user)]);
+        steps
+    })
+}
+
+pub fn run_flux_trial(helm: &Path, components: &Path) -> Vec<String> {
+    run_steps(helm, components, |user| vec![compare_with_flux(user)])
+}
+
+fn run_steps(helm: &Path, components: &Path, steps: fn(&User<'_>) -> Vec<Step>) -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane/upgrades");
     Harness::run(&folder.join("cluster.yaml"), components, |harness| {
         let user = User::new(harness, components, helm, &folder);
         if let Err(problem) = define_kinds(&user) {
             return vec![problem];
         }
-        let requests = requests().into_iter().enumerate();
-        let mut steps: Vec<Step> =
-            requests.map(|(index, case)| compare_request(&user, index, &case)).collect();
-        steps.extend([check_pruning(&user), check_helm_release(&user), compare_with_flux(&user)]);
-        steps.into_iter().filter_map(Result::err).collect()
+        steps(&user).into_iter().filter_map(Result::err).collect()
     })
 }
 
@@ -314,10 +331,7 @@ fn check_helm_release(user: &User<'_>) -> Step {
 
 /// Pipes `flux build` into the plugin, and compares its deletions and recreations with `flux diff`.
 fn compare_with_flux(user: &User<'_>) -> Step {
-    let Ok(flux) = std::env::var("FLUX") else {
-        println!("skipped the comparison with Flux: set FLUX to its binary");
-        return Ok(());
-    };
+    let flux = FLUX.path()?.display().to_string();
     let force =
         json!({"metadata": {"annotations": {"kustomize.toolkit.fluxcd.io/force": "enabled"}}});
     let [web, forced, dropped] = ["web", "forced", "dropped"].map(|name| deployment("flux", name));

@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 
 use crate::api::{has_condition, namespace, str_at};
 use crate::harness::{self, Harness, plugin_binary};
-use crate::{load, preflight, rollouts, sample, settling};
+use crate::{load, preflight, rollouts, sample, settling, switches};
 
 use generate::{Case, Event, NAME, number};
 
@@ -33,14 +33,10 @@ const PATIENCE: Duration = Duration::from_secs(20);
 const DEADLINE: Duration = Duration::from_secs(300);
 const ADVISED_STRATEGY: &str = "{maxSurge: 0, maxUnavailable: 1}";
 
-/// Returns a trial for each seed of `LWS=1..4`, or for two seeds with `ALL=1`. The controller takes
+/// Returns a trial for each seed of `SEEDS`, or for two seeds with `ALL=1`. The controller takes
 /// minutes to build, so none runs by default.
 pub fn trials() -> Vec<Trial> {
-    let given = std::env::var("LWS").ok().map(|range| {
-        let (first, last) = range.split_once("..").expect("LWS=FIRST..LAST");
-        first.parse::<u64>().expect("a seed")..=last.parse().expect("a seed")
-    });
-    let seeds = given.or(sample::is_exhaustive().then_some(1..=2)).into_iter().flatten();
+    let seeds = switches::seeds_or(sample::first(1..=2, 0)).into_iter();
     seeds.map(|seed| Trial::test(format!("groups-{seed}"), move || run_apart(seed))).collect()
 }
 

@@ -9,11 +9,11 @@ use crate::api::Api;
 use crate::cluster::Cluster;
 use crate::kubelet::Kubelets;
 use crate::state::{Drain, State};
-use crate::{COMPONENTS_ENV_VAR, components, load, outcome, run_state_isolated};
+use crate::{COMPONENTS_ENV_VAR, components, load, outcome, run_state_isolated, switches};
 
-/// Returns the binary under test. `PREFLIGHT` names another build, such as an optimized one.
+/// Returns the binary under test. `PLUGIN` names another build, such as an optimized one.
 pub fn plugin_binary() -> &'static str {
-    static OTHER: LazyLock<Option<String>> = LazyLock::new(|| std::env::var("PREFLIGHT").ok());
+    static OTHER: LazyLock<Option<String>> = LazyLock::new(|| switches::PLUGIN.value());
     OTHER.as_deref().unwrap_or(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
 }
 
@@ -69,7 +69,7 @@ pub fn run_isolated_trial(environment: &[(&str, &Path)]) -> Result<(), Failed> {
 
 /// Reports the output of a child process if it failed or `VERBOSE` is set.
 fn report_result((passed, output): (bool, String)) -> Result<(), Failed> {
-    if std::env::var_os("VERBOSE").is_some() {
+    if switches::VERBOSE.is_on() {
         println!("{output}");
     }
     if passed { Ok(()) } else { Err(outcome::failure(&output)) }

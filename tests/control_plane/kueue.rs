@@ -293,11 +293,6 @@ impl Process {
 impl Drop for Processes {
     fn drop(&mut self) {
         self.running.values_mut().for_each(Process::kill);
-        if let Some(folder) = std::env::var_os("KUEUE_LOGS") {
-            for entry in fs::read_dir(self.folder.path()).into_iter().flatten().flatten() {
-                let _ = fs::copy(entry.path(), Path::new(&folder).join(entry.file_name()));
-            }
-        }
     }
 }
 

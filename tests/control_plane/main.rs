@@ -47,8 +47,12 @@ mod selftest;
 mod settling;
 mod sockets;
 mod state;
+#[path = "../support/switches.rs"]
+mod switches;
 mod terminal;
 mod third_party;
+#[path = "../support/tools.rs"]
+mod tools;
 mod upgrades;
 mod viewer;
 mod views;
@@ -99,6 +103,7 @@ fn main() {
         (real_chart::HELM_ENV_VAR, real_chart::run_trial),
         (real_chart::VALUES_ENV_VAR, real_chart::run_values_trial),
         (gitops::HELM_ENV_VAR, gitops::run_trial),
+        (gitops::FLUX_ENV_VAR, gitops::run_flux_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
@@ -117,10 +122,6 @@ fn main() {
             Problems::from_plugin(run_trial(Path::new(&file), Path::new(&components))).exit();
         }
     }
-    if let Ok(files) = std::env::var("TABLE") {
-        accuracy::Results::read(&files).print();
-        return;
-    }
     let mut arguments = Arguments::from_args();
     // A trial mostly waits, so three fit on one core. Each needs about 800 MB.
     let cores = std::thread::available_parallelism().map_or(2, usize::from);
@@ -138,7 +139,7 @@ fn main() {
         .into_iter()
         .chain([random::selftest(), outcome::selftest()])
         .chain(real_chart::trials())
-        .chain([gitops::trial()])
+        .chain(gitops::trials())
         .chain(next_apply::trials())
         .chain(node_failure::trials())
         .chain([durations::trial()])
@@ -172,7 +173,7 @@ const SAMPLE_RATIO: u32 = 12;
 /// Returns the states to run: all with `ALL=1`, `STATES` or a name filter, and otherwise a sample.
 /// The offline tests check every state that has a recording.
 fn state_files(is_filtered: bool) -> Vec<PathBuf> {
-    let given = std::env::var_os("STATES").map(PathBuf::from);
+    let given = switches::STATES.value().map(PathBuf::from);
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let everything = given.is_some() || is_filtered || sample::is_exhaustive();
     let folder = given.unwrap_or_else(|| root.join("tests/control_plane/states"));
@@ -217,7 +218,7 @@ fn core_states(root: &Path) -> BTreeSet<String> {
 /// harness failure is retried once, except with `SEEDS`, whose results are counted.
 fn run_state_isolated(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
     let attempt = || network::run_isolated(environment);
-    let (outcome, output) = match std::env::var_os("SEEDS") {
+    let (outcome, output) = match switches::SEEDS.value() {
         Some(_) => attempt()?,
         None => outcome::with_retry(attempt, |output| report_retry(environment, output))?,
     };
@@ -247,7 +248,7 @@ fn state_trial(file: &Path) -> Result<(), Failed> {
     let environment: Vec<(&str, &Path)> = environment.into_iter().chain(kueue).collect();
     let (passed, output) = run_state_isolated(&environment)?;
     viewer::update_counters(&output);
-    if observe_only() || std::env::var_os("VERBOSE").is_some() {
+    if observe_only() || switches::VERBOSE.is_on() {
         println!("{output}");
     }
     if passed { Ok(()) } else { Err(outcome::failure(&output)) }
@@ -278,7 +279,7 @@ fn random_trial(seed: u64, results: &accuracy::Results) -> Result<(), Failed> {
 
 /// Returns whether to skip the preflight and only print and check the real drain.
 fn observe_only() -> bool {
-    std::env::var_os("OBSERVE_ONLY").is_some_and(|value| value == "1")
+    switches::OBSERVE_ONLY.is_on()
 }
 
 /// Starts a cluster, loads the state, predicts, drains, and returns every disagreement.
@@ -349,11 +350,10 @@ fn run_state(file: &Path, components: &Path) -> Problems {
         problems.extend(gpustack::follow_advice_and_reboot(components, &api, document));
         log("the printed way out tried");
     }
-    if std::env::var_os("RECORD").is_some() {
+    if switches::RECORD.is_on() {
         record::write_recording(file, &captured, &reality);
     }
     if let Some(result) = std::env::var_os(RESULT_ENV_VAR) {
-        record::keep_capture(file, &captured);
         let document = predicted.as_ref().and_then(|predicted| predicted.as_ref().ok());
         let all = [harness.as_slice(), &problems].concat();
         let trial_result =

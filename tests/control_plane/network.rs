@@ -6,6 +6,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use crate::outcome::Outcome;
+use crate::switches;
 
 /// A trial that runs longer than this is killed.
 const DEADLINE: Duration = Duration::from_secs(900);
@@ -49,7 +50,7 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
         .map_err(|error| format!("cannot run setpriv and unshare ({error}): install util-linux"))?;
     // With the default timers, a controller's backoff alone can take a quarter of an hour.
     let has = |variable| environment.iter().any(|(name, _)| *name == variable);
-    let is_long = std::env::var_os("TIMERS").is_some()
+    let is_long = switches::REAL_TIMES.is_on()
         || has(crate::real_nodes::IMAGE_ENV_VAR)
         || has(crate::real_chart::HELM_ENV_VAR)
         || has(crate::real_chart::VALUES_ENV_VAR);

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use crate::api::str_at;
 use crate::harness::{self, Harness, plugin_binary};
-use crate::third_party::HELMS;
+use crate::tools::{self, HELMS};
 
 /// The variable that names the Helm binary in the trial's own process, or [`KUBECTL`].
 pub const APPLIER_ENV_VAR: &str = "CONTROL_PLANE_NEXT_APPLY";
@@ -24,9 +24,9 @@ const KUBECTL: &str = "kubectl";
 const STATE: &str = "{kind: State, title: next apply, rule: '', nodes: [{name: n1}, {name: n2}, {name: n3}], steps: [{drain: {nodes: []}}]}";
 
 pub fn trials() -> Vec<Trial> {
-    let helms = HELMS.iter().map(|helm| {
-        Trial::test(format!("next-apply-{}", helm.name), || {
-            harness::run_isolated_trial(&[(APPLIER_ENV_VAR, &helm.binary()?)])
+    let helms = HELMS.into_iter().map(|helm| {
+        tools::trial(format!("next-apply-{}", helm.name()), &[helm], move || {
+            harness::run_isolated_trial(&[(APPLIER_ENV_VAR, &helm.path()?)])
         })
     });
     let kubectl = || harness::run_isolated_trial(&[(APPLIER_ENV_VAR, Path::new(KUBECTL))]);

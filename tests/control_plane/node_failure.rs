@@ -22,15 +22,17 @@ use crate::cluster::Cluster;
 use crate::harness::plugin_binary;
 use crate::kubelet::Kubelets;
 use crate::state::State;
-use crate::{COMPONENTS_ENV_VAR, components, load, preflight, run_state_isolated, settling};
+use crate::{
+    COMPONENTS_ENV_VAR, components, load, preflight, run_state_isolated, settling, switches,
+};
 
 /// Holds the seed for the process of a trial.
 pub const NODE_FAILURE_ENV_VAR: &str = "CONTROL_PLANE_NODE_FAILURE";
 
-/// The seeds without `FAILURES`: two nodes, and a zone.
+/// The seeds without `SEEDS`: two nodes, and a zone.
 const CI_SEEDS: [u64; 2] = [1, 2];
 
-/// The flags of kube-apiserver and kube-controller-manager, unless `TIMERS=default` is set.
+/// The flags of kube-apiserver and kube-controller-manager, unless `REAL_TIMES=1` is set.
 const SHORT_TIMERS: [&[&str]; 2] = [
     &["--default-unreachable-toleration-seconds=15"],
     &[
@@ -114,13 +116,9 @@ impl Observation {
     }
 }
 
-/// Returns a trial for each seed of `FAILURES=FIRST..LAST`, or for the seeds of CI.
+/// Returns a trial for each seed of `SEEDS`, or for the seeds of CI.
 pub fn trials() -> Vec<Trial> {
-    let seeds = env::var("FAILURES").map_or(CI_SEEDS.to_vec(), |range| {
-        let (first, last) = range.split_once("..").expect("FAILURES=FIRST..LAST");
-        (first.parse().expect("a seed")..=last.parse().expect("a seed")).collect()
-    });
-    seeds
+    switches::seeds_or(CI_SEEDS)
         .into_iter()
         .map(|seed| Trial::test(format!("node-failure-{seed}"), move || run_isolated_trial(seed)))
         .collect()
@@ -135,7 +133,7 @@ fn run_isolated_trial(seed: u64) -> Result<(), Failed> {
     let results = output.lines().filter_map(|line| line.strip_prefix(RESULT_PREFIX));
     let results = results.map(|line| serde_json::from_str::<Observation>(line).expect("a result"));
     OBSERVATIONS.lock().expect("the results").extend(results);
-    if env::var_os("VERBOSE").is_some() {
+    if switches::VERBOSE.is_on() {
         println!("{output}");
     }
     if passed { Ok(()) } else { Err(crate::outcome::failure(&output)) }
@@ -165,9 +163,9 @@ pub fn print_totals() {
 /// Runs one trial in its own namespaces, and returns the wrong predictions.
 pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
     let seed = seed.to_string_lossy().parse().expect("a seed");
-    let long_timers = env::var("TIMERS").is_ok_and(|timers| timers == "default");
+    let long_timers = switches::REAL_TIMES.is_on();
     let flags = if long_timers { [&[][..]; 2] } else { SHORT_TIMERS };
-    let workloads = if env::var_os("FAILURES").is_some() { 50 } else { 20 };
+    let workloads = if switches::SEEDS.is_on() { 50 } else { 20 };
     let mut cluster = Cluster::start_with_flags(components, flags);
     let file = cluster.file_path("state.yaml");
     let settings = generate::Settings { workloads, long_timers, flags };

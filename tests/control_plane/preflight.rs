@@ -7,7 +7,6 @@ use serde_json::Value;
 
 use crate::cluster::Cluster;
 use crate::harness::plugin_binary;
-use crate::observed::Reality;
 use crate::record;
 use crate::state::Drain;
 
@@ -114,13 +113,6 @@ fn command_for_drain(nodes: &[String], flags: &[String]) -> Command {
         }
     }
     command
-}
-
-/// Runs the preflight on a capture, with the nodes and flags of the observed drain.
-pub fn run_on_capture(captured: &Path, reality: &Reality) -> Result<Value, String> {
-    run_to_document(
-        command_for_drain(&reality.nodes, &reality.flags).arg("-f").arg(captured).arg("--complete"),
-    )
 }
 
 /// Runs a preflight, checks that its exit code matches its verdict, and returns its document.

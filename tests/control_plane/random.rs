@@ -25,8 +25,10 @@ use serde_json::{Map, Value, json};
 
 use scenarios::Scenario;
 
+use crate::switches;
+
 /// The generator version. Increment it whenever a seed would produce a different state.
-pub const GENERATOR_VERSION: u32 = 6;
+const GENERATOR_VERSION: u32 = 6;
 
 /// The seeds that run if `SEEDS` is not set.
 const DEFAULT_SEEDS: RangeInclusive<u64> = 1..=30;
@@ -40,31 +42,12 @@ const FIRST_BUSY_SEED: u64 = 20_000;
 /// The first seed of the clusters whose replacements differ from the evicted pods.
 const FIRST_NEXT_POD_SEED: u64 = 30_000;
 
-/// Returns the seeds to run. `SEEDS` is a comma-separated list of numbers and inclusive ranges,
-/// such as `7` or `1..50`. Without it, the fixed seeds run, unless `STATES` is set.
+/// Returns the seeds to run. With `STATES`, none runs by default.
 pub fn seeds() -> Vec<u64> {
-    let Ok(stated) = std::env::var("SEEDS") else {
-        if std::env::var_os("STATES").is_some() {
-            return Vec::new();
-        }
-        return crate::sample::first(DEFAULT_SEEDS, 4).collect();
-    };
-    parse_seeds(&stated)
-}
-
-/// Parses a list of seeds in the format of `SEEDS`.
-pub fn parse_seeds(stated: &str) -> Vec<u64> {
-    let number = |text: &str| {
-        text.trim().parse::<u64>().unwrap_or_else(|error| panic!("SEEDS: {text:?}: {error}"))
-    };
-    stated
-        .split(',')
-        .filter(|part| !part.trim().is_empty())
-        .flat_map(|part| match part.split_once("..") {
-            Some((first, last)) => number(first)..=number(last),
-            None => number(part)..=number(part),
-        })
-        .collect()
+    if switches::STATES.is_on() {
+        return switches::seeds_or([]);
+    }
+    switches::seeds_or(crate::sample::first(DEFAULT_SEEDS, 4))
 }
 
 /// Writes the state of a seed to `target/random/` and returns the file.

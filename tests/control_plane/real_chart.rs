@@ -16,7 +16,7 @@ use libtest_mimic::Trial;
 
 use crate::harness::{self, Harness};
 use crate::sample;
-use crate::third_party::HELMS;
+use crate::tools::{self, HELM3, HELM4};
 
 /// The variable that names the Helm binary in the trial's own process.
 pub const HELM_ENV_VAR: &str = "CONTROL_PLANE_REAL_CHART";
@@ -27,13 +27,12 @@ pub const VALUES_ENV_VAR: &str = "CONTROL_PLANE_VALUES_FILES";
 pub fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
     for (name, variable) in [("real-chart", HELM_ENV_VAR), ("values-files", VALUES_ENV_VAR)] {
-        trials.extend(HELMS.iter().map(|helm| {
-            Trial::test(format!("{name}-{}", helm.name), move || {
+        // Each takes minutes, and other trials cover the differences of Helm 3.
+        trials.extend(sample::first([HELM4, HELM3], 1).map(|helm| {
+            tools::trial(format!("{name}-{}", helm.name()), &[helm], move || {
                 package::ensure_downloaded()?;
-                harness::run_isolated_trial(&[(variable, &helm.binary()?)])
+                harness::run_isolated_trial(&[(variable, &helm.path()?)])
             })
-            // Each takes minutes, and other trials cover the differences of Helm 3.
-            .with_ignored_flag(helm.name == "helm3" && !sample::is_exhaustive())
         }));
     }
     trials.extend(lint::trials());

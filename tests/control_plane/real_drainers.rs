@@ -16,7 +16,8 @@ use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
 use crate::drainers::{self, ObservedRun};
 use crate::harness::{self, Harness};
-use crate::{load, settling};
+use crate::tools::{self, KURED};
+use crate::{load, settling, switches};
 
 /// The environment variable that passes the case's name to the namespaced child process.
 pub const CASE_ENV_VAR: &str = "CONTROL_PLANE_REAL_DRAINER";
@@ -50,30 +51,25 @@ fn cases() -> impl Iterator<Item = Case> {
     kured::CASES.into_iter().chain(karpenter::CASES)
 }
 
-/// Returns the trials whose binary is in the `DRAINERS` directory. Karpenter is built from source.
+/// Returns the trials, if `REAL_DRAINERS` is on. Karpenter is built from source.
 pub fn trials() -> Vec<Trial> {
-    let Some(folder) = std::env::var_os("DRAINERS").map(PathBuf::from) else {
+    if !switches::REAL_DRAINERS.is_on() {
         return Vec::new();
-    };
-    let is_available =
-        |case: &Case| case.program == "karpenter" || folder.join(case.program).is_file();
-    cases().filter(is_available).map(|case| case_trial(&folder, case)).collect()
+    }
+    cases().map(case_trial).collect()
 }
 
-fn case_trial(folder: &Path, case: Case) -> Trial {
-    let program = folder.join(case.program);
-    Trial::test(format!("real-{}", case.name), move || run_isolated_trial(&case, program.clone()))
+fn case_trial(case: Case) -> Trial {
+    let name = format!("real-{}", case.name);
+    if case.program == KURED.name() {
+        tools::trial(name, &[KURED], move || run_isolated_trial(&case, &KURED.path()?))
+    } else {
+        Trial::test(name, move || run_isolated_trial(&case, &karpenter::ensure_built()?))
+    }
 }
 
-fn run_isolated_trial(case: &Case, program: PathBuf) -> Result<(), Failed> {
-    let program = match case.program {
-        "karpenter" => karpenter::ensure_built()?,
-        _ => fs::canonicalize(program).map_err(|error| error.to_string())?,
-    };
-    harness::run_isolated_trial(&[
-        (CASE_ENV_VAR, Path::new(case.name)),
-        (PROGRAM_ENV_VAR, &program),
-    ])
+fn run_isolated_trial(case: &Case, program: &Path) -> Result<(), Failed> {
+    harness::run_isolated_trial(&[(CASE_ENV_VAR, Path::new(case.name)), (PROGRAM_ENV_VAR, program)])
 }
 
 /// Runs a case, and returns the wrong predictions.

@@ -12,18 +12,16 @@ use std::path::Path;
 use libtest_mimic::Trial;
 
 use crate::harness;
+use crate::switches;
 
 use site::Site;
 
 /// The environment variable that passes the image's directory to the namespaced child process.
 pub const IMAGE_ENV_VAR: &str = "CONTROL_PLANE_NODE_IMAGE";
 
-/// The environment variable that selects the cases: `all`, or names with commas between them.
-const CASES_ENV_VAR: &str = "REAL_NODES";
-
 /// Returns the trial, if cases are selected. They share one cluster, because its boot is slow.
 pub fn trial() -> Option<Trial> {
-    std::env::var_os(CASES_ENV_VAR)?;
+    switches::REAL_NODES.value()?;
     Some(Trial::test("real-nodes", || {
         selected_cases()?;
         harness::run_isolated_trial(&[(IMAGE_ENV_VAR, &image::ensure_built()?)])
@@ -32,10 +30,10 @@ pub fn trial() -> Option<Trial> {
 
 fn selected_cases() -> Result<Vec<(&'static str, cases::Case)>, String> {
     let (selection, known) =
-        (std::env::var(CASES_ENV_VAR).unwrap_or_default(), cases::ALL.map(|it| it.0));
+        (switches::REAL_NODES.value().unwrap_or_default(), cases::ALL.map(|it| it.0));
     let names = if selection == "all" { known.to_vec() } else { selection.split(',').collect() };
     match names.iter().find(|name| !known.contains(name)) {
-        Some(name) => Err(format!("{CASES_ENV_VAR} has {name:?}: use all, or {}", known.join(","))),
+        Some(name) => Err(format!("REAL_NODES has {name:?}: use all, or {}", known.join(","))),
         None => Ok(cases::ALL.into_iter().filter(|(name, _)| names.contains(name)).collect()),
     }
 }

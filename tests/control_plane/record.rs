@@ -55,15 +55,6 @@ pub fn capture(cluster: &Cluster) -> PathBuf {
     file
 }
 
-/// Copies the capture to the directory in `KEEP`, if that is set.
-pub fn keep_capture(state: &Path, captured: &Path) {
-    if let Some(folder) = std::env::var_os("KEEP") {
-        fs::create_dir_all(&folder).expect("the folder to keep captures in");
-        let name = state.file_name().unwrap_or_default();
-        fs::copy(captured, Path::new(&folder).join(name)).expect("the kept capture");
-    }
-}
-
 /// Writes `tests/clusters/recorded/<state>.yaml` and `<state>.reality.json`.
 pub fn write_recording(state: &Path, captured: &Path, reality: &Reality) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");

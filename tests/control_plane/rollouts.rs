@@ -19,6 +19,7 @@ use crate::api::{Api, has_condition, namespace, str_at};
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::settling;
+use crate::switches;
 
 /// The variable that names the state file in the trial's own process.
 pub const ROLLOUTS_ENV_VAR: &str = "CONTROL_PLANE_ROLLOUTS";
@@ -28,15 +29,11 @@ const PATIENCE: Duration = Duration::from_secs(20);
 
 const DEADLINE: Duration = Duration::from_secs(240);
 
-/// Returns 20 random rollouts, or with `ROLLOUTS=1..10` 30 rollouts for each of these seeds.
+/// Returns 20 random rollouts, or with `SEEDS=1..10` 30 rollouts for each of these seeds.
 pub fn trials() -> Vec<Trial> {
-    let seeds = std::env::var("ROLLOUTS").ok().map(|range| {
-        let (first, last) = range.split_once("..").expect("ROLLOUTS=FIRST..LAST");
-        first.parse::<u64>().expect("a seed")..=last.parse().expect("a seed")
-    });
-    let size = if seeds.is_some() { 30 } else { 20 };
+    let size = if switches::SEEDS.is_on() { 30 } else { 20 };
     let trial = |seed| Trial::test(format!("rollouts-{seed}"), move || random(seed, size));
-    seeds.unwrap_or(0..=0).map(trial).collect()
+    switches::seeds_or([0]).into_iter().map(trial).collect()
 }
 
 fn random(seed: u64, size: usize) -> Result<(), Failed> {

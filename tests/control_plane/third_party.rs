@@ -20,27 +20,7 @@ pub struct ThirdPartyProgram {
     pub folders: &'static [(&'static str, &'static str)],
 }
 
-/// Helm 3 and Helm 4.
-pub static HELMS: [ThirdPartyProgram; 2] =
-    [helm("helm3", "helm.sh/helm/v3", "v3.22.1"), helm("helm4", "helm.sh/helm/v4", "v4.3.2")];
-
-const fn helm(
-    name: &'static str,
-    module: &'static str,
-    version: &'static str,
-) -> ThirdPartyProgram {
-    ThirdPartyProgram { name, module, version, package: "cmd/helm", folders: &[] }
-}
-
 impl ThirdPartyProgram {
-    /// Returns the binary that a variable such as `HELM4` names, or else builds it.
-    pub fn binary(&self) -> Result<PathBuf, String> {
-        match std::env::var_os(self.name.to_uppercase()) {
-            Some(path) => Ok(PathBuf::from(path)),
-            None => Ok(self.ensure_built()?.join(self.package.trim_start_matches("cmd/"))),
-        }
-    }
-
     /// Returns the directory with the program and its manifests, building it if needed.
     pub fn ensure_built(&self) -> Result<PathBuf, String> {
         let Self { name, module, version, package, .. } = self;

@@ -17,7 +17,8 @@ use libtest_mimic::Trial;
 
 use crate::harness::{self, Harness};
 use crate::sample;
-use crate::third_party::HELMS;
+use crate::switches;
+use crate::tools::{self, HELMS};
 
 use derive::Upgrade;
 use observe::Outcome;
@@ -36,9 +37,9 @@ const MIN_SAFE_PERCENT: usize = 95;
 const MIN_SAMPLE: usize = 40;
 
 pub fn trials() -> [Trial; 2] {
-    HELMS.each_ref().map(|helm| {
-        Trial::test(format!("upgrades-{}", helm.name), || {
-            harness::run_isolated_trial(&[(HELM_ENV_VAR, &helm.binary()?)])
+    HELMS.map(|helm| {
+        tools::trial(format!("upgrades-{}", helm.name()), &[helm], move || {
+            harness::run_isolated_trial(&[(HELM_ENV_VAR, &helm.path()?)])
         })
     })
 }
@@ -78,7 +79,7 @@ pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
         let (help, version) = (text(&["upgrade", "--help"]), text(&["version", "--short"]));
         let is_helm4 = !version.starts_with("v3");
         let mut problems = guards::check_flags(&help);
-        let only = std::env::var("UPGRADE").ok();
+        let only = title_filter();
         if only.is_none() {
             problems.extend(schema::check_rows(api));
             problems.extend(guards::check_commands(&site));
@@ -104,12 +105,17 @@ pub fn extra_time() -> Duration {
 }
 
 fn sample_size() -> usize {
-    match std::env::var("UPGRADES") {
-        Ok(size) if size == "all" => MAX_UPGRADES,
-        Ok(size) => size.parse().expect("a number, or all"),
-        Err(_) if sample::is_exhaustive() => 200,
-        Err(_) => 9,
+    match switches::UPGRADES.value() {
+        Some(selection) => selection.parse().unwrap_or(MAX_UPGRADES),
+        None if sample::is_exhaustive() => 200,
+        None => 9,
     }
+}
+
+/// Returns `UPGRADES` if it has parts of titles, and not a number or `all`.
+fn title_filter() -> Option<String> {
+    let selection = switches::UPGRADES.value();
+    selection.filter(|text| text != "all" && text.parse::<usize>().is_err())
 }
 
 /// Returns the comparison for each upgrade, or `None` if its first version cannot be set up.

@@ -19,6 +19,7 @@ use serde_json::{Value, json};
 use crate::api::str_at;
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
+use crate::switches;
 
 /// The variable that names the state file in the trial's own process.
 pub const CHANGES_ENV_VAR: &str = "CONTROL_PLANE_CHANGES";
@@ -46,7 +47,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         let context = ["config", "set-context", "--current", "--namespace", NAMESPACE];
         assert!(harness.cluster.run_kubectl(&context.map(str::to_owned)).status.success());
         let mut problems = Vec::from_iter(check_piped_manifest(harness).err());
-        let seed = std::env::var("WITH_SEED").map_or(1, |seed| seed.parse().expect("a number"));
+        let seed = switches::seeds_or([1])[0];
         let mut rng = fastrand::Rng::with_seed(seed);
         let (mut accepted, mut rejected) = (0, 0);
         let mut before = wait_until_settled(harness);

@@ -17,6 +17,8 @@ use gpustack_ha::cli::Cli;
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::support::switches;
+
 const TWO_REPLICA_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 const HA_EXAMPLE: &str = "examples/high-availability.yaml";
 
@@ -1162,7 +1164,7 @@ fn assert_output_is_current(path: &str) {
     let text = format!(
         "{before}{OUTPUT_START_MARKER}{words} -->\n```\n{shown}```\n{OUTPUT_END_MARKER}{after}"
     );
-    if std::env::var_os("BLESS").is_some() {
+    if switches::BLESS.is_on() {
         fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join(path), text).unwrap();
     } else {
         assert_eq!(page, text, "`BLESS=1 cargo test --test integration the_manual` updates it");

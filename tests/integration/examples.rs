@@ -1,11 +1,12 @@
 //! Checks that the examples in `explain` match the tool's findings on recorded clusters. `BLESS=1
 //! cargo test --test integration examples::` updates them.
 
-use crate::support::sample;
 use std::fs;
 use std::process::Command;
 
 use serde_json::Value;
+
+use crate::support::switches;
 
 /// The finding code, the command, and the recording in `tests/clusters/recorded` of each generated
 /// example. The examples of other codes are not generated.
@@ -169,7 +170,7 @@ fn format_example(finding: &Value) -> String {
 #[test]
 fn explain_examples_match_real_findings() {
     let mut outdated = Vec::new();
-    for (code, command, cluster) in EXAMPLES.iter().filter(|(code, ..)| sample::is_swept(code, 6)) {
+    for (code, command, cluster) in EXAMPLES {
         let document = run_on_recording(command, cluster);
         let mut findings = document["findings"].as_array().unwrap().iter();
         let finding = findings.find(|finding| finding["code"] == **code);
@@ -181,13 +182,13 @@ fn explain_examples_match_real_findings() {
         let (example, after) = rest.split_once("```\n").unwrap();
         if example != shown {
             outdated.push(*code);
-            if std::env::var_os("BLESS").is_some() {
+            if switches::BLESS.is_on() {
                 let page = format!("{before}## Example\n\n```\n{shown}```\n{after}");
                 fs::write(path, page).unwrap();
             }
         }
     }
-    let blessed = std::env::var_os("BLESS").is_some();
+    let blessed = switches::BLESS.is_on();
     assert!(
         outdated.is_empty() || blessed,
         "`BLESS=1 cargo test --test integration examples::` writes anew: {outdated:?}"

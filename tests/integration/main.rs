@@ -9,6 +9,7 @@ mod support {
     pub mod sample;
     pub mod schema;
     pub mod style;
+    pub mod switches;
 }
 
 // `support::documents` imports this from the crate root.
@@ -27,6 +28,7 @@ mod readme;
 mod reference;
 mod schema;
 mod snapshot;
+mod switches;
 mod tables;
 mod values;
 mod values_files;

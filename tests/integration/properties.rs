@@ -26,6 +26,8 @@ use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+use crate::support::sample::{Extent, OneIn};
+
 /// The clusters recorded from a real control plane.
 static CLUSTERS: LazyLock<Vec<Vec<Value>>> = LazyLock::new(|| {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");
@@ -33,7 +35,8 @@ static CLUSTERS: LazyLock<Vec<Vec<Value>>> = LazyLock::new(|| {
         fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
     files.retain(|path| {
-        crate::support::sample::is_swept(&path.file_stem().unwrap().to_string_lossy(), 6)
+        let name = path.file_stem().unwrap().to_string_lossy();
+        Extent::from_switches().includes(&name, OneIn { quick: 6, ci: 1 })
     });
     files.sort();
     let read = |path| {
@@ -182,7 +185,7 @@ fn suggested_pdb_patch_unblocks_the_drain() {
             }
         }
     }
-    let expected = if crate::support::sample::runs_whole_sweeps() { 5 } else { 0 };
+    let expected = if crate::support::sample::is_quick() { 0 } else { 5 };
     assert!(tried > expected, "{tried} budgets were patched");
 }
 

@@ -7,6 +7,8 @@ use std::process::Command;
 
 use serde_json::Value;
 
+use crate::support::switches;
+
 const PICTURE: &str = "docs/answers.svg";
 const EXAMPLE: &str = "cargo run -q -- ";
 const COLUMNS: usize = 104;
@@ -98,7 +100,7 @@ fn the_picture_shows_the_example_and_its_cure_helps() {
     assert_eq!([&before["verdict"], &after["verdict"]], ["unsafe", "at-risk"]);
     let (command, source) = example.split_once(' ').unwrap();
     let picture = render_svg([command, "drain-preflight cp-2"], source);
-    if std::env::var_os("BLESS").is_some() {
+    if switches::BLESS.is_on() {
         fs::write(PICTURE, &picture).unwrap();
     }
     let stored = fs::read_to_string(PICTURE).unwrap();

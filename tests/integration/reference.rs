@@ -13,6 +13,8 @@ use gpustack_ha::catalog::drainers::{
 };
 use gpustack_ha::cli::help;
 
+use crate::support::switches;
+
 fn docs_path(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs").join(name)
 }
@@ -84,7 +86,7 @@ fn the_man_pages_are_current() {
 }
 
 fn is_blessing() -> bool {
-    std::env::var_os("BLESS").is_some()
+    switches::BLESS.is_on()
 }
 
 fn assert_up_to_date(files: &BTreeMap<PathBuf, Vec<u8>>) {

@@ -146,7 +146,7 @@ fn assert_round_trip(
 #[test]
 fn snapshot_gives_the_same_results_as_the_live_cluster() {
     let mut problems = Vec::new();
-    let count = if sample::runs_whole_sweeps() { usize::MAX } else { 1 };
+    let count = if sample::is_quick() { 1 } else { usize::MAX };
     for file in recordings().into_iter().take(count) {
         for problem in assert_round_trip(read_objects(&file), |_| Reply::Normal) {
             problems.push(format!("{}: {problem}", file.file_stem().unwrap().display()));
@@ -233,7 +233,7 @@ fn verbose_output_counts_every_request() {
 fn forbidden_kinds_survive_the_round_trip() {
     let mut problems = Vec::new();
     const DECISIVE_KINDS: &[Kind] = &[Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
-    let count = if sample::runs_whole_sweeps() { DECISIVE_KINDS.len() } else { 1 };
+    let count = if sample::is_quick() { 1 } else { DECISIVE_KINDS.len() };
     for kind in if sample::is_exhaustive() { Kind::ALL } else { &DECISIVE_KINDS[..count] } {
         let differences =
             assert_round_trip(example_objects(), move |request| match request.kind == *kind {

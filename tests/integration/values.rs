@@ -36,6 +36,7 @@ use gpustack_ha::values::releases::read_releases;
 use gpustack_ha::values::source::SourceFile;
 
 use crate::support::schema;
+use crate::support::switches;
 use gpustack_ha::document::helm_values::ReleaseValues;
 
 /// A values file and its expected findings above `info`, as `CODE LINE`.
@@ -359,7 +360,7 @@ fn stdout_of(output: &Output) -> String {
 fn the_example_is_what_generate_writes() {
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/values.yaml");
     let text = stdout_of(&run(&["values", "generate", "--nodes", "3"]));
-    if std::env::var_os("BLESS").is_some() {
+    if switches::BLESS.is_on() {
         fs::write(&example, &text).unwrap();
     }
     assert_eq!(text, fs::read_to_string(example).unwrap_or_default(), "BLESS=1 writes it anew");

@@ -89,7 +89,7 @@ fn suggested_commands(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
 fn following_verify_advice_causes_no_new_advice() {
     let (mut wrong, mut tried) = (Vec::new(), 0);
     for file in recording_paths() {
-        if tried == 2 && !sample::runs_whole_sweeps() {
+        if tried == 2 && sample::is_quick() {
             break;
         }
         let first = suggested_commands(&file, &BTreeSet::new());
@@ -107,6 +107,6 @@ fn following_verify_advice_causes_no_new_advice() {
             wrong.push(format!("{file}: {first:?}, then {left:?}"));
         }
     }
-    let expected = if sample::runs_whole_sweeps() { 10 } else { 0 };
+    let expected = if sample::is_quick() { 0 } else { 10 };
     assert!(tried > expected && wrong.is_empty(), "{tried} tried\n{}", wrong.join("\n"));
 }

@@ -10,7 +10,7 @@ use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
 use crate::runner::{Formats, Input};
-use crate::{is_kind, kind_of, recordings};
+use crate::{is_kind, kind_of, recordings, switches};
 
 /// A capture: its name, its kinds, and the percentage of recordings that must get a verdict from
 /// it.
@@ -70,14 +70,14 @@ fn check_answer_rate((name, includes, min_percent): Capture) -> Result<(), Faile
         } else if !objects.iter().any(|object| is_kind(object, Kind::PodDisruptionBudget)) {
             continue;
         }
-        let answer = Input::new(objects).run_in_process(&arguments, Formats::Json)?;
+        let answer = Input::new(objects).run_in_process(&arguments, Formats::Verdicts)?;
         let (verdict, full) = (answer.verdict(), recording.state.expect.verdict.as_str());
         all += 1;
         answered += usize::from(!["unknown", "none"].contains(&verdict));
         if verdict == "safe" && full != "safe" {
             problems.push(format!("{state}: safe, with everything it is {full}"));
         }
-        if std::env::var_os("VERBOSE").is_some() && verdict != full {
+        if switches::VERBOSE.is_on() && verdict != full {
             println!("{name}: {state}: {verdict}, with everything it is {full}");
         }
     }

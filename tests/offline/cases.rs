@@ -10,10 +10,12 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use crate::runner::{Formats, Input};
+use crate::sample::{Extent, OneIn};
 use crate::short_form::ShortForm;
-use crate::{
-    LAWS_SAMPLE_RATIO, each, fail_on_problems, laws, name_of, recordings, sample, wording,
-};
+use crate::{each, fail_on_problems, laws, name_of, recordings, switches, wording};
+
+/// The states on which the laws are checked.
+const LAWS_SAMPLE: OneIn = OneIn { quick: 32, ci: 1 };
 
 /// The fields of a file's first YAML document that do not describe the cluster.
 #[derive(Deserialize)]
@@ -24,9 +26,6 @@ struct Header {
     /// Flags for the comparison with `--each`. A cluster with several installations must name one.
     #[serde(default)]
     each_flags: Vec<String>,
-    /// Whether `audit --complete` prints no document, because the state is incomplete on purpose.
-    #[serde(default)]
-    skips_laws: bool,
     /// The cases, by title.
     cases: BTreeMap<String, Case>,
     /// The other fields, which are a [`ShortForm`].
@@ -78,8 +77,8 @@ struct Case {
     without: Vec<String>,
 }
 
-/// Returns one trial for each case, and one for the comparison with `--each`.
-pub fn trials(file: &Path) -> Vec<Trial> {
+/// Returns one trial for each case, and one for each sweep that includes the state.
+pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
     let text =
         fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     let mut documents: Vec<Value> = serde_saphyr::from_multiple(&text)
@@ -98,13 +97,11 @@ pub fn trials(file: &Path) -> Vec<Trial> {
     let flags = [vec!["--force".to_owned()], header.each_flags].concat();
     let each = move || each::compare_with_single_preflights(&flags, &shared);
     let has_nodes = input.objects.iter().any(|object| object["kind"] == "Node");
-    let in_sample =
-        has_nodes && (sample::is_exhaustive() || sample::contains(&name, recordings::SAMPLE_RATIO));
-    let mut trials = Vec::from_iter(in_sample.then(|| Trial::test(format!("each/{name}"), each)));
-    if has_nodes
-        && !header.skips_laws
-        && (sample::is_exhaustive() || sample::contains(&name, LAWS_SAMPLE_RATIO))
-    {
+    let mut trials = Vec::new();
+    if has_nodes && extent.includes(&name, each::SAMPLE) {
+        trials.push(Trial::test(format!("each/{name}"), each));
+    }
+    if has_nodes && extent.includes(&name, LAWS_SAMPLE) {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("laws/{name}"), move || laws::check(&input)));
     }
@@ -241,7 +238,7 @@ impl Case {
         if !answer.errors.contains(&self.says) {
             problems.push(format!("{:?} is not said but {:?}", self.says, answer.errors));
         }
-        if !problems.is_empty() && std::env::var_os("VERBOSE").is_some() {
+        if !problems.is_empty() && switches::VERBOSE.is_on() {
             problems.push(format!("{document:#}"));
         }
         fail_on_problems(problems)

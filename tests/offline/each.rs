@@ -7,7 +7,11 @@ use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
 use crate::runner::{Formats, Input};
+use crate::sample::OneIn;
 use crate::{default_exit_code, fail_on_problems, is_kind};
+
+/// The recordings and states that are compared.
+pub const SAMPLE: OneIn = OneIn { quick: 32, ci: 4 };
 
 /// `--each` must report for every node what a preflight of that node alone reports, worst first.
 pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result<(), Failed> {

@@ -12,6 +12,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use gpustack_ha::cluster::kinds::Kind;
+use gpustack_ha::cluster::snapshot::Scope;
+use gpustack_ha::gpustack::install::{self, Installations};
 use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
@@ -44,14 +46,37 @@ type Verdicts = BTreeMap<String, String>;
 /// Checks all laws on a complete cluster.
 pub fn check(cluster: &Input) -> Result<(), Failed> {
     const NAMESPACES: [&str; 4] = ["rook-ceph", "longhorn-system", "cnpg-system", "storage"];
-    check_with_providers(cluster, |namespace| NAMESPACES.contains(&namespace))
+    let is_provider = |namespace: &str| NAMESPACES.contains(&namespace);
+
+    // The commands ask which of several installations is meant, so each is checked on its own.
+    let namespaces = namespaces_of_several_installs(cluster);
+    if namespaces.is_empty() {
+        return check_with_providers(cluster, is_provider);
+    }
+    for own in &namespaces {
+        let mut objects = cluster.objects.clone();
+        objects.retain(|object| {
+            let namespace = text(&object["metadata"]["namespace"]);
+            namespace == *own || !namespaces.contains(&namespace)
+        });
+        check_with_providers(&Input::new(objects), is_provider)
+            .map_err(|failure| format!("in {own}: {}", failure.message().unwrap_or_default()))?;
+    }
+    Ok(())
+}
+
+fn namespaces_of_several_installs(cluster: &Input) -> Vec<&str> {
+    match cluster.snapshot(true).map(|snapshot| install::find(snapshot, None, None)) {
+        Some(Installations::Several(all)) => all.iter().map(|install| install.namespace).collect(),
+        _ => Vec::new(),
+    }
 }
 
 /// `is_provider` tells whether a namespace belongs to a provider.
 fn check_with_providers(cluster: &Input, is_provider: fn(&str) -> bool) -> Result<(), Failed> {
     let audit = ask(cluster, "audit --complete")?;
     if audit.is_null() {
-        return Err("the audit prints no document. If that is intended, set `skipsLaws`".into());
+        return Err("the audit prints no document".into());
     }
     let violations = [
         less_data(cluster, &audit)?,
@@ -172,9 +197,10 @@ fn less_data(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
     }
     full.retain(|_, verdict| verdict == "at-risk" || verdict == "unsafe");
     let present = BTreeSet::from_iter(cluster.objects.iter().filter_map(kind_of));
+    let unread = unread_workload_kinds(cluster, &present);
     let mut violations = Vec::new();
     for kind in DECIDING_KINDS.into_iter().filter(|it| present.contains(it) && !full.is_empty()) {
-        let partial = cluster.without_kinds(&[kind]);
+        let partial = cluster.without_kinds(&[&[kind], unread.as_slice()].concat());
         let mut verdicts = cells(&ask(&partial, "audit")?);
         for flags in ["", tolerant_flags()] {
             verdicts.extend(event_verdicts(&partial, flags)?);
@@ -186,6 +212,15 @@ fn less_data(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
         }
     }
     Ok(violations)
+}
+
+/// Returns the absent workload kinds that even `--complete` does not take as empty, because pods name
+/// them as owners. Listing them as empty would give the partial cluster more data than the full one.
+fn unread_workload_kinds(cluster: &Input, present: &BTreeSet<Kind>) -> Vec<Kind> {
+    let Some(snapshot) = cluster.snapshot(true) else { return Vec::new() };
+    let mut kinds = vec![Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet];
+    kinds.retain(|kind| !present.contains(kind) && !snapshot.covered(*kind, &Scope::Cluster));
+    kinds
 }
 
 fn less_room(cluster: &Input, is_provider: fn(&str) -> bool) -> Result<Vec<String>, Failed> {
@@ -202,11 +237,12 @@ fn less_room(cluster: &Input, is_provider: fn(&str) -> bool) -> Result<Vec<Strin
         ];
         for (command, _) in NODE_COMMANDS {
             let line = format!("{command} {node} --complete");
-            // A pod that stays Pending cannot crash on a port.
+            // A pod that stays Pending cannot crash on a port, and preempts no other.
             let stays = |it: &Value| {
                 it["severity"] == "unsafe"
                     && it["code"] != "host-port-collision"
                     && it["accepted"] == false
+                    && !is_about_preempted_pods(cluster, it, node)
             };
             if !list(&ask(cluster, &line)?["findings"]).iter().any(stays) {
                 continue;
@@ -220,6 +256,23 @@ fn less_room(cluster: &Input, is_provider: fn(&str) -> bool) -> Result<Vec<Strin
         }
     }
     Ok(violations)
+}
+
+/// Returns whether a finding is about the replacement of pods that only a preemption stops: they run
+/// on other nodes, with a lower priority than a pod of `node`.
+fn is_about_preempted_pods(cluster: &Input, finding: &Value, node: &str) -> bool {
+    let pods = cluster.objects.iter().filter(|object| object["kind"] == "Pod");
+    let priority = |pod: &Value| pod["spec"]["priority"].as_i64().unwrap_or(0);
+    let highest = pods.clone().filter(|pod| pod["spec"]["nodeName"] == node).map(priority).max();
+
+    let [_, namespace, name] = identify(&finding["object"]);
+    let own: Vec<&Value> = pods
+        .filter(|pod| pod["metadata"]["namespace"] == namespace)
+        .filter(|pod| text(&pod["metadata"]["name"]).starts_with(name))
+        .collect();
+    ["replacement-pending", "failure-stays-down"].contains(&text(&finding["code"]))
+        && !own.is_empty()
+        && own.iter().all(|pod| pod["spec"]["nodeName"] != node && Some(priority(pod)) < highest)
 }
 
 fn change_objects(cluster: &Input, change: impl Fn(&mut Value)) -> Input {
@@ -258,7 +311,9 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
                 violations.push(format!("the audit's {column} omits: {}", finding["message"]));
             }
         }
-        let worst = rank(&each["verdict"]);
+        // A gap can leave one workload's cell open, although another makes the event at-risk anyway.
+        let has_open_cell = each["verdict"] == "at-risk" && !list(&each["notAssessed"]).is_empty();
+        let worst = if has_open_cell { rank(&json!("unknown")) } else { rank(&each["verdict"]) };
         for row in rows.iter().filter(|row| rank(&row[column]) > worst) {
             violations.push(format!("{column} is worse than {command} says: {row}"));
         }
@@ -268,6 +323,15 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
     };
     for row in rows.iter().filter(has_rollouts).filter(|row| row["rollout"] == "safe") {
         let [kind, namespace, name] = identify(row);
+        // The pods of a deleted controller have a row, but nothing can roll them out.
+        let is_built_in = ["Deployment", "StatefulSet", "DaemonSet"].contains(&kind);
+        let exists = cluster.objects.iter().any(|object| {
+            let meta = &object["metadata"];
+            object["kind"] == kind && meta["namespace"] == namespace && meta["name"] == name
+        });
+        if is_built_in && !exists {
+            continue;
+        }
         let line = format!("rollout-preflight {kind}/{name} -n {namespace} --complete");
         let verdict = &ask(cluster, &line)?["verdict"];
         if verdict != "safe" {

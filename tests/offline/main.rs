@@ -30,10 +30,11 @@ mod snapshots;
 mod state;
 #[path = "../support/style.rs"]
 mod style;
+#[path = "../support/switches.rs"]
+mod switches;
 mod withheld;
 mod wording;
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -42,61 +43,34 @@ use libtest_mimic::{Arguments, Failed, Trial};
 use serde_json::Value;
 
 use crate::runner::kind_of;
+use crate::sample::Extent;
 use crate::short_form::system_classes;
 
-/// The laws are checked on one in this many recordings and states.
-const LAWS_SAMPLE_RATIO: u32 = 32;
-
-/// The sweeps by the start of their names. Plain `cargo test` runs one in this many trials of each.
-const SWEEPS: [(&str, u32); 8] = [
-    ("captured/", 4),
-    ("each/", 8),
-    ("grading/", 3),
-    ("laws/", 8),
-    ("recorded/", 8),
-    ("snapshot/", 4),
-    ("withheld", 8),
-    ("wording/", 12),
-];
-
-/// Plain `cargo test` runs one in this many hand-written states, each with all its cases.
-const STATES_RATIO: u32 = 3;
-
 fn main() {
-    let mut trials = recordings::trials();
+    let arguments = Arguments::from_args();
+    // A trial that is asked for by name must run, even if it is outside of the sample.
+    let extent = if arguments.filter.is_some() { Extent::All } else { Extent::from_switches() };
+
+    let mut trials = recordings::trials(extent);
     trials.extend(captures::trials());
     trials.extend(grading::trials());
     trials.extend(snapshots::trials());
-    trials.extend(withheld::trials());
-    trials.extend(seeded::QUICK_SEEDS.map(|seed| {
-        let check = move || laws::check_seed(seed);
-        Trial::test(format!("laws/seed-{seed}"), check)
-    }));
+    trials.extend(withheld::trials(extent));
+    trials.extend(seeded_trials(extent));
     for file in yaml_files("tests/clusters") {
-        trials.extend(cases::trials(&file));
-    }
-    let arguments = Arguments::from_args();
-    if arguments.filter.is_none() {
-        trials = ignore_outside_sample(trials);
+        trials.extend(cases::trials(&file, extent));
     }
     libtest_mimic::run(&arguments, trials).exit();
 }
 
-/// Marks the trials as ignored that only the slow suite runs. Each sweep keeps at least its first.
-fn ignore_outside_sample(trials: Vec<Trial>) -> Vec<Trial> {
-    let mut started = BTreeSet::new();
-    let mut is_in_sample = |name: &str| {
-        if let Some((state, _)) = name.split_once(": ") {
-            return sample::is_swept(state, STATES_RATIO);
-        }
-        let sweep = SWEEPS.iter().find(|(prefix, _)| name.starts_with(prefix));
-        sweep.is_none_or(|(prefix, ratio)| started.insert(prefix) || sample::is_swept(name, *ratio))
+fn seeded_trials(extent: Extent) -> impl Iterator<Item = Trial> {
+    let count = match extent {
+        Extent::Quick => 1,
+        Extent::Ci => 16,
+        Extent::All => 32,
     };
-    let mark = |trial: Trial| {
-        let is_ignored = !is_in_sample(trial.name());
-        trial.with_ignored_flag(is_ignored)
-    };
-    trials.into_iter().map(mark).collect()
+    let trial = |seed| Trial::test(format!("laws/seed-{seed}"), move || laws::check_seed(seed));
+    switches::seeds_or(0..count).into_iter().map(trial)
 }
 
 fn yaml_files(folder: &str) -> Vec<PathBuf> {

@@ -10,25 +10,37 @@ use serde_json::Value;
 
 use crate::observed::Reality;
 use crate::runner::{Formats, Input};
+use crate::sample::{Extent, OneIn};
 use crate::state::{Drain, State, Step};
 use crate::{
-    LAWS_SAMPLE_RATIO, compare, default_exit_code, each, fail_on_problems, is_kind, laws, name_of,
-    system_classes, wording, yaml_files,
+    compare, default_exit_code, each, fail_on_problems, is_kind, laws, name_of, system_classes,
+    wording, yaml_files,
 };
 
-/// One in this many recordings and states gets the slower checks.
-pub const SAMPLE_RATIO: u32 = 4;
+/// The recordings on which the laws are checked. Those of GPUStack's chart take longest.
+const LAWS_SAMPLE: OneIn = OneIn { quick: 128, ci: 8 };
 
-pub fn trials() -> Vec<Trial> {
+/// The recordings on which the text of every command is checked.
+const WORDING_SAMPLE: OneIn = OneIn { quick: 64, ci: 4 };
+
+/// The recordings on which the binary is compared with the library.
+const BINARY_SAMPLE: OneIn = OneIn { quick: 32, ci: 4 };
+
+pub fn trials(extent: Extent) -> Vec<Trial> {
     let mut trials = Vec::new();
     for file in all() {
         let name = &file.name;
         trials.push(Trial::test(format!("recorded/{name}"), || check_against_reality(file)));
-        trials.push(Trial::test(format!("wording/{name}"), || check_wording(file)));
-        if file.in_sample(LAWS_SAMPLE_RATIO) {
+        if extent.includes(name, BINARY_SAMPLE) {
+            trials.push(Trial::test(format!("binary/{name}"), || check_binary(file.load())));
+        }
+        if extent.includes(name, WORDING_SAMPLE) {
+            trials.push(Trial::test(format!("wording/{name}"), || check_wording(file.load())));
+        }
+        if extent.includes(name, LAWS_SAMPLE) {
             trials.push(Trial::test(format!("laws/{name}"), || laws::check(&file.load().input)));
         }
-        if file.in_sample(SAMPLE_RATIO) {
+        if extent.includes(name, each::SAMPLE) {
             trials.push(Trial::test(format!("each/{name}"), || {
                 let recording = file.load();
                 let mut flags = recording.arguments();
@@ -64,12 +76,6 @@ pub fn find_by_name(name: &str) -> &'static RecordingFile {
 impl RecordingFile {
     pub fn load(&self) -> &Recording {
         self.parsed.get_or_init(|| Recording::read(&self.path))
-    }
-
-    /// Returns whether this recording is in a sample of one in `ratio`. That depends only on its
-    /// name, so a new recording does not change which others are tested. `ALL=1` selects all.
-    pub fn in_sample(&self, ratio: u32) -> bool {
-        crate::sample::contains(&self.name, ratio) || crate::sample::is_exhaustive()
     }
 }
 
@@ -113,14 +119,13 @@ impl Recording {
     }
 }
 
-/// The binary's answer must match the real drain, the state's `expect`, and the in-process answer.
+/// The answer must match the real drain and the state's `expect`.
 fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
     let reality = fs::read_to_string(file.path.with_extension("reality.json"))?;
     let reality: Reality = serde_json::from_str(&reality)?;
     let recording = file.load();
     let (arguments, expect) = (recording.complete_arguments(), &recording.state.expect);
-    let formats = if file.in_sample(SAMPLE_RATIO) { Formats::JsonAndText } else { Formats::Json };
-    let answer = recording.input.run_through_binary(&arguments, formats)?;
+    let answer = recording.input.run_in_process(&arguments, Formats::JsonAndText)?;
     let document = answer.require_document()?;
     let mut problems = compare::check_reality(expect, &reality);
     problems.extend(compare::check_expectations(expect, document));
@@ -129,27 +134,26 @@ fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
     if answer.exit != default_exit_code(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
     }
-    if file.in_sample(SAMPLE_RATIO) {
-        let inner = recording.input.run_in_process(&arguments, formats)?;
-        if (inner.exit, &inner.document, &inner.page)
-            != (answer.exit, &answer.document, &answer.page)
-        {
-            problems.push(format!("the binary: {answer:?}\nin-process: {inner:?}"));
-        }
-    }
+    problems.extend(wording::wording_problems(document, &answer.page, &recording.input.objects));
     fail_on_problems(problems)
 }
 
-/// The text of each command must agree with its document. Outside the sample, only the drain's is
-/// checked.
-fn check_wording(file: &RecordingFile) -> Result<(), Failed> {
-    let recording = file.load();
-    let others = ["--each", "drain-plan", "audit", "verify", "placement -A", "pdb -A", "leases -A"];
-    let others = others.iter().filter(|_| file.in_sample(SAMPLE_RATIO));
-    let others = others.map(|words| words.split(' ').map(str::to_owned).collect());
+/// The binary must print what the library returns.
+fn check_binary(recording: &Recording) -> Result<(), Failed> {
+    let arguments = recording.complete_arguments();
+    let outer = recording.input.run_through_binary(&arguments, Formats::JsonAndText)?;
+    let inner = recording.input.run_in_process(&arguments, Formats::JsonAndText)?;
+    if (inner.exit, &inner.document, &inner.page) != (outer.exit, &outer.document, &outer.page) {
+        return Err(format!("the binary: {outer:?}\nin-process: {inner:?}").into());
+    }
+    Ok(())
+}
+
+/// The text of each command must agree with its document.
+fn check_wording(recording: &Recording) -> Result<(), Failed> {
     let mut problems = Vec::new();
-    for mut arguments in std::iter::once(recording.arguments()).chain(others) {
-        arguments.push("--complete".to_owned());
+    for line in ["--each", "drain-plan", "audit", "verify", "placement -A", "pdb -A", "leases -A"] {
+        let arguments: Vec<_> = line.split(' ').chain(["--complete"]).map(str::to_owned).collect();
         let answer = recording.input.run_in_process(&arguments, Formats::JsonAndText)?;
         let found = wording::wording_problems(
             answer.require_document()?,

@@ -1,7 +1,7 @@
 //! Runs a command on a list of objects, in this process or through the binary.
 //!
 //! Starting the binary and parsing its input take longer than most answers, so most tests call the
-//! library. The `recorded/` tests check that both give the same output.
+//! library. The `binary/` tests check that both give the same output.
 
 use std::cell::RefCell;
 use std::io::Write;
@@ -84,7 +84,7 @@ impl CommandResult {
 pub enum Formats {
     Json,
     JsonAndText,
-    /// JSON without the audit's fixes, and not validated. It is much faster.
+    /// JSON without plans and cures, and not validated. It is much faster.
     Verdicts,
 }
 
@@ -133,8 +133,8 @@ impl Input {
         let Some(snapshot) = with_whole_objects.as_ref().or_else(|| self.snapshot(complete)) else {
             return self.run_through_binary(arguments, formats);
         };
-        let is_quick_audit = formats == Formats::Verdicts && split_command(arguments).0 == "audit";
-        let format = if is_quick_audit { "name" } else { "json" };
+        // With `-o name`, a command skips its search for plans and cures.
+        let format = if formats == Formats::Verdicts { "name" } else { "json" };
         let words = std::iter::once("kubectl-gpustack_ha").chain(command_line(arguments, format));
         let matches = PARSER.with_borrow_mut(|parser| parser.try_get_matches_from_mut(words))?;
         let Cli { command: cli::Command::ReadOnly(subcommand), connection } =

@@ -1,14 +1,9 @@
 //! Generates small clusters with storage providers, autoscalers, operators, webhooks and models.
 
-use std::ops::Range;
-
 use fastrand::Rng;
 use serde_json::{Value, json};
 
 use crate::short_form::ShortForm;
-
-/// The seeds that `cargo test` uses. The slow suite continues after them.
-pub const QUICK_SEEDS: Range<u64> = 0..5;
 
 const NODES: [&str; 3] = ["n1", "n2", "n3"];
 

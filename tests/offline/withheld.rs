@@ -9,26 +9,29 @@ use serde_json::Value;
 
 use crate::recordings::{self, Recording};
 use crate::runner::{CommandResult, Formats, Input};
+use crate::sample::{Extent, OneIn};
 use crate::{default_exit_code, fail_on_problems};
 
-/// Each kind is withheld from one in this many recordings.
-const SAMPLE_RATIO: u32 = 16;
+/// The recordings from which each kind is withheld.
+const SAMPLE: OneIn = OneIn { quick: 128, ci: 16 };
 
 /// The files in `examples/` that hold a cluster.
 const EXAMPLES: &[&str] = &["high-availability", "two-kueue-replicas"];
 
-pub fn trials() -> Vec<Trial> {
+pub fn trials(extent: Extent) -> Vec<Trial> {
     let mut trials = Vec::new();
-    for file in recordings::all().iter().filter(|file| file.in_sample(SAMPLE_RATIO)) {
+    for file in recordings::all().iter().filter(|file| extent.includes(&file.name, SAMPLE)) {
         let name = format!("withheld/{}", file.name);
         trials.push(Trial::test(name, move || check_withheld_kinds(file.load(), &single_kinds())));
     }
-    for name in PAIRWISE_STATES.iter().filter(|_| crate::sample::is_exhaustive()) {
+    let pairwise = if extent == Extent::All { PAIRWISE_STATES } else { &[] };
+    for name in pairwise {
         let test =
             move || check_withheld_kinds(recordings::find_by_name(name).load(), &all_pairs());
         trials.push(Trial::test(format!("withheld-pairs/{name}"), test));
     }
-    for name in EXAMPLES {
+    let examples = if extent == Extent::Quick { &EXAMPLES[..1] } else { EXAMPLES };
+    for name in examples {
         for view in VIEWS {
             let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("examples/{name}.yaml"));
             let test = move || check_view_without_kinds(view, &file);

@@ -3,12 +3,20 @@
 
 use std::fs::{self, File};
 use std::io::BufWriter;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 use tempfile::TempDir;
 
 use crate::cluster::{BusyCluster, node_name};
+use crate::tools::CHROMIUM;
+
+trials! {
+    needs [CHROMIUM];
+    pages_for_3_nodes_have_no_layout_problem,
+    pages_for_300_nodes_have_no_layout_problem,
+    the_check_finds_overflow_and_errors,
+}
 
 const FLAGS: [&str; 11] = [
     "--headless",
@@ -24,12 +32,6 @@ const FLAGS: [&str; 11] = [
     "--enable-logging=stderr",
     "--dump-dom",
 ];
-
-fn chromium() -> PathBuf {
-    let on_path = || ["chromium", "google-chrome"].iter().find_map(|name| which::which(name).ok());
-    let set = std::env::var_os("CHROMIUM").map(PathBuf::from);
-    set.or_else(on_path).expect("Chromium: install it, or set CHROMIUM to its path")
-}
 
 /// HTML pages in a temporary folder.
 struct Pages {
@@ -67,7 +69,7 @@ impl Pages {
             format!("<!doctype html><title>{theme}</title><script>{script}</script>{frames}");
         fs::write(&index, html).unwrap();
         let profile = TempDir::new().unwrap();
-        let output = Command::new(chromium())
+        let output = Command::new(CHROMIUM.path().unwrap())
             .args(FLAGS)
             // Chromium does not start as root with its sandbox.
             .args(rustix::process::geteuid().is_root().then_some("--no-sandbox"))
@@ -96,7 +98,6 @@ fn page(arguments: &str, cluster: &Path) -> Vec<u8> {
     output.stdout
 }
 
-#[test]
 fn pages_for_3_nodes_have_no_layout_problem() {
     let mut pages = Pages::new();
     for cluster in ["examples/high-availability.yaml", "examples/two-kueue-replicas.yaml"] {
@@ -118,7 +119,6 @@ fn pages_for_3_nodes_have_no_layout_problem() {
     assert_eq!(pages.problems(), [""; 0]);
 }
 
-#[test]
 fn pages_for_300_nodes_have_no_layout_problem() {
     let mut pages = Pages::new();
     let cluster = pages.folder.path().join("cluster.json");
@@ -139,7 +139,6 @@ fn pages_for_300_nodes_have_no_layout_problem() {
     assert_eq!(pages.problems(), [""; 0]);
 }
 
-#[test]
 fn the_check_finds_overflow_and_errors() {
     let html = String::from_utf8(page("placement", Path::new("examples/high-availability.yaml")));
     let faults = "<div style=\"width:2000px\">wide</div><script>0</script></body>";

@@ -9,6 +9,24 @@ use wait4::Wait4;
 
 use crate::cluster::{self, BusyCluster, SingleReplicaCluster};
 
+trials! {
+    needs [];
+    view_time_is_not_quadratic_in_cluster_size,
+    a_zone_failure_does_not_schedule_again_after_each_pod,
+    time_and_memory_grow_linearly_with_the_cluster,
+    rollout_time_is_not_quadratic_in_replicas,
+    a_large_drain_is_not_simulated_again_for_each_workload,
+    plan_does_not_scan_the_namespace_for_each_moved_pod,
+    each_drain_does_not_scan_the_namespace_for_each_finding,
+    many_pending_pods_do_not_slow_down_a_plan,
+    name_output_skips_the_search_for_a_fix,
+    the_time_to_lint_values_grows_linearly,
+    search_for_a_fix_does_not_retain_cluster_copies,
+    each_finding_has_a_fix_for_its_own_workload,
+    the_plan_for_a_large_drain_keeps_every_deployment_up,
+    suggested_scale_ups_leave_room_for_evicted_pods,
+}
+
 /// Times the planner alone. The search for each step's advice has a fixed budget, which would hide
 /// how the planner grows.
 const PLAN_WITHOUT_ADVICE: [&str; 2] = ["drain-plan", "-oname"];
@@ -64,7 +82,6 @@ fn run_to_document(mut preflight: Command) -> Value {
 }
 
 /// Each fix that is tried costs a pass over all pods, and a larger cluster has more fixes.
-#[test]
 fn view_time_is_not_quadratic_in_cluster_size() {
     let clusters = [50, 200].map(|nodes| write_cluster(nodes, 80));
     for view in ["placement", "pdb"] {
@@ -77,7 +94,6 @@ fn view_time_is_not_quadratic_in_cluster_size() {
     }
 }
 
-#[test]
 fn a_zone_failure_does_not_schedule_again_after_each_pod() {
     let cluster = write_cluster(100, 70);
     let [nodes, zones] = ["--each", "--each-zone"].map(|flag| {
@@ -88,7 +104,6 @@ fn a_zone_failure_does_not_schedule_again_after_each_pod() {
     assert!(ratio < 8.0, "the zones take {ratio:.1} times as long as the nodes");
 }
 
-#[test]
 fn time_and_memory_grow_linearly_with_the_cluster() {
     let clusters = [50, 400].map(|nodes| write_cluster(nodes, 70));
     let questions: [&[&str]; 5] = [
@@ -116,7 +131,6 @@ fn time_and_memory_grow_linearly_with_the_cluster() {
     assert!(audit < 3.0, "the audit takes {audit:.1} times as long as its three questions");
 }
 
-#[test]
 fn rollout_time_is_not_quadratic_in_replicas() {
     let [small, large] = [500, 2000].map(|replicas| {
         let file = NamedTempFile::new().unwrap();
@@ -128,7 +142,6 @@ fn rollout_time_is_not_quadratic_in_replicas() {
     assert!(ratio < 8.0, "four times the replicas take {ratio:.1} times as long");
 }
 
-#[test]
 fn a_large_drain_is_not_simulated_again_for_each_workload() {
     let cluster = write_cluster(50, 80);
     let plan = cpu_seconds(plugin_command(&["drain-plan"], &cluster), 1);
@@ -136,7 +149,6 @@ fn a_large_drain_is_not_simulated_again_for_each_workload() {
     assert!(ratio < 15.0, "six nodes take {ratio:.1} times as long as a plan for all");
 }
 
-#[test]
 fn plan_does_not_scan_the_namespace_for_each_moved_pod() {
     let cluster = write_singles(SingleReplicaCluster {
         nodes: 250,
@@ -149,7 +161,6 @@ fn plan_does_not_scan_the_namespace_for_each_moved_pod() {
     assert!(ratio < 18.0, "a plan takes {ratio:.1} times as long as each node alone");
 }
 
-#[test]
 fn each_drain_does_not_scan_the_namespace_for_each_finding() {
     let [small, large] = [30, 120].map(|nodes| {
         let singles = SingleReplicaCluster { nodes, pods_per_node: 32, pending: 0, cordoned: 0 };
@@ -161,7 +172,6 @@ fn each_drain_does_not_scan_the_namespace_for_each_finding() {
     assert!(ratio < 8.0, "four times the nodes take {ratio:.1} times as long");
 }
 
-#[test]
 fn many_pending_pods_do_not_slow_down_a_plan() {
     let plan =
         |cluster, exit_code| cpu_seconds(plugin_command(&PLAN_WITHOUT_ADVICE, &cluster), exit_code);
@@ -170,7 +180,6 @@ fn many_pending_pods_do_not_slow_down_a_plan() {
     assert!(ratio < 15.0, "7 crowded nodes take {ratio:.1} times as long as 100 ordinary ones");
 }
 
-#[test]
 fn name_output_skips_the_search_for_a_fix() {
     let cluster = write_cluster(10, 80);
     let [names, all] = ["-oname", "-ojson"]
@@ -179,7 +188,6 @@ fn name_output_skips_the_search_for_a_fix() {
     assert!(ratio < 0.7, "names take {ratio:.2} times as long as the document");
 }
 
-#[test]
 fn the_time_to_lint_values_grows_linearly() {
     let [short, long] = [2_000, 20_000].map(|lines| {
         let flags: String = (2..lines).map(|line| format!("    - --flag-{line}=value\n")).collect();
@@ -193,7 +201,6 @@ fn the_time_to_lint_values_grows_linearly() {
     assert!(ratio < 20.0, "ten times the lines take {ratio:.0} times as long");
 }
 
-#[test]
 fn search_for_a_fix_does_not_retain_cluster_copies() {
     let cluster = write_cluster(600, 80);
     let memory = |mut tool: Command| {
@@ -205,7 +212,6 @@ fn search_for_a_fix_does_not_retain_cluster_copies() {
 }
 
 /// The cluster has more findings than the search can try fixes for.
-#[test]
 fn each_finding_has_a_fix_for_its_own_workload() {
     let document = run_to_document(plugin_command(&["placement", "-A"], &write_cluster(50, 80)));
     let findings = document["findings"].as_array().unwrap();
@@ -219,7 +225,6 @@ fn each_finding_has_a_fix_for_its_own_workload() {
     }
 }
 
-#[test]
 fn the_plan_for_a_large_drain_keeps_every_deployment_up() {
     let plan = first_plan(preflight_command(8, &[], &write_cluster(100, 80)));
     assert!(plan["before"].to_string().contains("rollout restart"), "{plan:#}");
@@ -228,7 +233,6 @@ fn the_plan_for_a_large_drain_keeps_every_deployment_up() {
     assert!(downtime.all(|down| down.starts_with("statefulset ")), "{plan:#}");
 }
 
-#[test]
 fn suggested_scale_ups_leave_room_for_evicted_pods() {
     let cluster = write_busy(BusyCluster { nodes: 20, percent_full: 95, seed: 5 });
     let document = run_to_document(preflight_command(2, &[], &cluster));

@@ -15,6 +15,13 @@ use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+trials! {
+    needs [];
+    list_faults_never_improve_the_verdict,
+    many_unrelated_objects_do_not_change_the_verdict,
+    explain_rbac_matches_the_listed_resources,
+}
+
 /// The timeout of one request. A whole run can take longer because of retries.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -259,7 +266,6 @@ fn check_outcome(full: &str, kind: Kind, fault: Fault, outcome: &Outcome) -> Opt
         .then(|| format!("unknown, and {plural} are not named: {}", document["notAssessed"]))
 }
 
-#[test]
 fn list_faults_never_improve_the_verdict() {
     let two_replicas = documents(include_str!("../../examples/two-kueue-replicas.yaml"));
     let unguarded: Vec<Value> = two_replicas
@@ -327,7 +333,6 @@ fn list_faults_never_improve_the_verdict() {
     assert!(problems.is_empty(), "{} of {}:\n{}", problems.len(), cases.len(), problems.join("\n"));
 }
 
-#[test]
 fn many_unrelated_objects_do_not_change_the_verdict() {
     let objects = documents(include_str!("../../examples/two-kueue-replicas.yaml"));
     let server = ApiServer::start(objects.clone(), |_| Reply::Normal);
@@ -367,7 +372,6 @@ fn many_unrelated_objects_do_not_change_the_verdict() {
     }
 }
 
-#[test]
 fn explain_rbac_matches_the_listed_resources() {
     let objects = documents(ALL_KINDS_CLUSTER);
     let server = ApiServer::start(objects, |_| Reply::Normal);

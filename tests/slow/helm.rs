@@ -11,6 +11,13 @@ use serde_json::json;
 
 use crate::support::api_server::{ApiServer, Reply};
 
+trials! {
+    needs [];
+    a_signal_to_the_plugin_ends_helm_and_its_children,
+    a_helm_that_hangs_gets_a_notice_and_a_deadline,
+    large_definitions_take_a_few_times_their_size,
+}
+
 const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 
 /// Builds a preflight of an upgrade whose Helm is this shell script.
@@ -38,7 +45,6 @@ fn wait_until(mut holds: impl FnMut() -> bool) -> bool {
     holds()
 }
 
-#[test]
 fn a_signal_to_the_plugin_ends_helm_and_its_children() {
     let server = ApiServer::start(Vec::new(), |_| Reply::Normal);
     for (signal, code) in [(Signal::TERM, 143), (Signal::INT, 130)] {
@@ -55,7 +61,6 @@ fn a_signal_to_the_plugin_ends_helm_and_its_children() {
     }
 }
 
-#[test]
 fn a_helm_that_hangs_gets_a_notice_and_a_deadline() {
     let (server, folder) =
         (ApiServer::start(Vec::new(), |_| Reply::Normal), tempfile::tempdir().unwrap());
@@ -66,7 +71,6 @@ fn a_helm_that_hangs_gets_a_notice_and_a_deadline() {
     assert!(errors.contains("Waiting for Helm") && errors.contains("within 15 s"), "{errors}");
 }
 
-#[test]
 fn large_definitions_take_a_few_times_their_size() {
     let folder = tempfile::tempdir().unwrap();
     let field = json!({"type": "object", "properties": {"name": {"type": "string"}}});

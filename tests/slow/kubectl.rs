@@ -1,8 +1,5 @@
 //! Tests the binary as a plugin, with the real kubectl, krew and bash.
 
-#[path = "../control_plane/components.rs"]
-mod components;
-
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Write};
@@ -15,6 +12,18 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
+
+use crate::components;
+use crate::tools::GO;
+
+trials! {
+    needs [GO];
+    kubectl_completes_commands_flags_and_names,
+    completion_times_out_on_an_unresponsive_server,
+    bash_completes_the_binary,
+    each_k9s_plugin_queries_its_cluster_and_pages_the_output,
+    krew_installs_upgrades_and_removes,
+}
 
 const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 const EXAMPLE: &str = "examples/high-availability.yaml";
@@ -138,7 +147,6 @@ fn list_body(kind: &str, names: [&str; 2]) -> Vec<u8> {
         .into_bytes()
 }
 
-#[test]
 fn kubectl_completes_commands_flags_and_names() {
     let home = Home::new();
     home.link_binaries();
@@ -177,7 +185,6 @@ fn kubectl_completes_commands_flags_and_names() {
     assert_eq!(live(&["--context", "other", ""]), [":4"]);
 }
 
-#[test]
 fn completion_times_out_on_an_unresponsive_server() {
     let home = Home::new();
     home.link_binaries();
@@ -206,7 +213,6 @@ fn bash_completions(home: &Home, script: &Path, words: &str) -> Vec<String> {
     assert_success(&output).lines().map(str::to_owned).collect::<Vec<_>>()
 }
 
-#[test]
 fn bash_completes_the_binary() {
     let home = Home::new();
     home.link_binaries();
@@ -222,7 +228,6 @@ fn bash_completes_the_binary() {
 
 // k9s
 
-#[test]
 fn each_k9s_plugin_queries_its_cluster_and_pages_the_output() {
     let home = Home::new();
     home.link_binaries();
@@ -311,7 +316,6 @@ fn publish_manifest(home: &Home, manifest: &str) {
     git_in_index(home, &["commit", "--quiet", "--message", "Publish"]);
 }
 
-#[test]
 fn krew_installs_upgrades_and_removes() {
     let home = Home::new();
     let krew = ensure_krew_built();
@@ -348,8 +352,12 @@ fn krew_installs_upgrades_and_removes() {
     home.kubectl(&["krew", "uninstall", "gpustack-ha"]);
     assert!(!home.run(&preflight).status.success());
 
-    // Install from the index, like any other plugin.
-    home.kubectl(&["krew", "install", "gpustack-ha"]);
+    // `docs/install.md` has both of these for a published release.
+    home.kubectl(&["krew", "install", &format!("--manifest-url={uri}/gpustack-ha.yaml")]);
+    assert_eq!(verdict(&home.run(&preflight)), "safe");
+    home.kubectl(&["krew", "uninstall", "gpustack-ha"]);
+    home.kubectl(&["krew", "index", "add", "gpustack", home.file("index").to_str().unwrap()]);
+    home.kubectl(&["krew", "install", "gpustack/gpustack-ha"]);
     let stdout = home.kubectl(&["gpustack-ha", "completion", "install"]);
     assert!(stdout.contains("krew/bin/kubectl_complete-gpustack_ha (made)"), "{stdout}");
 

@@ -11,19 +11,26 @@ mod support {
 #[path = "../../benches/busy/cluster.rs"]
 mod cluster;
 
-#[allow(dead_code, reason = "the offline tests use the rest")]
-#[path = "../offline/laws.rs"]
-mod laws;
-#[allow(dead_code, reason = "the offline tests use the rest")]
-#[path = "../offline/runner.rs"]
-mod runner;
-#[allow(dead_code, reason = "other tests use the rest")]
-#[path = "../support/schema.rs"]
-mod schema;
-#[path = "../offline/seeded.rs"]
-mod seeded;
-#[path = "../offline/short_form.rs"]
-mod short_form;
+#[path = "../control_plane/components.rs"]
+mod components;
+#[path = "../support/switches.rs"]
+mod switches;
+#[path = "../support/tools.rs"]
+mod tools;
+
+/// Defines `trials()` from a module's tests and the tools that they need. Unlike `#[test]`, this can
+/// ignore a test at run time. A test that is not listed is dead code, so clippy reports it.
+macro_rules! trials {
+    (needs $tools:expr; $($test:ident),+ $(,)?) => {
+        pub fn trials() -> Vec<libtest_mimic::Trial> {
+            let module = module_path!().trim_start_matches("slow::");
+            vec![$(crate::tools::trial(format!("{module}::{}", stringify!($test)), &$tools, || {
+                $test();
+                Ok(())
+            })),+]
+        }
+    };
+}
 
 #[cfg(target_os = "linux")]
 mod browser;
@@ -33,6 +40,15 @@ mod faults;
 mod helm;
 #[cfg(target_os = "linux")]
 mod kubectl;
-mod more_seeds;
 #[cfg(target_os = "linux")]
 mod progress;
+
+fn main() {
+    let mut trials = busy::trials();
+    trials.extend(faults::trials());
+    #[cfg(target_os = "linux")]
+    for module in [browser::trials, helm::trials, kubectl::trials, progress::trials] {
+        trials.extend(module());
+    }
+    libtest_mimic::run(&libtest_mimic::Arguments::from_args(), trials).exit();
+}

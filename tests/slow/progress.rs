@@ -7,6 +7,17 @@ use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process};
 
+use crate::tools::SCRIPT;
+
+trials! {
+    needs [SCRIPT];
+    progress_shows_the_time_and_is_erased_before_an_error,
+    ctrl_c_erases_the_progress_line,
+    verbose_output_replaces_the_progress_line,
+    there_is_no_progress_line_without_a_terminal,
+    ctrl_c_ends_a_watch_that_is_busy,
+}
+
 /// The escape sequence that erases the progress line.
 const CLEAR_LINE: &str = "\r\u{1b}[K";
 
@@ -60,7 +71,6 @@ fn run_on_terminal(line: &str, mut interrupt_at: Option<&str>) -> (String, Optio
     (String::from_utf8(shown).unwrap(), child.wait().unwrap().code())
 }
 
-#[test]
 fn progress_shows_the_time_and_is_erased_before_an_error() {
     let server = SilentServer::start();
     let (shown, code) = run_on_terminal(&server.preflight("--request-timeout 8s"), None);
@@ -71,7 +81,6 @@ fn progress_shows_the_time_and_is_erased_before_an_error() {
     assert!(rest.starts_with("error: "), "{shown:?}");
 }
 
-#[test]
 fn ctrl_c_erases_the_progress_line() {
     let server = SilentServer::start();
     let line = server.progress_line();
@@ -80,7 +89,6 @@ fn ctrl_c_erases_the_progress_line() {
     assert!(shown.contains(&line) && shown.ends_with(CLEAR_LINE), "{shown:?}");
 }
 
-#[test]
 fn verbose_output_replaces_the_progress_line() {
     let server = SilentServer::start();
     let (shown, code) = run_on_terminal(&server.preflight("--request-timeout 3s -v"), None);
@@ -88,7 +96,6 @@ fn verbose_output_replaces_the_progress_line() {
     assert!(!shown.contains(&server.progress_line()), "{shown:?}");
 }
 
-#[test]
 fn there_is_no_progress_line_without_a_terminal() {
     let server = SilentServer::start();
     let line = server.preflight("--request-timeout 2s");
@@ -98,7 +105,6 @@ fn there_is_no_progress_line_without_a_terminal() {
     assert!(!errors.contains(&server.progress_line()), "{errors}");
 }
 
-#[test]
 fn ctrl_c_ends_a_watch_that_is_busy() {
     let folder = tempfile::TempDir::new().unwrap();
     let pipe = folder.path().join("cluster.yaml");

@@ -1,22 +1,53 @@
-//! Selects a stable sample of recordings or kinds, so that plain `cargo test` stays quick.
+//! Samples the sweeps, which repeat one check on many clusters. Regression cases are never sampled.
+#![allow(dead_code, reason = "each target uses only some functions")]
 
-/// Returns whether `ALL=1` asks for the long run, as the nightly workflow does.
+use super::switches;
+
+/// How much of each sweep runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Extent {
+    /// Plain `cargo test`.
+    Quick,
+    /// `SWEEPS=1`, as in `.ci/run`.
+    Ci,
+    /// `ALL=1`, as in the nightly workflow.
+    All,
+}
+
+/// The share of a sweep that runs, as one in so many.
+#[derive(Clone, Copy)]
+pub struct OneIn {
+    pub quick: u32,
+    pub ci: u32,
+}
+
+impl Extent {
+    pub fn from_switches() -> Self {
+        if switches::ALL.is_on() {
+            Self::All
+        } else if switches::SWEEPS.is_on() {
+            Self::Ci
+        } else {
+            Self::Quick
+        }
+    }
+
+    /// Returns whether a sweep runs on the cluster `name`.
+    pub fn includes(self, name: &str, share: OneIn) -> bool {
+        match self {
+            Self::Quick => contains(name, share.quick),
+            Self::Ci => contains(name, share.ci),
+            Self::All => true,
+        }
+    }
+}
+
 pub fn is_exhaustive() -> bool {
-    std::env::var_os("ALL").is_some_and(|value| value == "1")
+    Extent::from_switches() == Extent::All
 }
 
-/// Returns whether the sweeps run whole, as in the slow suite. Updating expected output needs that, too.
-#[allow(dead_code, reason = "the control-plane tests have no sweeps")]
-pub fn runs_whole_sweeps() -> bool {
-    let is_set = |name| std::env::var_os(name).is_some();
-    is_exhaustive() || ["SWEEPS", "BLESS", "INSTA_UPDATE"].into_iter().any(is_set)
-}
-
-/// Returns whether this run has a part of a sweep, of which plain `cargo test` takes one in `ratio`.
-#[allow(dead_code, reason = "the control-plane tests have no sweeps")]
-pub fn is_swept(name: &str, ratio: u32) -> bool {
-    // The prefix makes it independent of the other samples.
-    runs_whole_sweeps() || contains(&format!("sweep of {name}"), ratio)
+pub fn is_quick() -> bool {
+    Extent::from_switches() == Extent::Quick
 }
 
 /// Returns whether `name` is in a sample of one in `ratio`. That depends only on the name, so a new
@@ -28,7 +59,6 @@ pub fn contains(name: &str, ratio: u32) -> bool {
 }
 
 /// Returns the first `count` items, or all of them with `ALL=1`.
-#[allow(dead_code, reason = "only the control-plane tests use it")]
 pub fn first<I: IntoIterator>(items: I, count: usize) -> impl Iterator<Item = I::Item> {
     items.into_iter().take(if is_exhaustive() { usize::MAX } else { count })
 }

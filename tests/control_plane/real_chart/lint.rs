@@ -23,7 +23,7 @@ use tempfile::TempDir;
 
 use crate::api::str_at;
 use crate::sample;
-use crate::third_party::HELMS;
+use crate::tools::{self, HELM4};
 
 use super::package;
 
@@ -34,8 +34,9 @@ const UNREAD_CODES: [Code; 3] =
     [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
 
 pub fn trials() -> [Trial; 2] {
-    [("operator", ChartKind::Operator), ("gpustack", ChartKind::Gpustack)]
-        .map(|(name, kind)| Trial::test(format!("real-chart-lint-{name}"), move || check(kind)))
+    [("operator", ChartKind::Operator), ("gpustack", ChartKind::Gpustack)].map(|(name, kind)| {
+        tools::trial(format!("real-chart-lint-{name}"), &[HELM4], move || check(kind))
+    })
 }
 
 fn check(kind: ChartKind) -> Result<(), Failed> {
@@ -116,7 +117,7 @@ impl Chart {
             }
             _ => (charts.operator, "gpustack-operator", json!({})),
         };
-        Ok(Self { helm: HELMS[1].binary()?, folder, release, base, scratch: tempfile::tempdir()? })
+        Ok(Self { helm: HELM4.path()?, folder, release, base, scratch: tempfile::tempdir()? })
     }
 
     fn render(&self, values: &Value) -> Option<Objects> {

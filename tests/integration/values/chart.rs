@@ -13,6 +13,8 @@ use gpustack_ha::values::source::SourceFile;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use crate::support::switches;
+
 /// The rendered chart: every scalar, keyed by its object and path.
 type Rendered = BTreeMap<String, String>;
 
@@ -28,7 +30,7 @@ fn string_at<'a>(object: &'a serde_yaml::Value, keys: &[&str]) -> Option<&'a str
 
 impl Helm {
     fn new() -> Self {
-        let chart = std::env::var("CHART").expect("CHART names the chart's folder");
+        let chart = switches::CHART.value().expect("CHART names the chart's folder");
         let mut helm = Self { chart, random: BTreeSet::new() };
         let [one, other] = [(); 2].map(|()| helm.render(&json!({})).expect("the chart renders"));
         helm.random = diff_rendered(&one, &other);
