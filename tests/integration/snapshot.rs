@@ -174,6 +174,22 @@ fn an_older_snapshot_gets_no_finding_about_fields_that_it_lacks() {
     assert!(saved_again.contains("\"items\"") && !saved_again.contains("fieldsVersion"));
 }
 
+#[test]
+fn a_snapshot_of_files_keeps_what_was_assumed_about_them() {
+    let folder = TempDir::new().unwrap();
+    let saved = folder.path().join("snapshot.json");
+    let example = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/high-availability.yaml");
+    fs::write(&saved, successful_stdout(&["snapshot", "-f", example])).unwrap();
+
+    let [from_files, from_snapshot] = [example, saved.to_str().unwrap()].map(|file| {
+        let answer = successful_stdout(&["drain-preflight", "cp-1", "-o", "json", "-f", file]);
+        serde_json::from_str::<Value>(&answer).unwrap()["assumed"].to_string()
+    });
+
+    assert!(from_files.contains("the files hold all pods"), "{from_files}");
+    assert_eq!(from_snapshot, from_files);
+}
+
 /// Returns the numbers in the row for `path` of the request table that `-v` prints.
 fn request_row(command: &[&str], stderr: &str, path: &str) -> Vec<u64> {
     let words = stderr.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());

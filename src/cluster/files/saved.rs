@@ -19,7 +19,9 @@ use serde::{Deserialize, Serialize};
 use crate::cluster::config_maps::NodeGroup;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, ServerVersion, Snapshot};
+use crate::cluster::snapshot::{
+    Assumption, AssumptionBasis, NotRead, NotReadReason, Scope, ServerVersion, Snapshot,
+};
 use crate::text::json::escape_json;
 
 /// `apiVersion` of the document.
@@ -59,6 +61,21 @@ pub(crate) struct Frame {
     read: Vec<Part>,
     /// The lists that were not read.
     not_read: Vec<Gap>,
+    /// What was assumed about the files that the snapshot was made from; absent if nothing was.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    assumed: Vec<SavedAssumption>,
+}
+
+/// An assumption that every answer from the snapshot repeats.
+#[derive(Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+struct SavedAssumption {
+    /// The assumption.
+    what: String,
+    /// The reason for it.
+    why: String,
+    /// Whether reading more of the cluster would settle it.
+    unread: bool,
 }
 
 /// The cluster that a snapshot was taken from.
@@ -219,6 +236,10 @@ impl Frame {
         snapshot.observed_at = self.observed_at;
         snapshot.lacks_lifecycle_fields = self.fields_version < Some(LIFECYCLE_FIELDS);
         snapshot.objects.forget_computed_digests();
+        for SavedAssumption { what, why, unread } in self.assumed {
+            let basis = if unread { AssumptionBasis::Unread } else { AssumptionBasis::Unknowable };
+            snapshot.assumptions.push(Assumption { what, why, basis });
+        }
         for part in &self.read {
             if let Some(kind) = part.known_kind() {
                 snapshot.objects.record_coverage(kind, part.scope(), Ok(()));
@@ -268,6 +289,15 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
         list.write_item(&serde_json::to_string(&gap)?)?;
     }
     list.end(",")?;
+    if !snapshot.assumptions.is_empty() {
+        let mut list = ListWriter::begin("assumed", out)?;
+        for assumption in &snapshot.assumptions {
+            let (what, why) = (assumption.what.clone(), assumption.why.clone());
+            let saved = SavedAssumption { what, why, unread: assumption.is_about_unread_objects() };
+            list.write_item(&serde_json::to_string(&saved)?)?;
+        }
+        list.end(",")?;
+    }
     let mut list = ListWriter::begin("items", out)?;
     for kind in Kind::ALL {
         snapshot.objects.for_each_json_line(*kind, |line| list.write_item(&line))?;
