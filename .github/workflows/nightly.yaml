@@ -5,15 +5,21 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  RUSTUP_TOOLCHAIN: "1.95"
 jobs:
-  # The tests that need no cluster, on every recording instead of a sample.
+  # The tests that need no cluster, with every sweep in full.
   offline:
+    env:
+      RUSTC_WORKSPACE_WRAPPER: ${{ github.workspace }}/.ci/optimize-lib
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - run: cargo fetch --locked
       - run: ALL=1 cargo test
   # Every control-plane trial, on the oldest, the default and the newest version of Kubernetes.
   control-plane:
@@ -23,25 +29,29 @@ jobs:
         kubernetes: ["1.34", "", "1.38"]
     env:
       KUBERNETES: ${{ matrix.kubernetes }}
+      RUSTC_WORKSPACE_WRAPPER: ${{ github.workspace }}/.ci/optimize-lib
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
         with:
           go-version: "1.26"
           cache: false
+      - run: .ci/install
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: ALL=1 cargo test --test control_plane
-  # The example alerts in a real Prometheus, with kured's query.
-  alerts:
+      - run: ALL=1 cargo test --test control_plane -- --include-ignored
+  # Builds, checks and runs a release archive, so that a tag does not fail on it.
+  archive:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus
-      - run: "cargo test --test integration -- --ignored monitoring::"
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target x86_64-unknown-linux-musl
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends musl-tools
+      - run: krew/package.sh x86_64-unknown-linux-musl

@@ -5,6 +5,8 @@ on:
     tags: ["v*"]
 permissions:
   contents: read
+env:
+  RUSTUP_TOOLCHAIN: "1.95"
 jobs:
   archives:
     strategy:
@@ -16,6 +18,7 @@ jobs:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - name: The tag is the version of Cargo.toml
         run: grep -qx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - if: runner.os == 'Linux'
@@ -72,8 +75,9 @@ jobs:
           done
           echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
           docker buildx create --use
+          # An image name must be lowercase.
           docker buildx build --platform linux/amd64,linux/arm64 --provenance=false --push \
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
-            --tag "ghcr.io/$GITHUB_REPOSITORY:$GITHUB_REF_NAME" -f Dockerfile image
+            --tag "ghcr.io/${GITHUB_REPOSITORY,,}:$GITHUB_REF_NAME" -f Dockerfile image
         env:
           GH_TOKEN: ${{ github.token }}

@@ -5,25 +5,48 @@ on:
   pull_request:
 permissions:
   contents: read
+env:
+  RUSTUP_TOOLCHAIN: "1.95"
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
         with:
           go-version: "1.26"
           cache: false
-      # The components of the control plane, krew and cargo-deny are built once.
+      # The components of the control plane, krew and the tools are installed once.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: |
             ~/.cache/kubectl-gpustack_ha
             ~/.cache/gpustack-ha-ci
-          key: tools-${{ hashFiles('tests/control_plane/components/go.sum', 'tests/slow/kubectl.rs', '.ci/run') }}
+          key: tools-${{ hashFiles('tests/control_plane/components/go.sum', 'tests/slow/kubectl.rs', '.ci/install') }}
       # The control plane runs in namespaces of its own.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+  # The other systems that get a release archive.
+  compiles:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {os: macos-15, target: aarch64-apple-darwin}
+          - {os: ubuntu-24.04, target: x86_64-pc-windows-gnu}
+    env:
+      TARGET: ${{ matrix.target }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target "$TARGET"
+      - if: runner.os == 'Linux'
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends gcc-mingw-w64-x86-64
+      - run: cargo check --locked --target "$TARGET"

@@ -191,6 +191,15 @@ fn workflows_are_valid_and_pin_their_actions() {
     }
 }
 
+/// Clippy's warnings are errors, and each release of Rust has new ones.
+#[test]
+fn workflows_use_the_rust_version_of_the_package() {
+    for path in workflow_paths().iter().filter(|path| path.starts_with(".github")) {
+        let version = &read_yaml(path)["env"]["RUSTUP_TOOLCHAIN"];
+        assert_eq!(version, env!("CARGO_PKG_RUST_VERSION"), "{path}");
+    }
+}
+
 /// Returns each package with its features, for these kinds of dependencies.
 fn resolved_features(edges: &str) -> BTreeSet<String> {
     let output = std::process::Command::new(env!("CARGO"))
