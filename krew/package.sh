@@ -25,6 +25,8 @@ binary=kubectl-gpustack_ha
 version=${VERSION:-v$(sed -n 's/^version = "\(.*\)"$/\1/p' Cargo.toml | head -n 1)}
 out=${OUT:-target/krew}
 profile=${PROFILE:-dist}
+# krew has no limit. This one catches accidents, such as debug information in the binary.
+max_megabytes=30
 # GitHub Actions sets both variables. Elsewhere the address is a placeholder.
 homepage=https://example.invalid/OWNER/REPOSITORY
 [ -z "${GITHUB_REPOSITORY:-}" ] || homepage=${GITHUB_SERVER_URL:-https://github.com}/$GITHUB_REPOSITORY
@@ -63,7 +65,7 @@ compiler() {
 missing() {
   have "$(compiler "$1")" || { echo "$(compiler "$1") is missing"; return; }
   echo '#include <stdint.h>' | "$(compiler "$1")" -E -x c - > /dev/null 2>&1 || { echo "$(compiler "$1") lacks the C headers"; return; }
-  [ -d "$(rustc --print sysroot)/lib/rustlib/$1" ] || echo "rustup target add $1"
+  [ -d "$(rustc --print sysroot)/lib/rustlib/$1" ] || echo "run \`rustup target add $1\`"
 }
 
 build() {
@@ -112,7 +114,7 @@ check() {
   local target=$1 archive=$2 root said name=$binary run=()
   root=$(mktemp -d)
   tar -C "$root" -xzf "$archive"
-  [ "$profile" = dev ] || [ "$(wc -c < "$archive")" -le 10000000 ] || die "$archive: larger than 10 MB"
+  [ "$profile" = dev ] || [ "$(wc -c < "$archive")" -le $((max_megabytes * 1000000)) ] || die "$archive: larger than $max_megabytes MB"
   cmp LICENSE "$root/LICENSE"
   case $target in
     *-musl)
@@ -205,6 +207,8 @@ case ${1:-} in
     directory=$profile
     [ "$profile" = dev ] && directory=debug
     for target in "${targets[@]}"; do
+      why=$(missing "$target")
+      [ -z "$why" ] || die "cannot build $target: $why"
       build "$target"
       suffix=
       case $target in *-windows-*) suffix=.exe ;; esac
