@@ -32,7 +32,7 @@ pub struct Run {
 }
 
 pub fn run(words: &[&str], file: &Path) -> Run {
-    let Some(baseline) = switches::BASELINE.value() else {
+    let Some(baseline) = switches::BASELINE.value().map(std::ffi::OsString::from) else {
         return run_binary(TOOL.as_ref(), words, file);
     };
     let mut comparisons = COMPARISONS.lock().unwrap();
