@@ -53,14 +53,17 @@ fn check(kind: ChartKind) -> Result<(), Failed> {
     collect_keys(&chart.folder, "", &mut keys);
     for (path, value) in keys.iter().flat_map(|(path, default)| probes(path, default)) {
         let title = format!("{path}: {value}");
+        if !sample::is_exhaustive() && !sample::contains(&title, SAMPLE_RATIO) {
+            continue;
+        }
+
         let mut values = chart.base.clone();
         *path.split('.').fold(&mut values, child) = value;
         let stated = lint(&values, kind, &snapshot);
         let detected = lint(&values, ChartKind::Unknown, &snapshot);
         let unread = stated.iter().chain(&detected).find(|it| UNREAD_CODES.contains(&it.code));
         let is_safe = stated.iter().all(|fault| fault.severity == Severity::Info);
-        let is_sampled = sample::is_exhaustive() || sample::contains(&title, SAMPLE_RATIO);
-        if !is_sampled || unread.is_none() && !is_safe {
+        if unread.is_none() && !is_safe {
             continue;
         }
 
