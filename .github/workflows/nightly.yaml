@@ -31,7 +31,7 @@ jobs:
       KUBERNETES: ${{ matrix.kubernetes }}
       RUSTC_WORKSPACE_WRAPPER: ${{ github.workspace }}/.ci/optimize-lib
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
