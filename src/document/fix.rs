@@ -218,6 +218,8 @@ pub struct Fix {
     pub object: Option<ObjectRef>,
     /// The workload whose pods it affects.
     pub workload: Option<WorkloadKey>,
+    /// The objects that it deletes, which no other advice may change.
+    pub deletes: Vec<ObjectRef>,
     pub applicability: Applicability,
     pub actions: Vec<PlanAction>,
     /// The actions that restore the saved values.

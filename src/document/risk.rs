@@ -471,11 +471,19 @@ impl Cure {
     }
 }
 
+/// Returns whether one clause can describe both fixes. The plural form lists their workloads.
+fn share_clause(first: &Fix, other: &Fix) -> bool {
+    let have_workloads = first.workload.is_some() && other.workload.is_some();
+    first.plural == other.plural
+        && !first.plural.is_empty()
+        && (have_workloads || first.id() == other.id())
+}
+
 /// Describes fixes in one clause for each kind of change.
 pub(crate) fn describe_fixes(fixes: &[&Fix]) -> String {
     let mut kinds: Vec<Vec<&Fix>> = Vec::new();
     for fix in fixes {
-        match kinds.iter_mut().find(|it| it[0].plural == fix.plural && !fix.plural.is_empty()) {
+        match kinds.iter_mut().find(|kind| share_clause(kind[0], fix)) {
             Some(kind) if kind.iter().any(|it| it.id() == fix.id()) => {}
             Some(kind) => kind.push(fix),
             None => kinds.push(vec![fix]),

@@ -193,6 +193,7 @@ pub(crate) fn keep_only(
         text: format!("narrow their selectors, or delete all but PDB {}", kept.metadata.name),
         kind: FixKind::SingleBudget,
         object: Some(reference(kept)),
+        deletes: others.iter().map(|budget| reference(budget)).collect(),
         actions: vec![PlanAction::Kubectl(args)],
         costs,
         ..Fix::default()

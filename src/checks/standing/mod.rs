@@ -15,9 +15,12 @@ pub(crate) mod serving;
 pub(crate) mod spread;
 pub(crate) mod taints;
 
+use std::collections::BTreeMap;
+
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::helm_values::HelmSetting;
+use crate::document::risk::Cause;
 use crate::document::script::Script;
 
 use self::facts::{ClusterFacts, WorkloadFacts};
@@ -74,6 +77,8 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
 pub(crate) fn run_checks(topic: Topic, facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let checks = CHECKS.iter().filter(|(raised_by, _)| raised_by.contains(&topic));
     let mut findings: Vec<Finding> = checks.flat_map(|(_, check)| check(facts)).collect();
+    share_deletions(&mut findings);
+
     if facts.install.is_some_and(|install| install.is_registered_remotely(facts.snapshot)) {
         for finding in findings.iter_mut().filter(|finding| has_values(finding)) {
             finding.evidence.push(
@@ -84,6 +89,26 @@ pub(crate) fn run_checks(topic: Topic, facts: &ClusterFacts<'_>) -> Vec<Finding>
         }
     }
     findings
+}
+
+/// Gives a finding the fix that deletes its object, because a patch would fail after that.
+fn share_deletions(findings: &mut [Finding]) {
+    let mut deletions = BTreeMap::new();
+    for finding in findings.iter() {
+        let Some(fix) = &finding.fix else { continue };
+        for object in &fix.deletes {
+            deletions.insert(object.clone(), (finding.code, fix.clone()));
+        }
+    }
+
+    for finding in findings {
+        if let Some((code, fix)) = deletions.get(&finding.object)
+            && *code != finding.code
+        {
+            finding.cause = Some(Cause::Other(*code));
+            finding.fix = Some(fix.clone());
+        }
+    }
 }
 
 /// Builds a certain finding about a workload.
