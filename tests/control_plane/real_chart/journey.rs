@@ -95,6 +95,9 @@ fn drain_the_worker(user: &User<'_>) -> Step {
     let worker = pods.iter().find(|pod| runtime::is_worker(pod)).ok_or("no worker runs")?;
     let node = str_at(worker, "/spec/nodeName");
 
+    let preflight = user.run(&format!("kubectl gpustack-ha drain-preflight {node}")).page;
+    ensure(preflight.starts_with("UNSAFE"), "the drain of the only worker is not unsafe")?;
+
     let drain = format!("kubectl gpustack-ha drain {node} --restore --yes");
     let (result, down) = user.watch_outages(|| user.succeed(&drain));
     result?;
