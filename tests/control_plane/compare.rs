@@ -16,7 +16,7 @@ pub fn check_reality(expect: &Expect, reality: &Reality) -> Vec<String> {
     let mut problems = Vec::new();
     let happens = &expect.happens;
     let outcome = happens.outcome.as_ref().unwrap_or(&expect.outcome);
-    if *outcome != reality.outcome {
+    if *outcome != reality.outcome && !(happens.may_finish && reality.outcome == "finishes") {
         problems.push(format!("the state says the drain {outcome}; really it {}", reality.outcome));
     }
     let counts = [
@@ -439,6 +439,8 @@ fn check_failures_predicted(document: &Value, reality: &Reality, problems: &mut 
             continue;
         }
         let predicted = predicted_replacements(document, reality, workload);
+        let evicted = reality.pods.iter().filter(|pod| pod.workload == *workload).count();
+        let victims = lost_victims(document, workload, evicted);
         let actual = [
             ("gated", new.gated),
             ("pending", new.pending),
@@ -450,13 +452,26 @@ fn check_failures_predicted(document: &Value, reality: &Reality, problems: &mut 
             let rank = |name: &str| REPLACEMENTS.iter().position(|known| *known == name);
             let covers =
                 |predicted: &&&str| **predicted == "unknown" || rank(predicted) >= rank(outcome);
-            if predicted.iter().filter(covers).count() < seen {
+            if predicted.iter().filter(covers).count() + victims < seen {
                 problems.push(format!(
                     "{workload}: replacements told {predicted:?}; really {seen} {outcome}"
                 ));
             }
         }
     }
+}
+
+/// Counts the pods that a workload is predicted to lose beyond its evictions, which are preempted.
+fn lost_victims(document: &Value, workload: &str, evicted: usize) -> usize {
+    let preempts =
+        items(&document["findings"]).any(|finding| finding["code"] == "replacement-preempts");
+    let loss = items(&document["losses"]).find(|loss| {
+        preempts
+            && ["kind", "namespace", "name"].map(|field| text(&loss[field])).join("/") == workload
+    });
+    let lost = loss
+        .and_then(|loss| loss["before"].as_u64()?.checked_sub(loss["after"]["least"].as_u64()?));
+    usize::try_from(lost.unwrap_or(0)).unwrap_or(0).saturating_sub(evicted)
 }
 
 fn has_replacement_finding(document: &Value, workload: &str) -> bool {

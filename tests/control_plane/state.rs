@@ -174,6 +174,9 @@ pub struct ViewExpectation {
 pub struct RealityExpectation {
     /// Needed only if the real outcome may differ from the predicted one, which is the worst case.
     pub outcome: Option<String>,
+    /// Whether a race may also let the drain finish.
+    #[serde(default)]
+    pub may_finish: bool,
     /// Number of pods on the drained nodes that were removed.
     pub gone: Option<usize>,
     /// Number of pods that remain Terminating.

@@ -32,6 +32,8 @@ spec:
         - name: driver
           image: example
           ports: []
+          # Without a probe, the new pod is Ready at each start, and an old one may stop.
+          readinessProbe: {httpGet: {host: localhost, port: 29652, path: /healthz}}
           livenessProbe: {httpGet: {host: localhost, port: 29652, path: /healthz}}
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: storage-controller}}}

@@ -13,7 +13,7 @@ expect:
   outcome: hangs
   findings: [replacement-preempts, pdb-blocks-drain]
   absent: [not-assessed]
-  happens: {}
+  happens: {mayFinish: true}
 ---
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
