@@ -34,9 +34,10 @@ fn compare_with_capture(
     captured: &Path,
 ) -> Result<Value, String> {
     let live = compare_with_snapshot(cluster, drain)?;
-    let files = run_to_document(
+    let mut files = run_to_document(
         preflight_command(cluster, drain).arg("-f").arg(captured).arg("--complete"),
     )?;
+    crate::record::drop_assumed_routes(&mut files);
     // Plain files do not show how long a pod has been Terminating, so the result may be unknown.
     let skips = drain.flags.iter().any(|flag| flag.starts_with("--skip-wait-for-delete-timeout"));
     if skips && (files["verdict"] == "unknown" || files["verdict"] == live["verdict"]) {
@@ -150,6 +151,10 @@ fn without_commands(mut document: Value) -> Value {
     for plan in document["ways"].as_array_mut().into_iter().flatten() {
         for field in ["steps", "before", "after", "verdict"] {
             plan[field].take();
+        }
+        // For the same reason, a plan with this flag has a condition in the answer from files.
+        if plan["drainCommand"].to_string().contains("--skip-wait-for-delete-timeout") {
+            plan["sideEffects"] = Value::Null;
         }
     }
     if has_plan {

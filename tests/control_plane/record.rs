@@ -55,6 +55,13 @@ pub fn capture(cluster: &Cluster) -> PathBuf {
     file
 }
 
+/// Removes the assumption about Ingresses, which a capture does not list.
+pub fn drop_assumed_routes(document: &mut Value) {
+    if let Some(assumed) = document.get_mut("assumed").and_then(Value::as_array_mut) {
+        assumed.retain(|assumption| assumption["why"] != "not read: ingresses.networking.k8s.io");
+    }
+}
+
 /// Writes `tests/clusters/recorded/<state>.yaml` and `<state>.reality.json`.
 pub fn write_recording(state: &Path, captured: &Path, reality: &Reality) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");

@@ -221,6 +221,7 @@ fn without_volatile_fields(document: &Value) -> Value {
         SOURCE_FIELDS.iter().for_each(|field| drop(fields.remove(*field)));
     }
     without_ages(&mut document);
+    record::drop_assumed_routes(&mut document);
     document
 }
 
