@@ -4,6 +4,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use super::impact::conclusion::keep_worst_per_object;
+use crate::checks::present;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::document::codes::Code;
@@ -16,6 +17,7 @@ use crate::document::leases::{
 use crate::document::placement::ReplicaState;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
+use crate::kubernetes::clock;
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::workloads;
 
@@ -23,9 +25,6 @@ use super::results::{ViewOptions, build_header, build_view, install_lookup_gap};
 use super::standing::facts::{ClusterFacts, ResolvedElection, WorkloadFacts};
 use super::standing::{self, Topic};
 use super::{new_finding, object_ref};
-
-/// The Lease that the worker uses to lock its own installations. It is not a leader election.
-const INSTALL_LOCK_LEASE: &str = "applications.worker.gpustack.ai";
 
 /// Reports who holds each Lease and which replicas could take over.
 pub fn assess(
@@ -53,13 +52,13 @@ fn build_document(
     request: &ViewOptions,
     is_alone: bool,
 ) -> LeaseStatus {
-    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, false)
+    // The workloads outside GPUStack are looked up from their Leases.
+    let mut facts = ClusterFacts::new(snapshot, install, &request.kubectl, false)
         .within(request.only.as_deref());
+    facts.whole_cluster = request.whole_cluster;
     let about = object_ref("Namespace", "", install.map_or("default", |install| install.namespace));
     let mut findings = standing::run_checks(Topic::Leases, &facts);
-    if request.whole_cluster {
-        findings.extend(check_former_holders(&facts));
-    }
+    findings.extend(check_former_holders(&facts));
     let mut rows = Vec::new();
     let mut missing = Vec::new();
     let mut alone = Vec::new();
@@ -81,21 +80,8 @@ fn build_document(
             }
         }
     }
-    let known: BTreeSet<(String, String)> =
-        rows.iter().map(|row| (row.namespace.clone(), row.name.clone())).collect();
-    let is_shown = |namespace: &str| {
-        request.whole_cluster && request.includes_namespace(namespace)
-            || install.is_some_and(|install| install.uses_namespace(namespace))
-    };
-    let others = snapshot.leases.loaded().iter().filter(|lease| {
-        let meta = &lease.metadata;
-        is_shown(&meta.namespace)
-            && meta.name != INSTALL_LOCK_LEASE
-            && !leases::is_heartbeat(lease)
-            && !known.contains(&(meta.namespace.to_string(), meta.name.clone()))
-    });
     let cluster = LazyCell::new(|| ClusterFacts::new(snapshot, install, &request.kubectl, true));
-    for lease in others {
+    for lease in facts.other_leases() {
         let workload = if is_alone { workload_of_holder(&cluster, lease) } else { None };
         let row = lease_row(&facts, lease, workload, None);
         alone.extend(workload.and_then(|workload| standby_finding(&facts, workload, &row)));
@@ -170,21 +156,16 @@ fn standby_finding(
     if workload.desired == Some(1) {
         return Some(standing::replicas::with_standby_fixes(facts, workload, finding));
     }
-    Some(finding.with_remedy(Remedy::new(format!("run a replica of {name} on another node"))))
+    let finding =
+        finding.with_remedy(Remedy::new(format!("run a replica of {name} on another node")));
+    Some(present::workloads::explain_missing_standby(facts, &workload.key, finding))
 }
 
-/// Reports Leases outside the install that are held by a former pod of a running workload.
+/// Reports other Leases that are held by a former pod of a running workload.
 fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let snapshot = facts.snapshot;
-    let leases = snapshot.leases.loaded().iter().filter(|lease| {
-        let meta = &lease.metadata;
-        let mut elections = facts.workloads.iter().flat_map(|workload| &workload.elections);
-        let is_component_lease = elections.any(|election| {
-            election.rule.lease == meta.name && election.rule.namespace == *meta.namespace
-        });
-        !is_component_lease && meta.name != INSTALL_LOCK_LEASE && !leases::is_heartbeat(lease)
-    });
-    leases
+    facts
+        .other_leases()
         .filter_map(|lease| {
             let key = leases::former_holder(snapshot, lease)?;
             let (meta, holder) = (&lease.metadata, &lease.spec.holder_identity);
@@ -256,7 +237,7 @@ fn lease_row<'a>(
     };
     let seconds = election.filter(|_| !successors.is_empty()).map(|election| {
         let after_expiry = failover_seconds(election, lease);
-        let released = [0, election.rule.retry_seconds];
+        let released = leases::takeover_after_release(election.rule.retry_seconds);
         (if election.rule.released_on_exit { released } else { after_expiry }, after_expiry)
     });
     LeaseRow {
@@ -286,8 +267,7 @@ fn lease_row<'a>(
 /// Returns the minimum and maximum seconds without a leader after its node fails. The Lease is not
 /// released, so a standby waits for its full duration.
 pub(crate) fn failover_seconds(election: &ResolvedElection<'_>, lease: &Lease) -> [i64; 2] {
-    let duration = lease.spec.lease_duration_seconds;
-    [duration, duration.saturating_add(election.rule.retry_seconds)]
+    leases::takeover_after_loss(lease.spec.lease_duration_seconds, election.rule.retry_seconds)
 }
 
 /// Splits the replicas other than the holder into those that could take over if the holder's node
@@ -372,7 +352,7 @@ fn collect_gaps(
             };
         }
     }
-    if snapshot.observed_at.is_none()
+    if clock::now(snapshot).is_none()
         && facts.workloads.iter().any(|workload| !workload.elections.is_empty())
     {
         gaps.insert(Gap::undecided(

@@ -1,7 +1,8 @@
 //! Checks that turn a cluster snapshot, or the result of a simulation, into findings.
 //!
 //! `drain`, `rollout` and `failure` check what a drain, a rollout and a node failure would do, with
-//! the grades of `impact`. `change` accounts for the changed fields of a change. `standing` checks the cluster as it is. `placement`, `pdb` and `leases` each build a command's
+//! the grades of `impact`. `change` accounts for the changed fields of a change. `standing` checks
+//! the cluster as it is, and `present` finds what is broken in it. `placement`, `pdb` and `leases` each build a command's
 //! document from the standing checks of one topic. `control_plane` and `accelerators` have checks
 //! of their own, and `verify` merges the results into one checklist. `results`, `budgets` and this
 //! file hold the shared helpers.
@@ -17,6 +18,7 @@ pub(crate) mod impact;
 pub mod leases;
 pub mod pdb;
 pub mod placement;
+pub(crate) mod present;
 pub mod results;
 pub(crate) mod rollout;
 pub(crate) mod standing;
@@ -57,6 +59,7 @@ pub(crate) fn new_finding(
         condition: None,
         not_tolerated: None,
         cause: None,
+        origin: None,
         harm: Harm::UNRATED,
         accepted: false,
         location: None,

@@ -227,6 +227,7 @@ pub(crate) fn build_header(
             .cloned()
             .chain(newer_server_assumption(snapshot))
             .collect(),
+        broken_now: Vec::new(),
         provided: None,
     }
 }

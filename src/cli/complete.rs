@@ -433,7 +433,7 @@ mod tests {
             "--output=json"
         );
         assert_eq!(
-            candidate_values(&["drain-preflight", "--accept", "webhook-d"]),
+            candidate_values(&["drain-preflight", "--accept", "webhook-de"]),
             ["webhook-deadlock"]
         );
         assert_eq!(candidate_values(&["audit", "--accept", "by"]), ["by-design"]);

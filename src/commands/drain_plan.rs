@@ -17,6 +17,7 @@ use crate::document::drain_plan::DrainPlan;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::finding::{Finding, Verdict};
+use crate::document::header::Header;
 use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::maintenance::drain_plan;
@@ -184,6 +185,13 @@ impl ReadOnlyCommand for DrainPlanArgs {
 
     fn max_downtime(&self) -> Option<Duration> {
         self.downtime.max_downtime
+    }
+
+    fn prediction_header(output: &mut DrainPlanOutput) -> Option<&mut Header> {
+        Some(match output {
+            DrainPlanOutput::Plan(document) => &mut document.header,
+            DrainPlanOutput::Run(document) => &mut document.header,
+        })
     }
 
     fn permissions(&self) -> Permissions {

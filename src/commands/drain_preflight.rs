@@ -21,6 +21,7 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::each::PerNodePreflights;
 use crate::document::finding::{Finding, Verdict};
+use crate::document::header::Header;
 use crate::document::preflight::DrainPreflight;
 use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
@@ -264,6 +265,16 @@ impl ReadOnlyCommand for DrainPreflightArgs {
 
     fn max_downtime(&self) -> Option<Duration> {
         self.downtime.max_downtime
+    }
+
+    fn prediction_header(output: &mut PreflightOutput) -> Option<&mut Header> {
+        Some(match output {
+            PreflightOutput::Drain(document) | PreflightOutput::Namespaces(document) => {
+                &mut document.header
+            }
+            PreflightOutput::Each(document) => &mut document.header,
+            PreflightOutput::Run(document) => &mut document.header,
+        })
     }
 
     fn permissions(&self) -> Permissions {

@@ -12,6 +12,7 @@ use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::finding::{Finding, Verdict};
+use crate::document::header::Header;
 use crate::document::node_failure::{NodeFailure, NodeFailures};
 use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
@@ -193,6 +194,13 @@ impl ReadOnlyCommand for NodeFailureArgs {
 
     fn max_downtime(&self) -> Option<Duration> {
         self.downtime.max_downtime
+    }
+
+    fn prediction_header(output: &mut FailureOutput) -> Option<&mut Header> {
+        Some(match output {
+            FailureOutput::One(document) => &mut document.header,
+            FailureOutput::Each(document) => &mut document.header,
+        })
     }
 
     fn permissions(&self) -> Permissions {

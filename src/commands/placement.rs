@@ -104,7 +104,7 @@ impl ReadOnlyCommand for PlacementArgs {
         let mut document = placement::assess(snapshot, install, request);
         let failures = self.failures.get_or_simulate(snapshot, || {
             let scope = ControlPlaneScope::NodesOfWorkloads;
-            Failures::simulate(snapshot, install, request, &document.components, scope)
+            Failures::simulate(snapshot, install, request, &document, scope)
         });
         let simulated = failures.add_to(&mut document, request);
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {

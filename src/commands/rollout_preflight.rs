@@ -12,6 +12,7 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::Verdict;
+use crate::document::header::Header;
 use crate::document::rollout::RolloutPreflight;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -144,6 +145,10 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
 
     fn max_downtime(&self) -> Option<Duration> {
         self.downtime.max_downtime
+    }
+
+    fn prediction_header(output: &mut RolloutPreflight) -> Option<&mut Header> {
+        Some(&mut output.header)
     }
 
     fn permissions(&self) -> Permissions {

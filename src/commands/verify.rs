@@ -126,13 +126,7 @@ impl ReadOnlyCommand for VerifyArgs {
         let scoped = verify::scoped_request(install, request);
         let mut placement = placement::assess(snapshot, install, &scoped);
         let failures = self.failures.get_or_simulate(snapshot, || {
-            Failures::simulate(
-                snapshot,
-                install,
-                request,
-                &placement.components,
-                ControlPlaneScope::All,
-            )
+            Failures::simulate(snapshot, install, request, &placement, ControlPlaneScope::All)
         });
         let simulated = failures.add_to(&mut placement, request);
         let mut document = verify::assess(snapshot, install, request, placement);

@@ -38,7 +38,9 @@ impl AcceptRule {
         let mut objects = std::iter::once(&finding.object).chain(&finding.aliases);
         match self {
             Self::Code { code, target } => {
-                finding.code == *code && objects.any(|it| target.covers(it))
+                let has_code = finding.code == *code
+                    || *code == Code::WorkloadDown && finding.repeats_outage();
+                has_code && objects.any(|it| target.covers(it))
             }
             Self::ByDesign => finding.cause == Some(Cause::WorkerRollout),
         }

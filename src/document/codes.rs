@@ -120,6 +120,11 @@ codes! {
         are Ready.";
     HpaBudget "hpa-budget": "A PDB allows no eviction while an autoscaler runs its minimum of \
         replicas.";
+    WorkloadDown "workload-down": "A workload has no Ready pod now, and is stuck.";
+    WebhookDown "webhook-down": "An admission or conversion webhook has no ready endpoint now.";
+    ApiServiceDown "apiservice-down": "An aggregated API does not answer now.";
+    NodeNotReady "node-not-ready": "A node is NotReady now.";
+    PdbHoldsPods "pdb-holds-pods": "A PDB allows no eviction now, because pods are stuck.";
     ReplicasNotReady "replicas-not-ready": "A workload has fewer Ready pods than its number of \
         replicas.";
     ReplicasShareNode "replicas-share-node": "Several replicas run on one node, though other nodes \

@@ -6,6 +6,7 @@ use crate::document::codes::Code;
 use crate::document::fix::Fix;
 use crate::document::harm::{Harm, HarmClass, NotTolerated};
 use crate::document::helm_values::{HelmSetting, ReleaseValues};
+use crate::document::origin::Origin;
 use crate::document::risk::Cause;
 use crate::document::script::Script;
 use crate::text::excerpt::Excerpt;
@@ -317,6 +318,9 @@ pub struct Finding {
     /// The cause, if the code and the workload's replicas do not tell it.
     #[serde(skip)]
     pub cause: Option<Cause>,
+    /// The fault behind it, if something is broken now.
+    #[serde(skip)]
+    pub origin: Option<Box<Origin>>,
     /// The harm, which orders findings of the same severity.
     #[serde(skip)]
     pub harm: Harm,
@@ -343,6 +347,22 @@ impl Finding {
 
     pub(crate) fn key(&self) -> FindingKey {
         (self.code, self.object.clone())
+    }
+
+    /// Returns whether it reports something that is broken now.
+    pub(crate) fn is_present(&self) -> bool {
+        self.origin.as_ref().is_some_and(|origin| !origin.is_consequence)
+    }
+
+    /// Returns whether its fault is confined to an application that nothing depends on.
+    pub(crate) fn is_isolated(&self) -> bool {
+        self.origin.as_ref().is_some_and(|origin| origin.is_isolated)
+    }
+
+    /// Returns whether it is the `replicas-not-ready` that accompanies a `workload-down`. Programs
+    /// that know only the older code still find it.
+    pub(crate) fn repeats_outage(&self) -> bool {
+        self.code == Code::ReplicasNotReady && self.is_present() && !self.stays_up
     }
 
     /// Returns the fix, unless it is only for one maintenance.

@@ -58,6 +58,10 @@ pub struct Header {
     pub install: Option<InstallInfo>,
     /// Assumptions made about data that was not read.
     pub assumed: Vec<Assumption>,
+    /// For a prediction: the present outages of GPUStack's components and of webhooks on pods, which
+    /// its verdict does not grade. Absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub broken_now: Vec<String>,
     /// The result if the missing information changes nothing; only for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub provided: Option<ConditionalResult>,

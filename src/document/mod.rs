@@ -34,6 +34,7 @@ pub(crate) mod leases;
 pub(crate) mod models;
 pub(crate) mod no_fix_reason;
 pub(crate) mod node_failure;
+pub mod origin;
 pub mod outcome;
 pub(crate) mod phrasing;
 pub(crate) mod placement;

@@ -12,6 +12,7 @@ use super::helm_values::{HelmSetting, ReleaseValues};
 use super::kubectl::CommandBuilder;
 use super::phrasing::{abbreviated_sentence_list, distinct_names, with_period};
 use super::script::Script;
+use crate::document::origin::Fault;
 
 /// The reason for a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,6 +35,10 @@ pub enum Cause {
     RolloutStrategy,
     /// GPUStack's chart uses `Recreate` for the worker, because two versions of its API conflict.
     WorkerRollout,
+    /// Something is broken now.
+    Broken(Fault),
+    /// The finding is about the cluster once its faults are repaired.
+    AfterRepair,
     /// The code of the finding names the cause.
     Other(Code),
 }
@@ -54,6 +59,8 @@ impl Cause {
             Self::BlockingBudget => "pdb-blocks-drain",
             Self::RolloutStrategy => "rollout-stops-all-pods",
             Self::WorkerRollout => "worker-rollout",
+            Self::Broken(fault) => fault.as_str(),
+            Self::AfterRepair => "after-repair",
             Self::Other(code) => code.as_str(),
         }
     }
@@ -73,6 +80,8 @@ impl Cause {
             Self::SpreadCountsFailedNode => "spread counts dead node",
             Self::BlockingBudget => "a PDB blocks drains",
             Self::RolloutStrategy | Self::WorkerRollout => "rollouts stop all pods",
+            Self::Broken(_) => "is broken now",
+            Self::AfterRepair => "remains after the repair",
             Self::Other(code) => title_of_code(code),
         }
     }
@@ -137,6 +146,10 @@ impl Problem {
         let finding = &self.finding;
         let (class, certainty) = match (self.cause, self.code) {
             (Cause::ControlPlaneLost, _) => (HarmClass::Cascade, finding.certainty),
+            // A broken application comes before possible outages, unless others depend on those.
+            _ if finding.is_isolated() && finding.severity < Severity::Unsafe => {
+                (HarmClass::Extension, finding.certainty)
+            }
             _ if self.is_standing() => (class_of_standing(finding), finding.certainty),
             // Most programs lock their files, so the data is rarely lost.
             (_, Code::RolloutSharesVolume) => (HarmClass::NeedsAction, Certainty::Possible),
@@ -166,10 +179,19 @@ impl Problem {
         self.event == EventKind::CurrentState
     }
 
+    /// Returns whether its cure is the repair of a fault, or has to wait for that.
+    pub(crate) fn needs_repair(&self) -> bool {
+        matches!(self.cause, Cause::Broken(_) | Cause::AfterRepair)
+    }
+
     /// Names its event, such as `if n1 fails`.
     pub(crate) fn describe_event(&self) -> Option<String> {
         let node = self.node.as_deref().unwrap_or("a node");
+        let origin = self.finding.origin.as_ref();
+        let has_failed = origin
+            .is_some_and(|origin| origin.fault == Fault::NodeDown && origin.object.name == node);
         match self.event {
+            EventKind::NodeFailure if has_failed => None,
             EventKind::Drain => Some(format!("if {node} is drained")),
             EventKind::NodeFailure => Some(format!("if {node} fails")),
             EventKind::Rollout => Some("in a rollout".to_owned()),
@@ -219,11 +241,10 @@ impl Problem {
 fn class_of_standing(finding: &Finding) -> HarmClass {
     match finding.code {
         _ if finding.severity == Severity::Unsafe => HarmClass::NeedsAction,
-        // These are broken now.
+        _ if finding.is_present() => HarmClass::NeedsAction,
         Code::PdbNeverAllows
         | Code::ReplicasNotReady
         | Code::LeaseMissing
-        | Code::LeaseStale
         | Code::LeaseHolderGone => HarmClass::NeedsAction,
         Code::WebhookSingleEndpoint => HarmClass::Extension,
         Code::BelowHaReplicas | Code::LeaderWithoutStandby | Code::ReplicasShareNode => {
@@ -272,6 +293,11 @@ pub struct ChosenFix {
 }
 
 impl Risk {
+    /// Returns whether it is about something that is broken now.
+    pub(crate) fn is_present(&self) -> bool {
+        matches!(self.cause, Cause::Broken(_))
+    }
+
     /// Returns the finding that the text describes.
     pub(crate) fn lead(&self) -> Option<&Finding> {
         self.problems.first().map(|it| &*it.finding)

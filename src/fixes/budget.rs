@@ -12,6 +12,7 @@ use crate::document::action::{ActionObject, PlanAction};
 use crate::document::chart_goal::ChartGoal;
 use crate::document::finding::ObjectRef;
 use crate::document::helm_values::HelmSetting;
+use crate::gpustack::components::ComponentId;
 use crate::gpustack::values;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
@@ -280,13 +281,33 @@ pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, 
     let replicas = desired_replicas(snapshot, key).unwrap_or(1);
     let fewest = find_autoscaler(snapshot, key)
         .map_or(replicas, |scaler| scaler.spec.min_replicas.unwrap_or(1));
-    Ok(Fix {
+    let mut fix = Fix {
         costs,
         text: format!("add a PDB for {} that allows one eviction at a time", key.name),
         values: helm_value(context, key, replicas).into_iter().collect(),
         goals: vec![ChartGoal::Budget(fewest)],
         ..create_named(key, "poddisruptionbudget", key.name.clone(), &selector.match_labels)
-    })
+    };
+
+    // An unready member of a quorum may still vote, or be catching up.
+    let may_vote = key.kind == WorkloadKind::StatefulSet && replicas >= 3;
+    if !fix.values.is_empty() {
+        fix.costs.extend(cost_of_rendered_budget(context, key));
+    } else if !may_vote {
+        let policy = json!({"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}});
+        fix.actions.push(patch("pdb", &key.namespace, &key.name, policy));
+        if let Owner::Helm(_) = Owner::of_workload(context, key) {
+            fix.costs.push(Cost::Trade("without unhealthyPodEvictionPolicy: AlwaysAllow, a chart's PDB holds pods that crash".to_owned()));
+        }
+    }
+    Ok(fix)
+}
+
+/// Returns the cost of a PDB that GPUStack's chart renders. Only NFD's lets unready pods go.
+pub(super) fn cost_of_rendered_budget(context: FixContext<'_>, key: &WorkloadKey) -> Option<Cost> {
+    let (_, id) = context.component(key)?;
+    let text = "the chart's PDB lacks unhealthyPodEvictionPolicy: AlwaysAllow, so pods that crash can hold a drain";
+    (id != ComponentId::NfdMaster).then(|| Cost::Trade(text.to_owned()))
 }
 
 /// Returns a PDB for the pods with these labels. No wait is needed after it: the API server rejects

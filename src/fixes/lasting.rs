@@ -5,13 +5,16 @@ use std::collections::BTreeMap;
 
 use super::owner::Owner;
 use crate::catalog::{operators, scalable};
-use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
+use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Remedy;
+use crate::fixes::repair;
 use crate::gpustack::components::ComponentId;
+use crate::gpustack::install;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
 use crate::kubernetes::autoscaling;
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
 use crate::simulation::rollout::Workload;
@@ -54,9 +57,20 @@ pub(crate) fn with_replicas(
     let mut plain = scale::scale_if_supported(context, key, replicas)?;
     // `values lint` expects a PDB with more than one replica.
     let has_budget = budget::of_workload(context.snapshot, key).is_some();
-    plain.values.extend(budget::helm_value(context, key, replicas).filter(|_| !has_budget));
+    if !has_budget && let Some(value) = budget::helm_value(context, key, replicas) {
+        plain.values.push(value);
+        plain.costs.extend(budget::cost_of_rendered_budget(context, key));
+    }
     if spread::binds_host_port(context, key) {
-        return Ok(vec![on_separate_nodes(context, key, replicas, plain)?]);
+        if spread::constraints_over_nodes(context, key).is_ok() {
+            plain = with_node_each(
+                context,
+                key,
+                replicas,
+                plain.after(spread::over_nodes(context, key)?),
+            )?;
+        }
+        return Ok(vec![plain]);
     }
     let mut spreads = Vec::from_iter(spread::over_nodes(context, key));
     spreads.extend(spread::preferably_over_nodes(context, key));
@@ -65,8 +79,9 @@ pub(crate) fn with_replicas(
     Ok(std::iter::once(plain.clone()).chain(with_spread).collect())
 }
 
-/// Adds what replicas that bind a host port need: a spread, and `Recreate` if no node is spare.
-fn on_separate_nodes(
+/// Completes the spread of replicas that bind a host port: adds its values, and `Recreate` if no node
+/// is spare.
+fn with_node_each(
     context: FixContext<'_>,
     key: &WorkloadKey,
     replicas: i64,
@@ -78,13 +93,8 @@ fn on_separate_nodes(
     else {
         return Ok(fix);
     };
-    fix = fix.after(spread::over_nodes(context, key)?);
-    let rules = NodeConstraints::from_spec(&workload.template().spec);
-    let nodes = snapshot.nodes.loaded().iter();
-    let nodes =
-        nodes.filter(|it| scheduling::could_ever_run(snapshot, it, &rules) == Decision::Fits);
     let count = u32::try_from(replicas).map_err(|_| Blocker::NotScalable)?;
-    let recreates = nodes.count() <= count as usize;
+    let recreates = suitable_nodes(snapshot, key).len() <= count as usize;
     if recreates {
         fix = fix.after(strategy::change(context, &workload, Patch::Recreate)?);
         fix.costs.push(Cost::Trade(
@@ -95,6 +105,72 @@ fn on_separate_nodes(
         values::replicas_with_spread_advice(location, id, count, &constraints, recreates)
     })?;
     Ok(Fix { values, ..fix })
+}
+
+/// Returns the nodes that could run a workload if they were empty and in service.
+fn suitable_nodes<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Vec<&'a Node> {
+    let Some(template) = pod_template(snapshot, key) else { return Vec::new() };
+    let rules = NodeConstraints::from_spec(&template.spec);
+    let nodes = snapshot.nodes.loaded().iter();
+    nodes
+        .filter(|node| scheduling::could_ever_run(snapshot, node, &rules) == Decision::Fits)
+        .collect()
+}
+
+/// Returns the uncordon of the Ready nodes that could run a workload, other than the `stopped` one.
+pub(crate) fn uncordon_for(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    stopped: Option<&str>,
+) -> Option<Fix> {
+    let snapshot = context.snapshot;
+    if !snapshot.nodes.loaded().iter().any(|node| node.spec.unschedulable) {
+        return None;
+    }
+    let mut nodes = suitable_nodes(snapshot, key);
+    nodes.retain(|node| {
+        node.spec.unschedulable && node.is_ready() && Some(node.metadata.name.as_str()) != stopped
+    });
+    repair::lift_cordons(snapshot, &nodes)
+}
+
+/// Returns the fix for a workload with a pod that crashes on the host port of another replica. Returns
+/// `None` if it has no such pod, or too few nodes.
+pub(crate) fn for_shared_port(context: FixContext<'_>, key: &WorkloadKey) -> Option<Fix> {
+    let snapshot = context.snapshot;
+    let pods: Vec<&Pod> =
+        pods_of(snapshot, key).filter(|pod| !pod.metadata.is_terminating()).collect();
+    let crashing = pods.iter().find(|pod| {
+        let taken = health::taken_host_port(snapshot, pod);
+        taken.is_some_and(|(_, holder)| pods.iter().any(|own| own.key() == holder.key()))
+    })?;
+    let replicas = desired_replicas(snapshot, key)?;
+    let count = usize::try_from(replicas).ok()?;
+    let mut nodes = suitable_nodes(snapshot, key);
+    nodes.retain(|node| node.is_ready() && !node.spec.unschedulable);
+    if nodes.len() < count {
+        return None;
+    }
+
+    match spread::over_nodes(context, key) {
+        Ok(fix) if spread::binds_host_port(context, key) => {
+            with_node_each(context, key, replicas, fix).ok()
+        }
+        // The surge pod of a rollout has no node to itself.
+        _ if pods.len() > nodes.len() => {
+            strategy::change(context, &Workload::find(snapshot, key)?, Patch::Recreate).ok()
+        }
+        Ok(fix) => Some(fix),
+        Err(_) => spread::reschedule(context, key, crashing).ok(),
+    }
+}
+
+/// Returns the fix of [`for_shared_port`] in words, for a prediction that runs into the same port.
+pub(crate) fn shared_port_step(snapshot: &Snapshot, key: &WorkloadKey) -> Option<String> {
+    pods_of(snapshot, key).find_map(|pod| health::taken_host_port(snapshot, pod))?;
+    let installations = install::find(snapshot, None, None);
+    let fix = for_shared_port(FixContext::new(snapshot, installations.single()), key)?;
+    Some(format!("{}, as `placement -n {}` shows", fix.text, key.namespace))
 }
 
 /// Returns the fixes for replicas that all run on one node.

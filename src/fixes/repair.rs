@@ -2,13 +2,16 @@
 //!
 //! A command that changes an object's spec is withheld if the object's owner would revert it.
 
-use crate::cluster::objects::{HorizontalPodAutoscaler, Meta};
+use crate::catalog::drainers;
+use crate::cluster::objects::{HorizontalPodAutoscaler, Meta, Node};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
+use crate::document::finding::ObjectRef;
+use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::owner::Owner;
-use super::{Blocker, FixContext};
+use super::{Blocker, Fix, FixContext};
 
 fn kubectl<'w>(words: impl IntoIterator<Item = &'w str>) -> PlanAction {
     PlanAction::Kubectl(words.into_iter().map(str::to_owned).collect())
@@ -20,6 +23,27 @@ pub(crate) fn cordon(nodes: impl IntoIterator<Item = impl Into<String>>) -> Plan
 
 pub(crate) fn uncordon(nodes: impl IntoIterator<Item = impl Into<String>>) -> PlanAction {
     PlanAction::Uncordon(nodes.into_iter().map(Into::into).collect())
+}
+
+/// Returns the uncordon of those nodes that no controller is draining or deleting, if there are any.
+pub(crate) fn lift_cordons(snapshot: &Snapshot, nodes: &[&Node]) -> Option<Fix> {
+    let manual = nodes.iter().filter(|node| {
+        let drainer = drainers::current_hold(snapshot, node).and_then(|hold| hold.drainer_name);
+        !node.metadata.is_terminating() && drainer.is_none_or(|name| name == "kubectl")
+    });
+    let names: Vec<String> = manual.map(|node| node.metadata.name.clone()).collect();
+    let its = singular_or_plural(names.len(), "its", "their");
+    Some(Fix {
+        text: format!("uncordon {}, if {its} work is done", describe_nodes(&names)),
+        plural: "uncordon nodes for",
+        object: Some(ObjectRef {
+            kind: "Node".to_owned(),
+            namespace: None,
+            name: names.first()?.clone(),
+        }),
+        actions: vec![uncordon(names)],
+        ..Fix::default()
+    })
 }
 
 /// Returns `kubectl drain` with these nodes and flags.

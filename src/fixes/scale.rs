@@ -4,11 +4,13 @@ use serde_json::json;
 
 use super::next_apply::{self, Edit};
 use crate::catalog::{operators, scalable};
+use crate::cluster::objects::IntOrPercent;
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnedField, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::chart_goal::ChartGoal;
 use crate::document::helm_values::{HelmSetting, ReleaseRef};
+use crate::fixes::budget;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
@@ -77,6 +79,36 @@ pub(crate) fn scale_if_supported(
         _ => return Err(blocker),
     }
     Ok(fix.without_commands())
+}
+
+/// Returns the scale-up of a workload at 0 replicas. No object records the number that it had, so it
+/// gets the fewest that its PDB and its autoscaler expect.
+///
+/// # Errors
+/// Fails if the owner reverts it.
+pub(crate) fn from_zero(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
+    let snapshot = context.snapshot;
+    Owner::of_workload(context, key).cost_of_editing("replicas")?;
+    let scaler = find_autoscaler(snapshot, key);
+    if let Some(owner) = scaler.and_then(|scaler| scaler.metadata.controller()) {
+        return Err(Blocker::AutoscalerOwned(format!("{} {}", owner.kind, owner.name)));
+    }
+
+    let for_budget = match budget::of_workload(snapshot, key)
+        .and_then(|budget| budget.spec.min_available.as_ref())
+    {
+        // `minAvailable: 1` is no evidence that the workload tolerates a second pod.
+        Some(IntOrPercent::Int(count @ 2..)) => count.saturating_add(1),
+        _ => 1,
+    };
+    let replicas = scaler.and_then(|scaler| scaler.spec.min_replicas).unwrap_or(for_budget).max(1);
+    Ok(Fix {
+        text: format!("scale {} up again", key.name),
+        workload: Some(key.clone()),
+        actions: vec![PlanAction::Scale { targets: (&scale_target(snapshot, key)?).into(), replicas }],
+        costs: vec![Cost::Trade("if its chart or manifest asks for more replicas, use that number. If it asks for 0, change it there, too".to_owned())],
+        ..Fix::default()
+    })
 }
 
 /// Adds the flag that NFD's chart renders above one replica (`templates/master.yaml`).

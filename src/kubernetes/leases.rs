@@ -7,12 +7,19 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::cluster::objects::{Lease, Node, Pod};
+use crate::cluster::objects::{Lease, Node, Pod, WorkloadKind};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::{clock, health, workloads};
 
 /// The text that cert-manager's controller appends to its hostname.
 const CERT_MANAGER_SUFFIX: &str = "-external-cert-manager-controller";
+
+/// The default retry period of client-go's users.
+pub(crate) const DEFAULT_RETRY_SECONDS: i64 = 2;
+
+/// The time by which a Lease in a dump may have been listed before the heartbeats that date it.
+const DUMP_SECONDS: i64 = 60;
 
 /// The format of a Lease's `holderIdentity`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,6 +114,9 @@ pub(crate) fn resolve_holder<'a>(
 /// namespaces. cert-manager, for example, keeps its Leases in `kube-system`.
 pub(crate) fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
     let holder = resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
+    if let Holder::Node(node, None) = holder {
+        return Holder::Node(node, holder_on_host_network(snapshot, lease, node));
+    }
     // A namesake elsewhere must not hide that the holder in the Lease's own namespace is gone.
     if !matches!(holder, Holder::Unmatched(_)) || former_holder(snapshot, lease).is_some() {
         return holder;
@@ -120,6 +130,53 @@ pub(crate) fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease)
         (Some(pod), None) => Holder::Pod(pod),
         _ => holder,
     }
+}
+
+/// Returns the pod that holds a Lease under the name of its node.
+fn holder_on_host_network<'a>(
+    snapshot: &'a Snapshot,
+    lease: &Lease,
+    node: &'a str,
+) -> Option<&'a Pod> {
+    let namespace = &lease.metadata.namespace;
+    let find = |matches: &dyn Fn(&Pod) -> bool| {
+        only_candidate(snapshot, lease, node, &|pod| {
+            pod.spec.host_network && pod.metadata.namespace == *namespace && matches(pod)
+        })
+    };
+    // kube-system has many such pods, and also the Leases of processes outside any pod, as on k3s.
+    let is_related = |pod: &Pod| *namespace != "kube-system" || shares_word(lease, pod);
+    // A node plugin often runs with its controller, and stays after that has left.
+    let is_daemon = |pod: &Pod| {
+        pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
+    };
+
+    find(&|pod| shares_name(snapshot, lease, pod))
+        .or_else(|| find(&|pod| is_related(pod) && !is_daemon(pod) && !pod.is_mirror()))
+        .or_else(|| find(&|pod| is_related(pod) && is_expired(snapshot, lease) == Some(false)))
+}
+
+/// Returns whether the names of a Lease and a pod share a word that identifies a product.
+fn shares_word(lease: &Lease, pod: &Pod) -> bool {
+    const COMMON_WORDS: [&str; 9] =
+        ["cloud", "controller", "csi", "external", "k8s", "kube", "leader", "manager", "operator"];
+    let words = lease.metadata.name.split(['-', '.']);
+    words
+        .filter(|word| word.len() > 2 && !COMMON_WORDS.contains(word))
+        .any(|word| pod.metadata.name.split('-').any(|own| own == word))
+}
+
+fn shares_name(snapshot: &Snapshot, lease: &Lease, pod: &Pod) -> bool {
+    pod.metadata.name.starts_with(&lease.metadata.name)
+        || !pod.is_mirror()
+            && workloads::workload_key(snapshot, pod)
+                .is_some_and(|key| is_named_after(lease, &key.name))
+}
+
+/// Returns whether the name of a Lease is that of a workload, with or without a suffix.
+pub(crate) fn is_named_after(lease: &Lease, workload: &str) -> bool {
+    let suffix = lease.metadata.name.strip_prefix(workload);
+    suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with(['-', '.']))
 }
 
 /// Returns whether the Lease only shows that its node or API server is alive, and elects nothing
@@ -382,20 +439,50 @@ fn only_candidate<'a>(
     node: &'a str,
     is_candidate: &dyn Fn(&Pod) -> bool,
 ) -> Option<&'a Pod> {
-    let mut pods = candidates_on_node(snapshot, lease, node, is_candidate);
-    pods.next().filter(|_| pods.next().is_none())
+    let mut pods: Vec<&Pod> = candidates_on_node(snapshot, lease, node, is_candidate).collect();
+    // The replica that holds the host port was there first.
+    if pods.len() > 1 {
+        pods.retain(|pod| health::taken_host_port(snapshot, pod).is_none());
+    }
+    if let [only] = pods[..] { Some(only) } else { None }
 }
 
-/// Returns whether the Lease has expired, or `None` if the snapshot time or `renewTime` is missing.
+/// Returns whether the Lease has expired, or `None` if the times do not tell.
 pub(crate) fn is_expired(snapshot: &Snapshot, lease: &Lease) -> Option<bool> {
     let age = age_seconds(snapshot, lease)?;
-    Some(age > lease.spec.lease_duration_seconds)
+    let overdue = age.saturating_sub(lease.spec.lease_duration_seconds);
+    if snapshot.observed_at.is_none() && (1..=DUMP_SECONDS).contains(&overdue) {
+        return None;
+    }
+    Some(overdue > 0)
+}
+
+/// Returns the longest time of some polls. client-go waits for 1 to 2.2 retry periods between two
+/// (`tools/leaderelection/leaderelection.go`, JitterFactor).
+fn longest_polls(count: i64, retry_seconds: i64) -> i64 {
+    retry_seconds.saturating_mul(22 * count).saturating_add(9) / 10
+}
+
+/// Returns the least and the most seconds without a leader after it has released its Lease.
+pub(crate) fn takeover_after_release(retry_seconds: i64) -> [i64; 2] {
+    [0, longest_polls(1, retry_seconds)]
+}
+
+/// Returns the same for a leader that stops without a release. Its last renewal is up to one period
+/// old by then. A standby needs one poll to see that renewal, and another after the duration.
+pub(crate) fn takeover_after_loss(duration_seconds: i64, retry_seconds: i64) -> [i64; 2] {
+    [
+        duration_seconds.saturating_sub(retry_seconds).max(0),
+        duration_seconds.saturating_add(longest_polls(2, retry_seconds)),
+    ]
 }
 
 /// Returns the seconds since the last renewal by the API server's clock, or `None` if the snapshot
 /// time or `renewTime` is missing.
 pub(crate) fn age_seconds(snapshot: &Snapshot, lease: &Lease) -> Option<i64> {
-    Some(snapshot.observed_at?.duration_since(lease.spec.renew_time.get()?).as_secs())
+    let age = clock::now(snapshot)?.duration_since(lease.spec.renew_time.get()?).as_secs();
+    // A dump may be newer than its newest heartbeat.
+    Some(if snapshot.observed_at.is_some() { age } else { age.max(0) })
 }
 
 #[cfg(test)]
@@ -643,5 +730,12 @@ mod tests {
         assert_eq!(named(&Holder::Node("b", Some(&pod))), (some("b"), some("p")));
         assert_eq!(named(&Holder::Node("b", None)), (some("b"), None));
         assert_eq!(named(&Holder::Released), (None, None));
+    }
+
+    #[test]
+    fn takeover_includes_the_jitter_of_its_polls() {
+        assert_eq!(takeover_after_loss(15, 2), [13, 24]);
+        assert_eq!(takeover_after_loss(15, 5), [10, 37]);
+        assert_eq!(takeover_after_release(2), [0, 5]);
     }
 }

@@ -8,8 +8,9 @@ use jiff::Timestamp;
 use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
 use crate::checks::drain::adapted_remedies;
 use crate::checks::failure::current;
+use crate::checks::present;
 use crate::checks::results::{ViewOptions, build_header, sort_findings};
-use crate::checks::workload_ref;
+use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Node, Pod};
@@ -34,6 +35,7 @@ use crate::document::stuck::{
 use crate::fixes::repair;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{DrainFlags, DrainerRule};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads;
 use crate::remediation;
 use crate::simulation::eviction::baseline::Baseline;
@@ -115,7 +117,7 @@ pub(crate) fn assess(
     findings.extend(
         failed_nodes.iter().filter_map(|it| current::blocked_pods_finding(&it.node, &it.waiting)),
     );
-    findings.extend(workloads_waiting_for_nodes(snapshot));
+    findings.extend(workloads_waiting_for_nodes(snapshot, options));
     for finding in &mut findings {
         finding.accepted = options.accept.iter().any(|accepted| accepted.matches(finding));
     }
@@ -141,7 +143,7 @@ pub(crate) fn assess(
 
 /// Reports the workloads that have no Ready pod now, and have a pod that is Pending or is on a node
 /// that is out of service.
-fn workloads_waiting_for_nodes(snapshot: &Snapshot) -> Vec<Finding> {
+fn workloads_waiting_for_nodes(snapshot: &Snapshot, options: &ViewOptions) -> Vec<Finding> {
     let closed = closed_or_unreachable_nodes(snapshot);
     if closed.is_empty() {
         return Vec::new();
@@ -149,54 +151,21 @@ fn workloads_waiting_for_nodes(snapshot: &Snapshot) -> Vec<Finding> {
     let is_waiting = |pod: &&Pod| {
         let is_out_of_service =
             pod.node().is_none_or(|node| closed.iter().any(|name| name == node));
-        is_out_of_service && !pod.is_finished() && !is_serving(snapshot, pod)
+        is_out_of_service && !pod.is_finished() && !health::is_serving(snapshot, pod)
     };
     let waiting = snapshot.pods.loaded().iter().filter(is_waiting);
     let keys: BTreeSet<_> =
         waiting.filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
 
-    let mut findings = Vec::new();
-    for key in keys {
-        let pods = workloads::pods_of(snapshot, &key);
-        let is_down = matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet)
-            && workloads::desired_replicas(snapshot, &key) != Some(0)
-            && snapshot.pods.in_namespace(&key.namespace).is_ok()
-            && !pods.iter().any(|pod| is_serving(snapshot, pod));
-        if !is_down {
-            continue;
-        }
-        let nodes = describe_nodes(&closed);
-        let (fact, step) = if pods.iter().any(|pod| pod.node().is_none()) {
-            (
-                "its pod is Pending",
-                format!("return {nodes} to service, or add a node that can run {}", key.name),
-            )
-        } else {
-            (
-                "its pod is on a node that is out of service",
-                format!("wait until {} is replaced", key.name),
-            )
-        };
-        let message = format!("{} has no Ready pod now: {fact}", key.name);
-        findings.push(
-            new_finding(
-                Code::ReplicasNotReady,
-                Severity::AtRisk,
-                Certainty::Certain,
-                workload_ref(&key),
-                message,
-            )
-            .with_fact(format!("out of service: {nodes}"))
-            .with_consequence("it serves nothing")
-            .with_remedy(Remedy::new(step)),
-        );
-    }
+    let facts = ClusterFacts::new(snapshot, None, &options.kubectl, false);
+    let mut findings: Vec<Finding> = keys
+        .iter()
+        .filter(|key| matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet))
+        .filter_map(|key| present::workloads::outage(&facts, key))
+        .map(|finding| finding.with_fact(format!("out of service: {}", describe_nodes(&closed))))
+        .collect();
+    remediation::write_remedies(&mut findings, &[], &options.kubectl);
     findings
-}
-
-fn is_serving(snapshot: &Snapshot, pod: &Pod) -> bool {
-    let node = pod.node().and_then(|name| snapshot.nodes.find("", name));
-    pod.is_ready() && !node.is_some_and(current::has_failed)
 }
 
 /// Returns the unreachable nodes that still have pods to replace. For a node that is being drained,

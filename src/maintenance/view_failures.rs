@@ -22,7 +22,8 @@ use crate::document::risk::Cause;
 use crate::fixes::lasting;
 use crate::gpustack::install::Install;
 use crate::remediation::lasting::SimulatedProblems;
-use crate::remediation::lasting::events::{self, Event, Outcomes};
+use crate::remediation::lasting::events::{self, Depth, Evaluator, Event, Outcomes};
+use crate::remediation::repaired::Faults;
 use crate::remediation::risks::causes;
 use crate::simulation::eviction::model::Effort;
 use crate::simulation::independent::evaluate_each;
@@ -54,6 +55,9 @@ pub(crate) struct Failures {
     outcomes: Outcomes,
     /// The outages that the view covers: the worst one for each code and object.
     outages: Vec<Problem>,
+    faults: Faults,
+    /// The outages that the view would cover once its faults are repaired.
+    after_repair: Vec<Problem>,
     /// How the outage ends of each workload that runs on only one node.
     outlooks: BTreeMap<ObjectRef, OutageOutlook>,
     /// The gaps with which some failures could be worse than they were simulated.
@@ -71,9 +75,10 @@ impl Failures {
         snapshot: &Snapshot,
         install: Option<&Install<'_>>,
         options: &ViewOptions,
-        components: &[ComponentPlacement],
+        view: &PlacementStatus,
         control_plane: ControlPlaneScope,
     ) -> Self {
+        let components = &view.components;
         let mut alone_on: BTreeMap<&str, Vec<ObjectRef>> = BTreeMap::new();
         for component in components {
             if let Some(loss) = component.node_loss_causing_outage() {
@@ -98,6 +103,19 @@ impl Failures {
             all.unread_volumes.extend(result.unread_volumes);
         }
         all.outages = covered_outages(&all.outcomes, components, control_plane);
+
+        all.faults = Faults::new(&view.findings);
+        if let Some(repaired) = all.faults.repair(snapshot) {
+            let mut affected = all.outcomes.keys().cloned().collect();
+            all.faults.retain_affected(snapshot, &mut affected);
+            let (after, _) =
+                Evaluator::new(options, install, None).evaluate(&repaired, &affected, Depth::Full);
+            let compared = all.outages.iter_mut().filter(|outage| {
+                affected.contains(&Event::Failure(outage.node.iter().cloned().collect()))
+            });
+            all.faults.claim(compared, &after);
+            all.after_repair = covered_outages(&after, components, control_plane);
+        }
         all
     }
 
@@ -141,7 +159,7 @@ impl Failures {
         let event = Event::Failure(failure.nodes);
         let problems = events::problems(snapshot, &event, findings);
         let outcomes = Outcomes::from([(event, problems)]);
-        Self { outcomes, outages: Vec::new(), outlooks, gaps, unread_volumes }
+        Self { outcomes, outlooks, gaps, unread_volumes, ..Self::default() }
     }
 
     /// Adds the outages to a view's rows and findings, and returns them for the search for cures.
@@ -163,8 +181,8 @@ impl Failures {
             .filter(|finding| finding.accepted && LAYOUT_CODES.contains(&finding.code))
             .map(|finding| &finding.object)
             .collect();
-        let mut outages = self.outages;
-        for problem in &mut outages {
+        let (mut outages, mut after_repair) = (self.outages, self.after_repair);
+        for problem in outages.iter_mut().chain(&mut after_repair) {
             let stops_others =
                 matches!(problem.cause, Cause::WebhookDeadlock | Cause::ControlPlaneLost);
             problem.finding.accepted |= !stops_others && accepted.contains(&problem.subject);
@@ -173,6 +191,12 @@ impl Failures {
                 problem.finding.severity = Severity::Info;
             }
         }
+        let known = view.findings.iter().chain(outages.iter().map(|problem| &*problem.finding));
+        let hidden = self.faults.hidden(after_repair, known);
+        outages.retain(|outage| {
+            hidden.iter().all(|worse| worse.finding.key() != outage.finding.key())
+        });
+        outages.extend(hidden);
         view.findings.extend(outages.iter().map(|problem| (*problem.finding).clone()));
         if !self.unread_volumes.is_empty() && !view.single_node && view.verdict != Verdict::Unknown
         {

@@ -7,11 +7,12 @@
 //! ```
 //!
 //! [`risks::advise`] groups findings by cause, and asks a [`risks::Prover`] for the cure of each
-//! group. There are three:
+//! group. There are four:
 //!
 //! - `cures` takes the part of a drain's plan that prevents the risk. `plans` finds that plan, with
 //!   the other modules of this folder.
 //! - `lasting` simulates lasting fixes, for the audit, node failures and the views.
+//! - `repairs` cures what is broken now. `repaired` finds the predictions that follow from that.
 //! - `proposed` takes what the checks propose. A rollout's check has simulated its own patch, and a
 //!   table of events has no time for a search.
 //!
@@ -30,6 +31,8 @@ pub(crate) mod proposed;
 mod quorum;
 mod reasons;
 mod remedies;
+pub(crate) mod repaired;
+pub(crate) mod repairs;
 pub(crate) mod risks;
 mod search;
 mod split_drain;

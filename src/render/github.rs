@@ -22,6 +22,9 @@ pub(crate) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     if let Some(headline) = page.headline().filter(|headline| headline.is_passed) {
         writeln!(out, "::notice title=passed::{}", escape_data(&headline.text))?;
     }
+    if let Some(outage) = page.headline().and_then(|headline| headline.outage.as_ref()) {
+        writeln!(out, "::notice title=broken now::{}", escape_data(&outage.text))?;
+    }
     for block in page.sections.iter().flat_map(|section| &section.blocks) {
         if let Block::Findings(items) = block {
             items

@@ -42,7 +42,11 @@ impl view::ViewContent for LeaseRows {
 
     fn summary(doc: &LeaseStatus) -> Option<String> {
         let (alone, leaders) = count_leaders(doc);
-        let leads = doc.risks.first().and_then(Risk::lead).is_some_and(Self::has_row);
+        let leads = doc
+            .risks
+            .first()
+            .and_then(Risk::lead)
+            .is_some_and(|lead| Self::has_row(lead) && !lead.is_present());
         leads.then(|| describe_standbys(alone, leaders))
     }
 

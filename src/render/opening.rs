@@ -3,17 +3,22 @@
 
 use std::collections::BTreeSet;
 
+use super::page::Prose;
 use crate::document::accepted::BY_DESIGN;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::header::Header;
-use crate::document::phrasing::{capitalize_clause, join_sentences};
+use crate::document::phrasing::{
+    abbreviated_sentence_list, capitalize_clause, join_sentences, pluralize,
+};
 use crate::document::risk::{Cause, Risk};
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::Block;
 use crate::render::page::Headline;
 use crate::text::shell::shell_quote;
+
+const BROKEN_NOW: &str = "Broken now";
 
 /// The parts of a document that its opening follows from.
 #[derive(Clone, Copy)]
@@ -101,11 +106,44 @@ impl<'a> Answer<'a> {
             stated.extend(risk.lead());
         }
         clauses.extend(self.explain_verdict(&stated));
+        clauses.extend(self.name_other_faults(&stated));
         let to_do = self.first_risk().map(|risk| risk.cure.sentence());
         let headline = Headline::new(self.verdict, self.findings, join_sentences(&clauses));
-        Headline { stated: stated.iter().map(|finding| finding.key()).collect(), ..headline }
-            .with_to_do(to_do.or_else(|| accepted_reminder(self.findings)))
-            .with_source(self.header, wide)
+        Headline {
+            stated: stated.iter().map(|finding| finding.key()).collect(),
+            outage: self.describe_outages(),
+            ..headline
+        }
+        .with_to_do(to_do.or_else(|| accepted_reminder(self.findings)))
+        .with_source(self.header, wide)
+    }
+
+    /// Names what is broken now, other than what the lead states.
+    fn name_other_faults(self, stated: &[&Finding]) -> Option<String> {
+        let is_stated = |risk: &Risk| stated.iter().any(|finding| risk.contains(finding));
+        let risks = self.counted_risks().filter(|risk| risk.is_present() && !is_stated(risk));
+        let present =
+            risks.flat_map(|risk| &risk.problems).filter(|problem| problem.finding.is_present());
+        let mut seen = BTreeSet::new();
+        let subjects =
+            present.map(|problem| &problem.subject).filter(|subject| seen.insert(*subject));
+        let names: Vec<String> = subjects.map(|subject| subject.name.clone()).collect();
+        let label = if stated.iter().any(|finding| finding.is_present()) {
+            "Also broken"
+        } else {
+            BROKEN_NOW
+        };
+        (!names.is_empty()).then(|| format!("{label}: {}", abbreviated_sentence_list(&names, 1)))
+    }
+
+    /// Describes the first outage that a prediction does not grade, and counts the others.
+    fn describe_outages(self) -> Option<Prose> {
+        let (first, others) = self.header.broken_now.split_first()?;
+        let mut text = format!("{first}.");
+        if !others.is_empty() {
+            text.push_str(&format!(" `audit` shows {}.", pluralize(others.len(), "more outage")));
+        }
+        Some(Prose::labelled(BROKEN_NOW, text))
     }
 
     /// Returns the worst known risk, if the lead is only about missing data.

@@ -181,6 +181,8 @@ pub struct Headline {
     pub stated: Vec<FindingKey>,
     /// The cure of the worst risk.
     pub to_do: Option<Prose>,
+    /// A present outage that the verdict does not grade.
+    pub outage: Option<Prose>,
     /// The steps and the result of a plan, for formats that have the headline but not the page.
     pub plan: Option<String>,
     /// Warnings and context, which follow the to-do.
@@ -195,7 +197,18 @@ impl Headline {
     pub(crate) fn new(verdict: Verdict, findings: &[Finding], text: String) -> Self {
         let accepted = accepted_findings(findings).next().is_some();
         let (is_skipped, is_passed, stated, to_do, plan, notes) = Default::default();
-        Self { verdict, accepted, is_skipped, is_passed, text, stated, to_do, plan, notes }
+        Self {
+            verdict,
+            accepted,
+            is_skipped,
+            is_passed,
+            text,
+            stated,
+            to_do,
+            outage: None,
+            plan,
+            notes,
+        }
     }
 
     pub(crate) fn with_to_do(self, text: impl Into<Option<String>>) -> Self {
@@ -216,7 +229,7 @@ impl Headline {
 
     /// Returns the lines below the text.
     pub(crate) fn lines(&self) -> impl Iterator<Item = &Prose> {
-        self.to_do.iter().chain(&self.notes)
+        self.to_do.iter().chain(&self.outage).chain(&self.notes)
     }
 
     /// Returns whether the verdict is `safe` only because there was nothing to check.

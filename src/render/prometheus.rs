@@ -139,6 +139,7 @@ pub(crate) fn audit_metrics(doc: &Audit) -> Vec<Gauge> {
             help: "How many objects give audit its verdict for this reason. The labels name the first.",
             series: cause_series(&doc.findings, |_| Some(doc.verdict)),
         },
+        broken_metric("audit", &doc.findings),
         read_time_metric("audit", &doc.header),
     ]
 }
@@ -183,8 +184,35 @@ pub(crate) fn verify_metrics(doc: &Verification) -> Vec<Gauge> {
                 the first.",
             series: cause_series(&doc.findings, |_| Some(doc.verdict)),
         },
+        broken_metric("verify", &doc.findings),
         read_time_metric("verify", &doc.header),
     ]
+}
+
+/// Counts what is broken now, whether or not it decides the verdict.
+fn broken_metric(command: &str, findings: &[Finding]) -> Gauge {
+    let mut series = BTreeMap::new();
+    for finding in
+        findings.iter().filter(|finding| finding.is_present() && finding.affects_verdict())
+    {
+        let Some(cause) = finding.cause else { continue };
+        let entry = series.entry((finding.code, cause, finding.severity)).or_insert_with(|| {
+            let mut first = empty_cause_series(finding);
+            let labels = [
+                ("command", command),
+                ("cause", cause.as_str()),
+                ("severity", finding.severity.as_str()),
+            ];
+            first.labels.extend(unit_series(labels).labels);
+            first
+        });
+        entry.value += 1;
+    }
+    Gauge {
+        name: "gpustack_ha_broken",
+        help: "How many objects are broken now, by code and cause. The labels name the first.",
+        series: series.into_values().collect(),
+    }
 }
 
 /// Returns one series per node and code, counting the findings that are as severe as the verdict.

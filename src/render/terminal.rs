@@ -171,11 +171,15 @@ impl TerminalWriter<'_> {
         Ok(())
     }
 
-    /// Writes the verdict, its reason and the to-do.
+    /// Writes the verdict, its reason, the to-do and a present outage.
     fn write_opening(&mut self, headline: &Headline) -> io::Result<()> {
         let label = format!("{:<BODY_INDENT$}", headline.label());
         self.write_wrapped(&label, Some(headline_tint(headline)), &headline.text)?;
-        headline.to_do.iter().try_for_each(|to_do| self.write_prose(BODY_INDENT, to_do))
+        headline
+            .to_do
+            .iter()
+            .chain(&headline.outage)
+            .try_for_each(|line| self.write_prose(BODY_INDENT, line))
     }
 
     fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {

@@ -34,6 +34,12 @@ fn describe_unmet(check: &VerifyCheck) -> String {
     let Some(code) = check.code else { return format!("unknown: {}", check.what) };
     let problem = match code {
         Code::ReplicasNotReady => "not all replicas are Ready",
+        Code::WorkloadDown => "is down",
+        Code::WebhookDown => "its webhooks are down",
+        Code::ApiServiceDown => "its API is down",
+        Code::NodeNotReady => "is NotReady",
+        Code::PdbHoldsPods => "its PDB holds drains",
+        Code::StuckTerminating => "stays Terminating",
         Code::BelowHaReplicas => "has too few replicas",
         Code::ReplicasShareNode => "replicas share a node",
         Code::TooFewNodes => "has too few nodes",
@@ -132,7 +138,11 @@ impl Report for Verification {
         }
         page.add_section("Checks", [table.into()]);
         // The table has a row for each finding that counts.
-        let counting = Vec::from_iter(self.findings.iter().filter(|it| it.affects_verdict()));
+        let counting = Vec::from_iter(
+            self.findings
+                .iter()
+                .filter(|finding| finding.affects_verdict() && !finding.repeats_outage()),
+        );
         match counting.as_slice() {
             [_, _, ..] if !wide => {}
             [only] if !wide => page.add_findings([*only], wide),

@@ -71,8 +71,9 @@ impl<T: ViewContent> Report for View<T> {
         let mut page = Page::new(T::TITLE);
         page.add_section("", [headline.into()]);
         T::add_tables(self, &mut page, wide);
-        let findings =
-            self.findings.iter().filter(|finding| wide || finding.accepted || !T::has_row(finding));
+        let findings = self.findings.iter().filter(|finding| {
+            wide || !finding.repeats_outage() && (finding.accepted || !T::has_row(finding))
+        });
         page.add_findings_or_table(findings, wide);
         match (answer.first_risk(), note) {
             _ if wide => {}

@@ -45,14 +45,14 @@ cases:
       /leases/0/successors: [worker-1-0]
       /leases/0/successorNodes: [n1.example.org]
       /leases/0/others: [{pod: worker-1-2, why: "it is on the holder's node, n2"}]
-      /leases/0/gapAfterExit: [0, 2]
-      /leases/0/gapAfterLoss: [15, 17]
+      /leases/0/gapAfterExit: [0, 5]
+      /leases/0/gapAfterLoss: [13, 24]
       /leases/0/component: deployment/worker
       /leases/1/holder: null
       /leases/1/holderIdentity: ""
       /leases/1/successors: [kueue-controller-manager-1-0, kueue-controller-manager-1-1]
       /leases/2/holder: {pod: node-feature-discovery-master-1-0, node: n1.example.org}
-      /leases/2/gapAfterExit: [15, 17]
+      /leases/2/gapAfterExit: [13, 24]
       /leases/3/name: nfs-csi-gpustack-ai
       /leases/3/holder: {pod: csi-nfs-controller-1-0, node: n1.example.org}
       /leases/4/name: external-resizer-nfs-csi-gpustack-ai
@@ -71,7 +71,7 @@ cases:
     exit: 0
     document:
       /components/0/leaders: [worker-1-1]
-      /components/0/elections: [{lease: worker.gpustack.ai, of: controllers, state: held, gapAfterLoss: [15, 17]}]
+      /components/0/elections: [{lease: worker.gpustack.ai, of: controllers, state: held, gapAfterLoss: [13, 24]}]
       /components/1/leaders: []
       /components/1/elections/0/state: released
       /components/1/elections/0/gapAfterLoss: null

@@ -156,7 +156,7 @@ cases:
     absent: [taint-not-tolerated, below-ha-replicas, replicas-share-node, spread-skewed]
   each replica that is not running has a state and a reason:
     ask: [placement, -n, broken]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [replicas-not-ready: at-risk]
     absent: [below-ha-replicas]
@@ -186,7 +186,7 @@ cases:
     absent: [surge-port-collision, strategy-recreate]
   "-A lists every workload":
     ask: [placement, -A, -n, well]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [replicas-share-node, replicas-not-ready]
     document:

@@ -41,7 +41,7 @@ cases:
     document: {/rollouts/0/lowest: 2}
   a crash loop is shown while its pod is Ready:
     ask: [placement, -n, loop]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     document: {/components/0/replicas/0/state: crash-loops}
     shows: [port 29654 is taken by holder]

@@ -315,7 +315,7 @@ pub fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
 }
 
 /// How far in the future a Lease's `renewTime` is set.
-const LEASE_RENEWAL_LEAD: jiff::SignedDuration = jiff::SignedDuration::from_secs(30);
+const LEASE_RENEWAL_LEAD: jiff::SignedDuration = jiff::SignedDuration::from_hours(1);
 
 /// Sets the holder of a Lease that has the holder annotation. It picks the workload's pod on the
 /// node that the state gives for the Lease, or else on the first node that has one, and substitutes
@@ -353,8 +353,8 @@ pub fn holder_identity(lease: &Value, pod: &Value) -> String {
         .replace("{node}", str_at(pod, "/spec/nodeName"))
 }
 
-/// Returns a `renewTime` in the future. Nothing renews the Lease until the preflight has read it,
-/// which can take a while on a busy machine.
+/// Returns a `renewTime` in the future. Most trials renew no Lease, and an expired one would be
+/// reported as broken.
 pub fn future_renew_time() -> Value {
     format_micro_time(jiff::Timestamp::now() + LEASE_RENEWAL_LEAD)
 }

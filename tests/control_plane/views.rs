@@ -225,8 +225,7 @@ fn without_volatile_fields(document: &Value) -> Value {
     document
 }
 
-/// Clears the time-dependent Lease fields and the leaders derived from them. Nothing renews Leases
-/// in these tests, so they all expire.
+/// Clears the time-dependent Lease fields and the leaders derived from them.
 pub fn without_ages(document: &mut Value) {
     for component in
         document.get_mut("components").and_then(Value::as_array_mut).into_iter().flatten()

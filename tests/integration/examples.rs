@@ -30,6 +30,7 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("local-traffic-dropped", "drain-preflight", "local-traffic"),
     ("node-already-cordoned", "drain-preflight", "ha-disable-eviction"),
     ("node-not-responding", "drain-preflight", "delete-at-once"),
+    ("node-not-ready", "placement", "delete-at-once"),
     ("node-forgotten", "stuck", "ha-disable-eviction"),
     ("not-assessed", "drain-preflight", "creation-policy"),
     ("orphaned-daemonset-pod", "drain-preflight", "report-daemonset-gone"),
@@ -65,6 +66,7 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("volume-pinned", "drain-preflight", "volume-claim-deleted"),
     ("webhook-blocks-eviction", "drain-preflight", "eviction-webhook-dead"),
     ("webhook-deadlock", "drain-preflight", "deadlock-binding"),
+    ("webhook-down", "placement", "eviction-webhook-dead"),
     ("webhook-single-endpoint", "placement", "preemption-webhook"),
     ("webhook-unserved", "drain-preflight", "deadlock-binding"),
 ];

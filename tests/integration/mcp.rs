@@ -90,6 +90,16 @@ fn drain_preflight_returns_the_verdict_and_the_fix() {
 }
 
 #[test]
+fn an_answer_opens_with_what_is_broken() {
+    let mut client = Client::new("tests/clusters/recorded/delete-at-once.yaml");
+    for tool in ["audit", "placement"] {
+        let (text, _) = client.call_tool(tool, &json!({}));
+        assert!(text.lines().next().unwrap().contains("n1 is NotReady"), "{tool}: {text}");
+    }
+    client.close();
+}
+
+#[test]
 fn a_namespace_limits_the_answer() {
     let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     for tool in ["audit", "rollout_preflight", "pdb", "placement"] {

@@ -56,6 +56,61 @@ fn changes(output: &Output, name: &str) -> Value {
     document["changes"].clone()
 }
 
+/// Saves a snapshot of an example in which some pods began to crash a minute ago, and returns its path.
+fn save_with_crashing_pods(folder: &Path, file: &str, prefix: &str) -> String {
+    let mut snapshot: Value =
+        serde_json::from_slice(&run_on_file(&["snapshot"], file, &[]).stdout).unwrap();
+    snapshot["observedAt"] = json!("2026-01-01T00:00:10Z");
+    for object in snapshot["items"].as_array_mut().unwrap() {
+        if object["kind"] == "Pod"
+            && object["metadata"]["name"].as_str().unwrap().starts_with(prefix)
+        {
+            let container =
+                json!({"name": "main", "state": {"waiting": {"reason": "CrashLoopBackOff"}}});
+            object["status"] = json!({"phase": "Running", "startTime": "2025-12-31T23:59:10Z", "containerStatuses": [container]});
+        } else if object["kind"] == "PodDisruptionBudget" && object["metadata"]["name"] == prefix {
+            object["status"]["currentHealthy"] = json!(0);
+        }
+    }
+    let path = folder.join("broken.json");
+    std::fs::write(&path, snapshot.to_string()).unwrap();
+    path.to_str().unwrap().to_owned()
+}
+
+#[test]
+fn an_outage_is_new_only_if_something_depends_on_it() {
+    let folder = tempfile::tempdir().unwrap();
+    for (file, workload, exit) in
+        [("examples/shop.yaml", "checkout", 0), ("examples/gpustack.yaml", "kueue", 1)]
+    {
+        let broken = save_with_crashing_pods(folder.path(), file, workload);
+        let output = run_on_file(&["audit"], &broken, &["--since", file, "--fail-on", "new"]);
+        assert_eq!(output.status.code(), Some(exit), "{}", stdout_of(&output));
+    }
+}
+
+#[test]
+fn an_outage_reaches_every_format() {
+    let folder = tempfile::tempdir().unwrap();
+    let broken = save_with_crashing_pods(folder.path(), "examples/gpustack.yaml", "kueue");
+    for command in [&["verify"][..], &["drain-preflight", "cp-3"]] {
+        for format in ["wide", "json", "yaml", "markdown", "html", "github"] {
+            let text = stdout_of(&run_on_file(command, &broken, &["-o", format]));
+            assert!(text.contains("crash-loops"), "{command:?} -o {format}: {text}");
+        }
+    }
+    let metrics = stdout_of(&run_on_file(&["verify"], &broken, &["-o", "prometheus"]));
+    assert!(metrics.contains(r#"gpustack_ha_broken{code="webhook-down""#), "{metrics}");
+}
+
+#[test]
+fn a_plan_releases_new_pods_that_crash() {
+    let folder = tempfile::tempdir().unwrap();
+    let broken = save_with_crashing_pods(folder.path(), "examples/shop.yaml", "web");
+    let text = stdout_of(&run_on_file(&["drain-preflight", "n1"], &broken, &[]));
+    assert!(text.contains("AlwaysAllow"), "{text}");
+}
+
 #[test]
 fn since_reports_a_newly_blocking_pdb() {
     let folder = tempfile::tempdir().unwrap();

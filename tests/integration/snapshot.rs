@@ -300,7 +300,7 @@ fn snapshot_records_what_was_read_and_what_was_not() {
     let document: Value = serde_json::from_str(&written).unwrap();
     assert_eq!(document["apiVersion"], "gpustack-ha/v1");
     assert_eq!(document["kind"], "Snapshot");
-    assert_eq!(document["observedAt"], "2026-01-01T00:00:30Z");
+    assert_eq!(document["observedAt"], "2026-01-01T00:00:10Z");
     assert_eq!(
         document["cluster"],
         json!({"context": "prod", "server": server.address, "serverVersion": "v1.36.3"})

@@ -66,6 +66,9 @@ struct Case {
     /// Substrings that the text output must have. Line breaks count as spaces.
     #[serde(default)]
     shows: Vec<String>,
+    /// The same for the first sentence of the opening.
+    #[serde(default)]
+    opens: Vec<String>,
     /// Substrings that neither the text output nor standard error may have.
     #[serde(default)]
     hides: Vec<String>,
@@ -228,6 +231,10 @@ impl Case {
             problems.extend(wording::wording_problems(document, &answer.page, &input.objects));
         }
         let text = Vec::from_iter(answer.page.split_whitespace()).join(" ");
+        let first = text.split(". ").next().unwrap_or_default();
+        for part in self.opens.iter().filter(|part| !first.contains(*part)) {
+            problems.push(format!("the answer does not open with {part:?}:\n{}", answer.page));
+        }
         for part in self.shows.iter().filter(|part| !text.contains(*part)) {
             problems.push(format!("{part:?} is not shown in:\n{}", answer.page));
         }

@@ -76,6 +76,8 @@ struct Workload {
     /// Whether the pods are not Ready.
     #[serde(default)]
     unready: bool,
+    /// The reason for which their container waits, such as `CrashLoopBackOff`. Implies `unready`.
+    waiting: Option<String>,
     /// The seconds that the pods took to become Ready, up to an hour.
     startup: Option<u32>,
     /// Fields to merge into every pod but not the template: metadata, spec, status.
@@ -266,14 +268,19 @@ impl Workload {
     }
 
     fn pod_status(&self, index: usize) -> Value {
-        let ready = if self.unready { "False" } else { "True" };
+        let ready = if self.unready || self.waiting.is_some() { "False" } else { "True" };
         let mut conditions = vec![json!({"type": "Ready", "status": ready})];
         if let Some(seconds) = self.startup {
             let ready_at = format!("2026-01-01T00:{:02}:{:02}Z", seconds / 60, seconds % 60);
             conditions[0]["lastTransitionTime"] = json!(ready_at);
             conditions.push(json!({"type": "PodScheduled", "status": "True", "lastTransitionTime": "2026-01-01T00:00:00Z"}));
         }
-        json!({"phase": "Running", "podIP": format!("10.0.0.{}", index + 1), "conditions": conditions})
+        let mut status = json!({"phase": "Running", "podIP": format!("10.0.0.{}", index + 1), "conditions": conditions});
+        if let Some(reason) = &self.waiting {
+            status["containerStatuses"] =
+                json!([{"name": "main", "state": {"waiting": {"reason": reason}}}]);
+        }
+        status
     }
 }
 

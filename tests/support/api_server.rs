@@ -73,7 +73,7 @@ impl ApiServer {
 /// Builds an HTTP response with a fixed `Date` header.
 pub fn http_response(status: &str, headers: &str, body: &str) -> Vec<u8> {
     format!(
-        "HTTP/1.1 {status}\r\nDate: Thu, 01 Jan 2026 00:00:30 GMT\r\nConnection: \
+        "HTTP/1.1 {status}\r\nDate: Thu, 01 Jan 2026 00:00:10 GMT\r\nConnection: \
             close\r\n{headers}Content-Length: {}\r\n\r\n{body}",
         body.len()
     )

@@ -39,6 +39,7 @@ fn object(kind: &str, namespace: &str, name: &str) -> ObjectRef {
 fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> Finding {
     Finding {
         cause: None,
+        origin: None,
         code,
         severity,
         certainty: Certainty::Certain,
@@ -154,6 +155,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
     DrainPreflight {
         risks: Default::default(),
         header: Header {
+            broken_now: Vec::new(),
             api_version: API_VERSION,
             kind: "DrainPreflight",
             tool_version: "0.1.0",

@@ -73,9 +73,10 @@ fn drained_leader<'a>(context: &CheckContext<'a>, lease: &'a Lease) -> Option<Dr
                 .workload
                 .map(|workload| successor_names(context, workload))
                 .unwrap_or_default(),
-            gap_seconds: match election.released {
-                true => [0, seconds(election.retry)],
-                false => [seconds(election.duration), seconds(election.duration + election.retry)],
+            gap_seconds: if election.released {
+                leases::takeover_after_release(election.retry).map(seconds)
+            } else {
+                leases::takeover_after_loss(election.duration, election.retry).map(seconds)
             },
         },
         candidate: first,
@@ -175,7 +176,7 @@ fn election_parameters(context: &CheckContext<'_>, lease: &Lease) -> ElectionPar
             holder_format: HolderFormat::Unknown,
             released: false,
             duration: lease.spec.lease_duration_seconds,
-            retry: 2,
+            retry: leases::DEFAULT_RETRY_SECONDS,
             component: None,
         },
     }

@@ -13,6 +13,7 @@ use crate::document::finding::{Remedy, Severity};
 use crate::document::fix::script_of;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
+use crate::fixes::lasting::shared_port_step;
 use crate::fixes::repair;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::Obstacle;
@@ -107,6 +108,7 @@ pub(super) fn port_collision_issue(
         }
         .after_drain()
         .with_alternative(match nodes.is_empty() {
+            _ if let Some(step) = shared_port_step(context.snapshot, &entry.key) => step,
             true => format!("add a node that can run {name} and has that port free"),
             false => format!(
                 "keep {name} off {nodes} with a spread constraint, and have another node for it"

@@ -268,8 +268,10 @@ fn lease_finding<'a>(context: &FailureContext<'a>, lease: &'a Lease) -> Option<F
     let mut others = context.model.workloads[holder.workload?].staying.iter();
     let successor =
         others.find(|other| !holder.is_victim && context.snapshot.is_pod_running(other))?;
-    let retry = known.as_ref().map_or(2, |(election, _)| election.retry_seconds);
-    let seconds = lease.spec.lease_duration_seconds.saturating_add(retry);
+    let retry = known
+        .as_ref()
+        .map_or(leases::DEFAULT_RETRY_SECONDS, |(election, _)| election.retry_seconds);
+    let [_, seconds] = leases::takeover_after_loss(lease.spec.lease_duration_seconds, retry);
     let message = format!("leader election {name} moves to another replica within {seconds} s");
     let finding = new_finding(
         Code::LeaderMoves,

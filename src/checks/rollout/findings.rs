@@ -10,6 +10,7 @@ use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::risk::Cause;
+use crate::fixes::lasting::shared_port_step;
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext};
 use crate::gpustack::values;
@@ -136,6 +137,7 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
             "add a node or free room on one, or let the new pods ask for less".to_owned()
         }
         Stall::NoNode { obstacle, .. } => obstacle.describe_step(&workload.key().name),
+        Stall::HostPort { .. } if let Some(step) = shared_port_step(snapshot, &workload.key()) => step,
         Stall::HostPort { .. } => {
             "free the port, or keep the pods off the nodes where it is in use".to_owned()
         }

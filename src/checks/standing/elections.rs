@@ -1,11 +1,10 @@
-//! Leader election checks: `leader-election-disabled`, `lease-missing`, `lease-stale`,
-//! `lease-holder-gone`.
+//! Leader election checks: `leader-election-disabled`, `lease-missing`, `lease-holder-gone`.
 
+use crate::checks::leases::failover_seconds;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::cluster::objects::Pod;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::phrasing::format_duration;
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::leases::{self, Holder};
 
@@ -153,51 +152,6 @@ pub(crate) fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     findings
 }
 
-/// Reports Leases that expired without being renewed or released.
-pub(crate) fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut findings = Vec::new();
-    for (workload, election) in active_elections(facts) {
-        let Ok(Some(lease)) = election.lease else { continue };
-        if leases::is_expired(facts.snapshot, lease) != Some(true)
-            || matches!(election.holder, Some(Holder::Released))
-        {
-            continue;
-        }
-        let age = leases::age_seconds(facts.snapshot, lease).unwrap_or_default();
-        let mut finding = lease_finding(
-            election,
-            Code::LeaseStale,
-            Severity::AtRisk,
-            format!(
-                "lease {} has not been renewed for {}, though it expires after {} s",
-                election.rule.lease,
-                format_duration(age),
-                lease.spec.lease_duration_seconds
-            ),
-        )
-        .with_evidence(vec![format!("holder {:?}", lease.spec.holder_identity)]);
-        let running: Vec<String> = workload
-            .pods
-            .iter()
-            .filter(|pod| facts.snapshot.is_pod_running(pod))
-            .map(|pod| pod.metadata.name.clone())
-            .collect();
-        finding.consequence = if running.is_empty() {
-            format!("{} has no leader, and no replica can take over", workload.key.name)
-        } else {
-            format!(
-                "{} has no leader: the lease is free, and {} should have taken it within {} s",
-                workload.key.name,
-                join_names(&running),
-                election.rule.retry_seconds
-            )
-        };
-        finding.remedy = view_logs_remedy(facts, workload);
-        findings.push(finding);
-    }
-    findings
-}
-
 /// Reports Leases whose holder is no longer running.
 pub(crate) fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
@@ -206,18 +160,19 @@ pub(crate) fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         };
         let Some(why) = why_holder_is_gone(facts, workload, holder) else { continue };
-        let is_unexpired = leases::is_expired(facts.snapshot, lease) == Some(false);
+        let age = leases::age_seconds(facts.snapshot, lease);
+        let is_handover = age.is_some_and(|age| age <= failover_seconds(election, lease)[1]);
         let finding = lease_finding(
             election,
             Code::LeaseHolderGone,
-            if is_unexpired { Severity::Info } else { Severity::AtRisk },
+            if is_handover { Severity::Info } else { Severity::AtRisk },
             format!("lease {} is held by a pod that no longer runs", election.rule.lease),
         )
         .with_evidence(vec![format!("holder {:?}", lease.spec.holder_identity), why])
         .with_consequence(format!(
-            "{} has no leader until another replica takes over, {} s after the last renewal",
+            "{} has no leader until another replica takes over, up to {} s after the last renewal",
             workload.key.name,
-            lease.spec.lease_duration_seconds.saturating_add(election.rule.retry_seconds)
+            failover_seconds(election, lease)[1]
         ))
         .with_remedy(new_remedy(
             "wait until another replica takes over",
@@ -304,15 +259,14 @@ mod tests {
     #[test]
     fn renewed_lease_has_no_finding() {
         assert_eq!(findings_after("worker-1-a_1", "15"), (vec![], Some(false), Some(15)));
-        assert_eq!(findings_after("", "59"), (vec![], Some(true), Some(59)));
     }
 
     #[test]
-    fn expired_lease_is_stale() {
-        assert_eq!(
-            findings_after("worker-1-a_1", "16"),
-            (vec!["lease-stale at-risk".to_owned()], Some(true), Some(16))
-        );
+    fn expired_lease_counts_after_the_time_of_a_takeover() {
+        for holder in ["worker-1-a_1", ""] {
+            assert_eq!(findings_after(holder, "24").0, ["lease-stale info"]);
+            assert_eq!(findings_after(holder, "25").0, ["lease-stale unsafe"]);
+        }
     }
 
     #[test]
@@ -320,7 +274,7 @@ mod tests {
         assert_eq!(findings_after("worker-1-z_1", "10").0, ["lease-holder-gone info"]);
         assert_eq!(
             findings_after("worker-1-z_1", "40").0,
-            ["lease-holder-gone at-risk", "lease-stale at-risk"]
+            ["lease-stale unsafe", "lease-holder-gone at-risk"]
         );
     }
 }

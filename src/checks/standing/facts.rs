@@ -19,14 +19,16 @@ use crate::gpustack::install::{Install, InstallMode};
 use crate::gpustack::serving;
 use crate::gpustack::setting::ValuesLocation;
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
-use crate::kubernetes::host_ports::{self, BoundPort};
+use crate::kubernetes::health;
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Placement};
-use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::budgets::BudgetAnalyses;
 use super::rollout::{self, NextRollout};
+
+/// The Lease that the worker uses to lock its own installations. It is not a leader election.
+const INSTALL_LOCK_LEASE: &str = "applications.worker.gpustack.ai";
 
 /// The data that all standing checks share. Expensive parts are computed on first use.
 #[derive(Debug)]
@@ -183,6 +185,26 @@ impl<'a> ClusterFacts<'a> {
         components.chain([install.namespace]).collect()
     }
 
+    pub(crate) fn covers_namespace(&self, namespace: &str) -> bool {
+        self.whole_cluster && self.only.as_deref().is_none_or(|only| only == namespace)
+            || self.install.is_some_and(|install| install.uses_namespace(namespace))
+    }
+
+    /// Returns the Leases in scope that elect a leader, except those of GPUStack's components.
+    pub(crate) fn other_leases(&self) -> impl Iterator<Item = &'a Lease> {
+        let elections = self.workloads.iter().flat_map(|workload| &workload.elections);
+        let known: BTreeSet<(&str, &str)> = elections
+            .map(|election| (election.rule.namespace.as_str(), election.rule.lease.as_str()))
+            .collect();
+        self.snapshot.leases.loaded().iter().filter(move |lease| {
+            let meta = &lease.metadata;
+            self.covers_namespace(&meta.namespace)
+                && meta.name != INSTALL_LOCK_LEASE
+                && !leases::is_heartbeat(lease)
+                && !known.contains(&(meta.namespace.as_str(), meta.name.as_str()))
+        })
+    }
+
     /// Returns the install's mode, if there is an install.
     pub(crate) fn mode(&self) -> Option<InstallMode> {
         self.install.map(|install| install.mode)
@@ -195,14 +217,7 @@ impl<'a> ClusterFacts<'a> {
                 pod.metadata.deletion_timestamp.get().map(|time| format!("may take until {time}"));
             return (ReplicaState::Terminating, until);
         }
-        // Without a probe, a pod that crash-loops is Ready for a moment at each start.
-        let may_crash = !pod.is_ready()
-            || pod.status.has_restarted() && startup::is_ready_once_started(&pod.spec);
-        let collision = may_crash.then(|| self.conflicting_host_port(pod)).flatten();
-        let collision = collision.filter(|(_, holder)| {
-            !pod.is_ready() || holder.status.restart_count() < pod.status.restart_count()
-        });
-        if let Some((port, other)) = &collision {
+        if let Some((port, other)) = health::taken_host_port(self.snapshot, pod) {
             let why = format!("port {} is taken by {}", port.port, other.metadata.name);
             return (ReplicaState::CrashLoops, Some(why));
         }
@@ -232,26 +247,7 @@ impl<'a> ClusterFacts<'a> {
 
     /// Returns whether the pod is Ready, is not terminating, and is on a responsive node.
     pub(crate) fn is_ready(&self, pod: &Pod) -> bool {
-        pod.is_ready() && self.snapshot.is_pod_running(pod)
-    }
-
-    /// Finds a host port of the pod that another Ready pod on the same node already binds.
-    pub(crate) fn conflicting_host_port(&self, pod: &Pod) -> Option<(BoundPort, &'a Pod)> {
-        let node = pod.node()?;
-        let wanted = host_ports::bound_ports(&pod.spec);
-        if wanted.is_empty() {
-            return None;
-        }
-        let others = self.snapshot.pods.loaded_on_node(node);
-        let mut here = others
-            .filter(|other| !other.is_finished() && other.key() != pod.key() && other.is_ready());
-        here.find_map(|other| {
-            let taken = host_ports::bound_ports(&other.spec);
-            let port = wanted
-                .iter()
-                .find(|port| taken.iter().any(|held| host_ports::ports_conflict(port, held)))?;
-            Some((port.clone(), other))
-        })
+        health::is_serving(self.snapshot, pod)
     }
 
     /// Returns the nodes that could run the workload's pods if they were empty and not cordoned.

@@ -17,6 +17,7 @@ pub(crate) mod taints;
 
 use std::collections::BTreeMap;
 
+use crate::checks::present;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::helm_values::HelmSetting;
@@ -36,12 +37,20 @@ pub(crate) enum Topic {
     /// The `pdb` command.
     Budgets,
     Leases,
+    /// What is broken now, which `audit` reports.
+    Present,
 }
 
-use Topic::{Budgets, Leases, Placement};
+use Topic::{Budgets, Leases, Placement, Present};
 
 /// All standing checks, each with the topics that it belongs to.
 pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
+    (&[Present, Placement], present::backends::check),
+    (&[Present, Placement], present::nodes::check),
+    (&[Present, Placement], present::workloads::check),
+    (&[Present, Placement], present::workloads::check_daemon_sets),
+    (&[Present, Placement, Budgets], present::budgets::check),
+    (&[Present, Placement, Leases], present::leases::check),
     (&[Budgets], budgets::check_never_allows),
     (&[Budgets], budgets::check_uncomputable),
     (&[Budgets], budgets::check_overlap),
@@ -50,7 +59,6 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Budgets], budgets::check_selects_several_workloads),
     (&[Budgets], budgets::check_autoscaler_minimum),
     (&[Placement, Budgets], budgets::check_missing),
-    (&[Placement], replicas::check_not_ready),
     (&[Placement], replicas::check_single_replica),
     (&[Placement], server_replicas::check_single_replica),
     (&[Placement], spread::check_shared_node),
@@ -69,7 +77,6 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Placement], probes::check_missing_probe),
     (&[Placement, Leases], elections::check_disabled),
     (&[Leases], elections::check_missing_lease),
-    (&[Leases], elections::check_stale_lease),
     (&[Leases], elections::check_holder_gone),
 ];
 

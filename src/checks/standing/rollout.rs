@@ -15,6 +15,7 @@ use crate::fixes::Cost;
 use crate::fixes::strategy::{self, Patch};
 use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values;
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::kubernetes::{host_ports, surge};
@@ -125,7 +126,10 @@ pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> 
             && facts
                 .suitable_nodes(workload)
                 .is_ok_and(|nodes| saturating_i64(nodes.len()) <= desired);
-        if needs_room {
+        // While replicas can meet on a host port, a surge pod would crash on it, too.
+        let collides =
+            workload.pods.iter().any(|pod| health::taken_host_port(facts.snapshot, pod).is_some());
+        if needs_room || collides {
             continue;
         }
         // The chart uses Recreate for the worker on purpose, so that two versions of its API are

@@ -29,7 +29,7 @@ use super::{accelerators, control_plane, join_names, leases, object_ref, pdb, pl
 
 /// Per-component checks, each with the finding codes that fail it.
 const CHECKS: &[(&str, &[Code])] = &[
-    ("all replicas are Ready", &[Code::ReplicasNotReady]),
+    ("all replicas are Ready", &[Code::ReplicasNotReady, Code::WorkloadDown]),
     ("there is more than one replica", &[Code::BelowHaReplicas]),
     (
         "replicas run on different nodes",
@@ -52,6 +52,7 @@ const CHECKS: &[(&str, &[Code])] = &[
             Code::PdbOverlap,
             Code::PdbStale,
             Code::HpaBudget,
+            Code::PdbHoldsPods,
         ],
     ),
     (
@@ -63,7 +64,10 @@ const CHECKS: &[(&str, &[Code])] = &[
             Code::LeaseHolderGone,
         ],
     ),
-    ("several pods serve its webhooks", &[Code::WebhookSingleEndpoint]),
+    (
+        "several pods serve its webhooks",
+        &[Code::WebhookSingleEndpoint, Code::WebhookDown, Code::ApiServiceDown],
+    ),
     (
         "rolls out without downtime",
         &[Code::StrategyRecreate, Code::SurgePortCollision, Code::RolloutStalls],
@@ -162,6 +166,7 @@ pub(crate) fn assess(
         checks = condense_checks(checks);
     }
     checks.extend(cluster_checks(snapshot, &findings));
+    put_faults_first(&mut checks, &findings);
     let (survives_any_node, survives) = match request.whole_cluster {
         true => (None, survival::summarize_workloads(&placement, is_fully_read)),
         false => survival::summarize_install(&facts, &placement, is_fully_read),
@@ -187,6 +192,29 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
+}
+
+/// Moves the rows of what is broken now to the top, and adds those that no component has.
+fn put_faults_first(checks: &mut Vec<VerifyCheck>, findings: &[Finding]) {
+    let faults =
+        findings.iter().filter(|finding| finding.is_present() && finding.affects_verdict());
+    let mut faults: Vec<&Finding> = faults.filter(|finding| !finding.repeats_outage()).collect();
+    faults.sort_by_key(|finding| finding.code != Code::NodeNotReady);
+
+    let mut first = Vec::new();
+    for finding in faults {
+        let row = build_checklist_row(
+            finding.aliases.first().unwrap_or(&finding.object).name.clone(),
+            ("works now", &[finding.code]),
+            Ok(String::new()),
+            [finding].into_iter(),
+        );
+        let known = checks
+            .iter()
+            .position(|check| (check.code, &check.evidence) == (row.code, &row.evidence));
+        first.push(known.map_or(row, |index| checks.remove(index)));
+    }
+    checks.splice(0..0, first);
 }
 
 /// Returns the findings for the control plane and for autoscalers in the workloads' namespaces.
@@ -263,9 +291,9 @@ fn build_checklist_row<'f>(
     fallback: Result<String, String>,
     findings: impl Iterator<Item = &'f Finding>,
 ) -> VerifyCheck {
-    let worst = findings
-        .filter(|finding| codes.contains(&finding.code))
-        .max_by_key(|finding| (finding.affects_verdict(), finding.severity));
+    let worst = findings.filter(|finding| codes.contains(&finding.code)).max_by_key(|finding| {
+        (finding.affects_verdict(), finding.severity, !finding.repeats_outage())
+    });
     let (state, evidence) = match (worst, fallback) {
         (Some(finding), Err(why)) if finding.accepted => ("unknown", why),
         (Some(finding), _) => (status_label(finding), finding.message.clone()),

@@ -87,6 +87,8 @@ slim! {
         reason: Shared<String>,
         /// Human-readable message; untrusted text.
         message: Shared<String>,
+        /// When the kubelet last reported it. Only a node's conditions have it.
+        last_heartbeat_time: Time,
     }
 }
 
@@ -185,7 +187,7 @@ impl PodStatus {
     pub(crate) fn for_replacement(old: &Pod) -> Self {
         let times =
             if old.status.has_restarted() { StartTimes::default() } else { old.status.times };
-        Self { times, ..Self::default() }
+        Self { times: StartTimes { unready: None, ..times }, ..Self::default() }
     }
 
     /// Returns whether any container has been restarted.

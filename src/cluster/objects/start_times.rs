@@ -35,11 +35,15 @@ pub struct StartTimes {
     pub containers_started: UnixSeconds,
     pub containers_ready: UnixSeconds,
     pub ready: UnixSeconds,
+    /// Since when it is not Ready, or cannot be scheduled. Older snapshots lack it.
+    pub unready: UnixSeconds,
 }
 
 impl StartTimes {
-    fn slot_for_condition(&mut self, kind: &str) -> Option<&mut UnixSeconds> {
+    fn slot_for_condition(&mut self, kind: &str, status: &str) -> Option<&mut UnixSeconds> {
         match kind {
+            "PodScheduled" | "Ready" if status == "False" => Some(&mut self.unready),
+            _ if status != "True" => None,
             "PodScheduled" => Some(&mut self.scheduled),
             "ContainersReady" => Some(&mut self.containers_ready),
             "Ready" => Some(&mut self.ready),
@@ -48,7 +52,7 @@ impl StartTimes {
     }
 
     fn record(&mut self, kind: &str, status: &str, time: Time) {
-        if let Some(stage) = self.slot_for_condition(kind).filter(|_| status == "True") {
+        if let Some(stage) = self.slot_for_condition(kind, status) {
             *stage = to_second(time);
         }
     }
@@ -138,7 +142,7 @@ impl TimedList for TimedConditions {
         let mut list = Vec::with_capacity(written.len());
         for WrittenCondition { kind, status, reason, message, last_transition_time } in written {
             times.record(&kind, &status, last_transition_time);
-            list.push(Condition { kind, status, reason, message });
+            list.push(Condition { kind, status, reason, message, ..Condition::default() });
         }
         Ok(Self { list: list.into(), times })
     }
@@ -214,7 +218,7 @@ impl Serialize for TimedConditions {
         let mut times = self.times;
         serializer.collect_seq(self.list.iter().cloned().map(|condition| WrittenCondition {
             last_transition_time: to_time(
-                times.slot_for_condition(&condition.kind).and_then(|at| *at),
+                times.slot_for_condition(&condition.kind, &condition.status).and_then(|at| *at),
             ),
             kind: condition.kind,
             status: condition.status,

@@ -41,6 +41,9 @@ fn full_object(message: &Message) -> Json {
     if message.name == "PodStatus" {
         fields["conditions"] =
             json!(["PodScheduled", "ContainersReady", "Ready"].map(true_condition));
+        let mut unready = true_condition("Ready");
+        unready["status"] = json!("False");
+        fields["conditions"].as_array_mut().unwrap().push(unready);
     }
     if message.name == "PodSpec" {
         fields.insert("nodeName".to_owned(), json!("n1"));
@@ -133,9 +136,10 @@ fn no_field_of_a_pod_is_missing_in_the_tables() {
     // These fields are either stored outside the shared spec or always dropped.
     let outside = ["Container.env", "ObjectMeta.name", "ObjectMeta.namespace", "PodSpec.node_name"];
     let dropped = ["ObjectMeta.creation_timestamp", "ObjectMeta.managed_fields", "ObjectMeta.uid"];
+    let only_in_nodes = ["Condition.last_heartbeat_time"];
     assert_eq!(
         missing.into_iter().map(String::as_str).collect::<BTreeSet<_>>(),
-        outside.into_iter().chain(dropped).collect()
+        outside.into_iter().chain(dropped).chain(only_in_nodes).collect()
     );
 }
 

@@ -14,6 +14,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::audit::Audit;
+use crate::document::finding::Finding;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Installations;
 use crate::maintenance::audit::{self, AuditScope};
@@ -115,6 +116,11 @@ impl ReadOnlyCommand for AuditArgs {
 
     fn max_downtime(&self) -> Option<Duration> {
         self.downtime.max_downtime
+    }
+
+    /// In any large cluster, applications break without a change that a gate could have stopped.
+    fn never_new(audit: &Audit) -> Vec<&Finding> {
+        audit.findings.iter().filter(|finding| finding.is_isolated()).collect()
     }
 
     fn permissions(&self) -> Permissions {

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use crate::checks::acceptance;
+use crate::checks::present;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::hint::Hint;
@@ -14,6 +15,7 @@ use crate::cluster::snapshot::{NotRead, NotReadReason, Snapshot};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity, Verdict};
+use crate::document::header::Header;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::gpustack::install::{self, Installations};
@@ -111,6 +113,16 @@ pub trait ReadOnlyCommand {
     /// Returns whether the operation may hang, fail or be refused, for `--fail-on blocked`.
     fn is_blocked(_document: &Self::Document) -> bool {
         false
+    }
+
+    /// Returns the findings that `--since` does not report as new.
+    fn never_new(_document: &Self::Document) -> Vec<&Finding> {
+        Vec::new()
+    }
+
+    /// Returns the header of a prediction, which names the outages that its verdict does not grade.
+    fn prediction_header(_document: &mut Self::Document) -> Option<&mut Header> {
+        None
     }
 
     /// Validates the arguments before the snapshot is read.
@@ -426,7 +438,16 @@ fn assess_install<C: ReadOnlyCommand>(
         }
     }
     let _progress = ProgressLine::new("checking the cluster", Instant::now());
-    command.assess_in_context(snapshot, &installations, &request, connection)
+    let (mut document, verdict) =
+        command.assess_in_context(snapshot, &installations, &request, connection)?;
+    if let Some(header) = C::prediction_header(&mut document) {
+        if !C::USES_INSTALL {
+            installations = install::find(snapshot, None, None);
+        }
+        let outages = present::outages(snapshot, installations.single());
+        header.broken_now = outages.into_iter().map(|outage| outage.message).collect();
+    }
+    Ok((document, verdict))
 }
 
 /// Returns whether anything shows that the namespace exists. A mistyped one must not pass a gate.

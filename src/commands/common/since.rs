@@ -63,7 +63,16 @@ pub(crate) fn changes_since<C: ReadOnlyCommand>(
             hint,
         ));
     }
-    Ok((ResultDiff::between(&previous, &current), current.has_unknowns()))
+    let mut changes = ResultDiff::between(&previous, &current);
+    // Whatever a proposed change breaks is new.
+    let exempt =
+        if command.common_flags().with.is_empty() { C::never_new(document) } else { Vec::new() };
+    changes.new.retain(|change| {
+        !exempt
+            .iter()
+            .any(|finding| finding.code.as_str() == change.code && finding.object == change.object)
+    });
+    Ok((changes, current.has_unknowns()))
 }
 
 /// Parses the file as earlier JSON output. Returns `None` if it is not, since it may be a snapshot.

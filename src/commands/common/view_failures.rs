@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::health;
 use crate::maintenance::view_failures::Failures;
 
 /// The failures of the last poll.
@@ -71,6 +72,9 @@ fn fingerprint(snapshot: &Snapshot) -> u64 {
     }
     for pod in snapshot.pods.loaded() {
         (pod.key(), pod.node(), pod.is_ready(), pod.metadata.is_terminating()).hash(&mut hasher);
+        health::fault(snapshot, pod, 0)
+            .map(|fault| std::mem::discriminant(&fault))
+            .hash(&mut hasher);
     }
     hasher.finish()
 }

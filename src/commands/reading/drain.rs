@@ -14,6 +14,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::rbac::Permissions;
+use crate::gpustack::components::ComponentId;
 use crate::gpustack::models;
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
 use crate::kubernetes::workloads::{self, Owner};
@@ -164,6 +165,14 @@ pub(crate) async fn read_with_reader(
         reader.read(&[(Kind::Deployment, Scope::Namespace(namespace))], &mut snapshot).await?;
     }
     read_namespaced(&reader, &mut snapshot, &nodes, query, evicted_namespaces).await?;
+    let down = namespaces_with_outages(&snapshot);
+    read_lists(
+        &reader,
+        &mut snapshot,
+        &[],
+        &[(&[Kind::Pod, Kind::ReplicaSet, Kind::Service], &down)],
+    )
+    .await?;
     super::add_ons::read(&reader, &mut snapshot).await?;
     if !query.each
         && nodes.iter().any(|node| control_plane::looks_like_control_plane(&snapshot, node))
@@ -181,6 +190,24 @@ pub(crate) async fn read_with_reader(
     }
     print_request_stats(&reader);
     Ok((reader, snapshot, nodes))
+}
+
+/// Returns the namespaces in which a component of GPUStack or a webhook may be down. The opening names
+/// such an outage, even if the drain does not touch it.
+fn namespaces_with_outages(snapshot: &Snapshot) -> BTreeSet<String> {
+    let called = extension_namespaces(snapshot);
+    let down = snapshot.deployments.loaded().iter().filter(|deployment| {
+        deployment.status.ready_replicas == 0
+            && (called.contains(deployment.metadata.namespace.as_str())
+                || ComponentId::from_deployment(deployment).is_some())
+    });
+    // Without a Deployment, only the pods show whether a webhook runs.
+    let unknown = called.iter().filter(|namespace| {
+        snapshot.deployments.in_namespace(namespace).is_ok_and(<[_]>::is_empty)
+    });
+    down.map(|deployment| deployment.metadata.namespace.to_string())
+        .chain(unknown.cloned())
+        .collect()
 }
 
 /// Returns the lists that cover the pods on these nodes.

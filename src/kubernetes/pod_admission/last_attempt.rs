@@ -18,16 +18,21 @@ const SIMULATED_ERRORS: [&str; 6] = [
     "pod rejected: RuntimeClass",
 ];
 
-/// Returns the error that rejected the ReplicaSet's last pod, unless the simulation re-evaluates
-/// its cause.
-pub(crate) fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<AdmissionObstacle> {
+/// Returns the error that rejected the ReplicaSet's last pod.
+pub(crate) fn creation_error(set: &ReplicaSet) -> Option<&str> {
     let failed = set.status.conditions.iter().find(|condition| {
         condition.kind == "ReplicaFailure"
             && condition.status == "True"
             && condition.reason == "FailedCreate"
     })?;
+    Some(&failed.message)
+}
+
+/// Returns the error that rejected the ReplicaSet's last pod, unless the simulation re-evaluates
+/// its cause.
+pub(crate) fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<AdmissionObstacle> {
     // The condition carries only the API server's message, without a status code.
-    let (message, meta) = (failed.message.as_str(), &set.metadata);
+    let (message, meta) = (creation_error(set)?, &set.metadata);
     // The controller backs off for minutes, so the cause may already be fixed.
     if !snapshot.admission_assumed
         && SIMULATED_ERRORS.iter().any(|fragment| message.contains(fragment))

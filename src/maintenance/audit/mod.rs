@@ -4,6 +4,7 @@
 //! by workload. For `--values-to`, `values_files` sorts the cures by Helm release, and `upgrade_proof`
 //! simulates the upgrade with their values.
 
+mod broken;
 mod cells;
 mod missing_budgets;
 mod self_admission;
@@ -15,6 +16,7 @@ use std::collections::BTreeSet;
 
 use crate::checks::impact::conclusion::keep_worst_per_object;
 use crate::checks::impact::requests::RequestCheck;
+use crate::checks::present;
 use crate::checks::{object_ref, results, rollout, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
@@ -24,6 +26,7 @@ use crate::document::finding::{ObjectRef, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::risk::{Cause, Risk, Risks};
 use crate::fixes::FixContext;
+use crate::remediation::repairs;
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::notes;
 use crate::remediation::risks::postpone_inevitable;
@@ -76,6 +79,7 @@ pub(crate) fn assess(
     let mut simulation = Simulation::new(evaluator, snapshot, outcomes.clone());
     // An event decides its gaps for all workloads together. The table decides them for each.
     outcomes.values_mut().for_each(|all| all.retain(|it| it.code != Code::NotAssessed));
+    let broken = broken::assess(evaluator, snapshot, scope, &mut outcomes, counts);
     let mut table = CellTable::new(&residents, scope, nodes);
     let conclude = |gaps: &BTreeSet<Gap>, about: &ObjectRef| {
         results::finalize_findings(Vec::new(), gaps, about, evaluator.options)
@@ -107,24 +111,31 @@ pub(crate) fn assess(
         Reverse((severity, total_weight(all.iter().copied())))
     });
     let problems = Vec::from_iter(by_event.iter().flatten().copied());
-    let mut findings = Vec::from_iter(problems.iter().map(|it| (*it.finding).clone()));
+    let mut findings = problems
+        .iter()
+        .copied()
+        .chain(&broken)
+        .map(|problem| (*problem.finding).clone())
+        .collect::<Vec<_>>();
     let (mut risks, mut fixes) = (Vec::new(), Vec::new());
     if !scope.skips_fixes {
         let unread = unchecked
             .iter()
             .flat_map(|(kind, it)| causes::problems_by_node(snapshot, *kind, &it.findings));
         let unread = Vec::from_iter(unread);
-        let all = Vec::from_iter(problems.iter().copied().chain(&unread));
+        let all = problems.iter().copied().chain(&unread).chain(&broken);
+        let (to_repair, all): (Vec<_>, Vec<_>) = all.partition(|problem| problem.needs_repair());
         let revealed;
         (risks, revealed) = cures::find(&mut simulation, &all, MANY_EVENTS, &|problem| {
             scope.contains(&problem.subject)
         });
         findings.extend(revealed.into_iter().map(|problem| *problem.finding));
+        let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
+        repairs::add_risks(&mut risks, to_repair, context, &options.kubectl);
         postpone_inevitable(&mut risks);
         fixes = fix_list::build(&simulation, &risks);
 
         let in_scope = keys.iter().filter(|key| scope.contains(&workload_ref(key)));
-        let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
         let mut notes = self_admission::risks(context, in_scope.clone(), &risks, &options.kubectl);
         findings.extend(notes.iter().filter_map(Risk::lead).cloned());
         let unprotected = missing_budgets::risk(context, in_scope.clone(), options);
@@ -156,8 +167,14 @@ pub(crate) fn assess(
     });
     let (unavoidable, remaining) =
         open.cloned().partition(|problem| problem.cause == Cause::WorkerRollout);
+    let mut header = results::build_header("Audit", snapshot, evaluator.install);
+    if scope.namespace.is_some() || !scope.workloads.is_empty() {
+        let outages = present::outages(snapshot, evaluator.install).into_iter();
+        let outside = outages.filter(|outage| broken.iter().all(|own| own.object != outage.object));
+        header.broken_now = outside.map(|outage| outage.message).collect();
+    }
     Audit {
-        header: results::build_header("Audit", snapshot, evaluator.install),
+        header,
         verdict: Verdict::from_findings(&findings),
         is_blocked: problems.iter().any(|it| it.blocks && it.finding.affects_verdict()),
         values_files: scope.lists_values.then(|| values_files::collect(snapshot, &risks, &fixes)),

@@ -18,15 +18,17 @@ use crate::document::risk::Risk;
 use crate::document::view::View;
 use crate::fixes::FixContext;
 use crate::gpustack::install::Install;
+use crate::remediation::repaired::Faults;
+use crate::remediation::repairs;
 
 use super::risks::text::{MANY_EVENTS, ONE_EVENT};
 use super::risks::{causes, postpone_inevitable};
 use super::{proposed, write_remedies};
-use events::{Evaluator, Event, Outcomes, ViewChecks};
+use events::{Depth, Evaluator, Event, Outcomes, ViewChecks};
 use proof::Simulation;
 
 /// The size up to which the fixes of a view are simulated. Each attempt runs all its checks again.
-const MAX_PODS_OF_VIEW: usize = 5000;
+pub(super) const MAX_PODS_OF_VIEW: usize = 5000;
 
 /// Returns the risks of one event, and writes the remedies of its findings.
 pub(crate) fn advise_on_event(
@@ -65,19 +67,29 @@ pub(crate) fn advise_on_view(
     let SimulatedProblems { mut outcomes, covered: mut problems } = simulated;
     let keys: BTreeSet<_> = problems.iter().map(|problem| problem.finding.key()).collect();
     let own = findings.iter().filter(|finding| !keys.contains(&finding.key()));
-    let standing = events::problems(snapshot, &Event::View, own.cloned().collect());
+    let mut standing = events::problems(snapshot, &Event::View, own.cloned().collect());
+    let evaluator = Evaluator { view: checks, ..Evaluator::new(options, install, None) };
+    let is_simulated = checks.is_some() && snapshot.pods.loaded().len() <= MAX_PODS_OF_VIEW;
+    let faults = Faults::new(findings);
+    if is_simulated && let Some(repaired) = faults.repair(snapshot) {
+        let (after, _) =
+            evaluator.evaluate(&repaired, &BTreeSet::from([Event::View]), Depth::Quick);
+        faults.claim(&mut standing, &after);
+    }
     causes::blame_unready_replicas(&mut problems, &standing);
     problems.extend(standing.iter().cloned());
+    let (broken, problems): (Vec<_>, Vec<_>) =
+        problems.into_iter().partition(Problem::needs_repair);
+    let context = FixContext::new(snapshot, install);
 
-    let mut risks = if checks.is_some() && snapshot.pods.loaded().len() <= MAX_PODS_OF_VIEW {
+    let mut risks = if is_simulated {
         outcomes.insert(Event::View, standing);
-        let evaluator = Evaluator { view: checks, ..Evaluator::new(options, install, None) };
         let mut simulation = Simulation::new(&evaluator, snapshot, outcomes);
         cures::find(&mut simulation, &Vec::from_iter(&problems), MANY_EVENTS, &|_| false).0
     } else {
-        let context = FixContext::new(snapshot, install);
         proposed::risks_of_table(context, &problems, MANY_EVENTS, &options.kubectl)
     };
+    repairs::add_risks(&mut risks, &broken, context, &options.kubectl);
     postpone_inevitable(&mut risks);
     write_remedies(findings, &risks, &options.kubectl);
     risks

@@ -116,6 +116,7 @@ fn subject(snapshot: &Snapshot, finding: &Finding) -> Option<ObjectRef> {
                         && selectors::contains_labels(selector, &pod.metadata.labels)
                 })
             }
+            "Lease" if finding.is_present() => None,
             _ => return Some(object.clone()),
         };
         workloads::workload_key(snapshot, pod?).as_ref().map(workload_ref)
@@ -146,7 +147,7 @@ fn own_cause(finding: &Finding) -> Option<Cause> {
 /// Returns whether a cause keeps a workload down, and so explains the outages of what it serves.
 fn explains_outage(cause: Cause) -> bool {
     match cause {
-        Cause::BlockingBudget => false,
+        Cause::BlockingBudget | Cause::Broken(_) => false,
         Cause::Other(code) => matches!(
             code,
             Code::ChangeDeletes
@@ -204,7 +205,8 @@ fn deadlocked_servers(snapshot: &Snapshot, problems: &[Problem]) -> Vec<Workload
 
 /// Gives the outage of a workload that lacks Ready replicas that cause, unless it has another one.
 pub(crate) fn blame_unready_replicas(outages: &mut [Problem], standing: &[Problem]) {
-    let unready = standing.iter().filter(|problem| problem.code == Code::ReplicasNotReady);
+    let unready =
+        standing.iter().filter(|problem| problem.cause == Cause::Other(Code::ReplicasNotReady));
     let unready: BTreeSet<&ObjectRef> = unready.map(|problem| &problem.subject).collect();
     for outage in outages {
         if outage.cause == Cause::Other(outage.code) && unready.contains(&outage.subject) {

@@ -19,8 +19,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
-use crate::document::finding::{ObjectRef, Severity};
+use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::harm::HarmClass;
+use crate::document::origin::Fault;
 use crate::document::risk::{Cause, ChosenFix, Cure, CureKind, Rank, Risk};
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -121,8 +122,32 @@ fn sort_problems(problems: &mut [Problem]) {
             Cause::Other(code) => it.code == code,
             _ => false,
         };
-        Reverse((names_cause, !it.is_standing(), it.rank(), it.code == Code::WebhookUnserved))
+        Reverse((
+            symptom_rank(&it.finding),
+            names_cause,
+            !it.is_standing(),
+            it.rank(),
+            it.code == Code::WebhookUnserved,
+        ))
     });
+}
+
+/// Ranks what is broken now by how much it tells about its fault. A prediction has no rank.
+fn symptom_rank(finding: &Finding) -> Option<(Severity, u8)> {
+    let rank = match finding.code {
+        Code::WebhookDown => 6,
+        Code::NodeNotReady => 5,
+        Code::ApiServiceDown => 4,
+        Code::WorkloadDown => 3,
+        Code::LeaseStale | Code::LeaseMissing => 2,
+        Code::ReplicasNotReady => 1,
+        _ => 0,
+    };
+    finding.is_present().then_some((finding.severity, rank))
+}
+
+fn are_isolated(problems: &[Problem]) -> bool {
+    problems.iter().all(|problem| problem.finding.is_isolated())
 }
 
 fn worst_rank<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Rank> {
@@ -136,6 +161,7 @@ pub(crate) fn group<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Vec<
     for problem in problems.into_iter().filter(|it| it.finding.affects_verdict()) {
         let subject = match problem.cause {
             Cause::ControlPlaneLost => object_ref("Cluster", "", "cluster"),
+            _ if let Some(origin) = &problem.finding.origin => origin.object.clone(),
             _ => problem.culprits.first().map_or_else(|| problem.subject.clone(), workload_ref),
         };
         let class = problem.finding.harm.class;
@@ -151,12 +177,20 @@ pub(crate) fn group<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Vec<
         sort_problems(&mut problems);
         let own = depended_on.contains(&subject)
             && !matches!(cause, Cause::Other(Code::DependencyOutage | Code::ProbeMissing));
-        let group = groups.entry((cause, own.then(|| subject.clone()))).or_default();
-        group.push(Hazard { cause, subject, problems });
+        let key = match cause {
+            // Applications that nothing depends on share a risk, whatever their faults.
+            Cause::Broken(_) if are_isolated(&problems) => (Cause::Other(Code::WorkloadDown), None),
+            Cause::Broken(Fault::NodeDown) | Cause::AfterRepair => (cause, None),
+            Cause::Broken(_) => (cause, Some(subject.clone())),
+            _ => (cause, own.then(|| subject.clone())),
+        };
+        groups.entry(key).or_default().push(Hazard { cause, subject, problems });
     }
     let mut groups = Vec::from_iter(groups.into_values());
     for group in &mut groups {
-        group.sort_by_cached_key(|it| Reverse(worst_rank(&it.problems)));
+        group.sort_by_cached_key(|hazard| {
+            Reverse((symptom_rank(&hazard.lead().finding), worst_rank(&hazard.problems)))
+        });
     }
     groups.sort_by_cached_key(|it| Reverse(worst_rank(it.iter().flat_map(|it| &it.problems))));
     groups
@@ -190,19 +224,22 @@ pub(crate) fn build(part: Part<'_>, occasion: Occasion<'_>) -> Option<Risk> {
     })
 }
 
-/// Sorts risks by harm. What was not checked leads only if it decides the verdict, and what is by
-/// design only if nothing else is known to count.
-fn sort(risks: &mut Vec<Risk>) {
+/// Sorts risks by harm, after those that are broken now. What was not checked leads only if it
+/// decides the verdict, and what is by design only if nothing else is known to count.
+pub(crate) fn sort(risks: &mut Vec<Risk>) {
     let is_unsafe = risks.iter().any(|it| it.severity == Severity::Unsafe);
     risks.sort_by_cached_key(|risk| {
         let tier = match (risk.severity, risk.cure.kind) {
             (Severity::Info, _) => 0,
             (Severity::Unknown, _) if is_unsafe => 1,
             (_, CureKind::ByDesign) => 2,
-            (Severity::Unknown, _) => 4,
+            _ if risk.cause == Cause::AfterRepair => 2,
+            (Severity::Unknown, _) => 5,
+            _ if risk.is_present() && !are_isolated(&risk.problems) => 4,
             _ => 3,
         };
-        Reverse((tier, worst_rank(&risk.problems), risk.workloads.len()))
+        let symptom = if tier == 4 { risk.lead().and_then(symptom_rank) } else { None };
+        Reverse((tier, symptom, worst_rank(&risk.problems), risk.workloads.len()))
     });
     merge_lesser_outages(risks);
 }

@@ -37,7 +37,10 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         }
         Cause::SharedNode => lasting::for_shared_node(context, &key),
         Cause::SpreadCountsFailedNode => lasting::for_spread_over_failed_node(context, &key),
-        Cause::NoRoom => node_label::candidates(context, &key),
+        Cause::NoRoom => {
+            let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
+            uncordon.into_iter().chain(node_label::candidates(context, &key)).collect()
+        }
         Cause::BlockingBudget => {
             let budget = context.snapshot.budgets.find(&key.namespace, &lead.object.name);
             budget.map(|it| lasting::for_blocking_budget(context, it, &key)).unwrap_or_default()

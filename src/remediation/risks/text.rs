@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::finding::Certainty;
+use crate::document::origin::Fault;
 use crate::document::phrasing::{abbreviated_sentence_list, pluralize, singular_or_plural};
 use crate::document::risk::Cause;
 
@@ -33,6 +34,9 @@ const MAX_SENTENCE_WORDS: usize = 25;
 /// Describes hazards of one cause, given worst first, as a clause.
 pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> String {
     let Some(first) = hazards.first() else { return String::new() };
+    if let Cause::Broken(fault) = first.cause {
+        return describe_faults(fault, first, hazards.len() - 1);
+    }
     let lead = first.lead();
     let start = describe_occasion(lead, occasion);
     let effect = match first.cause {
@@ -65,6 +69,36 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> String {
             format!("{start}{effect}. {more} {has} the same risk")
         }
     }
+}
+
+/// Describes the worst symptom of a fault, and counts what else is broken.
+fn describe_faults(fault: Fault, first: &Hazard, others: usize) -> String {
+    let lead = first.lead();
+    let mut sentences = vec![lead.message.clone()];
+
+    let present = first.problems.iter().filter(|problem| problem.finding.is_present());
+    let origins = present.filter_map(|problem| problem.finding.origin.as_ref());
+    let mut affected: BTreeSet<_> = origins.flat_map(|origin| &origin.workloads).collect();
+    let also = if affected.remove(&lead.subject) { "also " } else { "" };
+    if let Some(one) = affected.first() {
+        let whom = if affected.len() == 1 {
+            one.name.clone()
+        } else {
+            pluralize(affected.len(), "workload")
+        };
+        sentences.push(format!("That {also}affects {whom}"));
+    }
+
+    if others > 0 {
+        let (noun, state) = if fault == Fault::NodeDown {
+            ("more node", "NotReady")
+        } else {
+            ("more application", "broken")
+        };
+        let is = singular_or_plural(others, "is", "are");
+        sentences.push(format!("{} {is} {state}", pluralize(others, noun)));
+    }
+    sentences.join(". ")
 }
 
 fn describe_deadlock(hazard: &Hazard) -> String {

@@ -32,6 +32,7 @@ use crate::fixes::admission::pods_added_by_scale_up;
 use crate::fixes::restart;
 use crate::gpustack::install::Installations;
 use crate::gpustack::models;
+use crate::kubernetes::health;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::baseline::Baseline;
@@ -403,14 +404,14 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Returns whether a pod is not Ready and did not start within the last ten minutes.
+    /// Returns whether a pod is not Ready, and is not known to be on its first start.
     fn is_pod_stuck_unready(&self, row: &EvictionRow) -> bool {
-        const STARTUP_SECONDS: i64 = 600;
         let snapshot = self.clusters.base;
         let Some(pod) = snapshot.pods.find(&row.namespace, &row.pod) else { return false };
         let started = pod.status.start_time.get();
         let age = snapshot.observed_at.zip(started).map(|(now, then)| (now - then).get_seconds());
-        !pod.is_ready() && age.is_none_or(|age| age > STARTUP_SECONDS)
+        let is_new = age.is_some_and(|age| age <= health::MIN_PATIENCE_SECONDS.into());
+        !pod.is_ready() && (!is_new || health::fault(snapshot, pod, 0).is_some())
     }
 
     /// Runs the full simulation with these changes. Returns `None` if one cannot be applied.

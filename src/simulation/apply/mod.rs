@@ -19,6 +19,7 @@ pub(crate) mod normalize;
 mod ownership;
 pub(crate) mod pods;
 pub(crate) mod quotas;
+pub(crate) mod recovery;
 pub(crate) mod rollout;
 mod scale_down;
 pub(crate) mod scheduler;
@@ -29,6 +30,9 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Pod;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::components::ComponentId;
+use crate::kubernetes::clock;
+use crate::kubernetes::leases::{HolderFormat, sanitize_name};
 use crate::kubernetes::workloads::find_autoscaler;
 use crate::kubernetes::workloads::{self, WorkloadKey, job};
 
@@ -71,6 +75,9 @@ pub(crate) fn apply(
     scheduler::schedule_without_preemption(&mut new, seed)?;
     budgets::recompute_all(&mut new);
     move_leases(&old, &mut new);
+    for key in &affected {
+        elect_first_leader(&old, &mut new, key);
+    }
     Ok(new)
 }
 
@@ -241,6 +248,33 @@ fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> i64 {
         Some(job) => job::desired_pods(job).unwrap_or(1),
         None => workloads::desired_replicas(snapshot, key).unwrap_or(0),
     }
+}
+
+/// Gives the Leases of a GPUStack component that was down to its first Ready pod.
+fn elect_first_leader(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) {
+    let Some(deployment) = new.deployments.find(&key.namespace, &key.name) else { return };
+    let Some(id) = ComponentId::from_deployment(deployment) else { return };
+    let [None, Some(pod)] = [old, &*new]
+        .map(|cluster| workloads::pods_of(cluster, key).into_iter().find(|pod| pod.is_ready()))
+    else {
+        return;
+    };
+
+    let (name, node) = (&pod.metadata.name, pod.node().unwrap_or_default());
+    let acquired = id.elections(deployment).into_iter().filter_map(|election| {
+        let mut lease = new.leases.find(&election.namespace, &election.lease)?.clone();
+        lease.spec.holder_identity = match election.holder {
+            HolderFormat::Pod | HolderFormat::Unknown => name.clone(),
+            HolderFormat::PodAndUuid => format!("{name}_0"),
+            HolderFormat::NodeAndUuid => format!("{node}_0"),
+            HolderFormat::SanitizedNode => sanitize_name(node),
+        };
+        lease.spec.lease_duration_seconds = election.duration_seconds;
+        lease.spec.renew_time = clock::now(new).map(Into::into).unwrap_or_default();
+        Some(lease)
+    });
+    let acquired = acquired.collect();
+    new.objects.leases.upsert_all(acquired);
 }
 
 /// Hands each lease of a deleted pod to another Ready pod of the same workload.

@@ -8,7 +8,7 @@ use crate::kubernetes::workloads::replica_set;
 const CORDON_TAINT: &str = "node.kubernetes.io/unschedulable";
 
 /// Taints that mirror a node condition. The controller restores them when they are removed.
-const CONDITION_TAINTS: [&str; 6] = [
+pub(super) const CONDITION_TAINTS: [&str; 6] = [
     "node.kubernetes.io/disk-pressure",
     "node.kubernetes.io/memory-pressure",
     "node.kubernetes.io/network-unavailable",

@@ -1,0 +1,228 @@
+//! Words each root cause, with the step that repairs it or shows more.
+
+use crate::checks::standing::facts::ClusterFacts;
+use crate::checks::{object_ref, workload_ref};
+use crate::cluster::objects::{Node, Pod};
+use crate::document::finding::{Advice, Finding, ObjectRef, Remedy};
+use crate::document::origin::{Fault, Origin};
+use crate::document::phrasing::{describe_nodes, singular_or_plural};
+use crate::document::risk::Cause;
+use crate::fixes::{lasting, repair, scale};
+use crate::kubernetes::health::{self, PodFault};
+use crate::kubernetes::workloads::WorkloadKey;
+
+use super::diagnosis::WorkloadState;
+
+pub(super) struct RootCause {
+    pub fault: Fault,
+    /// The object to repair.
+    pub object: ObjectRef,
+    /// The subject of the clause that describes the cause, such as `web`.
+    pub subject: String,
+    /// The rest of that clause, such as `is scaled to 0`.
+    pub predicate: String,
+    /// Whether it lasts until somebody acts.
+    pub is_stuck: bool,
+    pub is_isolated: bool,
+    pub evidence: Option<String>,
+    pub advice: Advice,
+}
+
+/// Returns a step in words, with a command that shows more.
+pub(super) fn inspect(facts: &ClusterFacts<'_>, text: impl Into<String>, args: &[&str]) -> Remedy {
+    Remedy::new(text).with_command(facts.kubectl.read_only_script(args.iter().copied()))
+}
+
+impl RootCause {
+    pub(super) fn new(
+        fault: Fault,
+        object: ObjectRef,
+        predicate: impl Into<String>,
+        advice: impl Into<Advice>,
+    ) -> Self {
+        Self {
+            fault,
+            subject: object.name.clone(),
+            object,
+            predicate: predicate.into(),
+            is_stuck: true,
+            is_isolated: false,
+            evidence: None,
+            advice: advice.into(),
+        }
+    }
+
+    pub(super) fn in_workload(
+        state: &WorkloadState<'_, '_>,
+        fault: Fault,
+        predicate: impl Into<String>,
+        advice: impl Into<Advice>,
+    ) -> Self {
+        let cause = Self::new(fault, workload_ref(&state.key), predicate, advice);
+        Self { is_isolated: state.is_isolated(), ..cause }
+    }
+
+    pub(super) fn node_down(facts: &ClusterFacts<'_>, node: &str) -> Self {
+        let text = format!("bring {node} back. If it is lost, `node-failure {node}` has the steps");
+        let remedy = inspect(facts, text, &["describe", "node", node]);
+        Self::new(Fault::NodeDown, object_ref("Node", "", node), "is NotReady", remedy)
+    }
+
+    pub(super) fn cordon(state: &WorkloadState<'_, '_>, first: &Node, nodes: &[&Node]) -> Self {
+        let names: Vec<String> = nodes.iter().map(|node| node.metadata.name.clone()).collect();
+        let (is, names) = (singular_or_plural(names.len(), "is", "are"), describe_nodes(&names));
+        let wait =
+            Remedy::new(format!("let the drain of {names} finish. `stuck` shows what holds it"));
+        let cause = Self::new(
+            Fault::Cordon,
+            object_ref("Node", "", &first.metadata.name),
+            format!("has a Pending pod, because {names} {is} cordoned"),
+            Advice::fix_or(repair::lift_cordons(state.facts.snapshot, nodes), wait),
+        );
+        Self { subject: state.key.name.clone(), ..cause }
+    }
+
+    pub(super) fn scaled_to_zero(state: &WorkloadState<'_, '_>) -> Self {
+        let advice: Advice = match scale::from_zero(state.facts.fixes(), &state.key) {
+            Ok(fix) => fix.into(),
+            Err(blocker) => Remedy::new(format!(
+                "scale {} up through its owner, because {blocker}",
+                state.key.name
+            ))
+            .into(),
+        };
+        Self::in_workload(state, Fault::ScaledToZero, "is scaled to 0", advice)
+    }
+
+    pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: &str) -> Self {
+        let remedy = inspect(
+            state.facts,
+            format!("fix what rejects the pods of {}", state.key.name),
+            &["get", "events", "-n", &state.key.namespace, "--field-selector=reason=FailedCreate"],
+        );
+        let cause = Self::in_workload(state, Fault::NotCreated, "cannot create its pods", remedy);
+        Self { evidence: Some(error.to_owned()), ..cause }
+    }
+
+    /// Returns the cause of a workload whose pods show no fault.
+    pub(super) fn starting(state: &WorkloadState<'_, '_>) -> Self {
+        let (facts, key) = (state.facts, &state.key);
+        let pod =
+            state.pods.iter().find(|pod| !facts.is_ready(pod) && !pod.metadata.is_terminating());
+        let (predicate, remedy) = match pod {
+            Some(pod) => {
+                let text = "wait for its pod, or fix what keeps it from becoming Ready";
+                ("is not Ready", describe_pod(facts, text, pod))
+            }
+            None => {
+                let args = ["describe", &key.kubectl_ref(), "-n", &key.namespace];
+                let text = "wait for its new pods, or fix what keeps it from creating them";
+                ("has no new pod yet", inspect(facts, text, &args))
+            }
+        };
+        Self { is_stuck: false, ..Self::in_workload(state, Fault::Starting, predicate, remedy) }
+    }
+
+    pub(super) fn of_pod(state: &WorkloadState<'_, '_>, pod: &Pod, fault: PodFault<'_>) -> Self {
+        let (facts, name) = (state.facts, &state.key.name);
+        let (fault, predicate, step) = match fault {
+            PodFault::NodeDown { node } => return Self::node_down(facts, node),
+            PodFault::HostPort => return Self::host_port(state, pod),
+            PodFault::Crash { container } => {
+                let (namespace, pod) = pod.key();
+                let logs = ["logs", pod, "-n", namespace, "-c", container, "--previous"];
+                let remedy = inspect(facts, format!("fix what makes {name} crash"), &logs);
+                return Self::in_workload(state, Fault::Crash, "crash-loops", remedy);
+            }
+            PodFault::Image { container } => {
+                let mut containers = pod.spec.containers.iter().chain(&pod.spec.init_containers);
+                let spec = containers.find(|spec| spec.name == container);
+                let image =
+                    spec.map_or("its image".to_owned(), |spec| format!("image {}", spec.image));
+                let step = format!("correct the image of {name}, or its access to the registry");
+                (Fault::Image, format!("cannot pull {image}"), step)
+            }
+            PodFault::Config { reason } => (
+                Fault::Config,
+                format!("cannot start a container ({reason})"),
+                format!("fix the configuration of {name}, such as a missing Secret"),
+            ),
+            PodFault::Unschedulable => (
+                Fault::Unschedulable,
+                "has a pod that fits on no node".to_owned(),
+                format!("fix what keeps the pod of {name} Pending"),
+            ),
+            PodFault::Unready => (
+                Fault::Unready,
+                "has a pod that does not become Ready".to_owned(),
+                format!("fix what keeps the pod of {name} from becoming Ready"),
+            ),
+            PodFault::Terminating => (
+                Fault::Terminating,
+                "has a pod that stays Terminating".to_owned(),
+                match pod.metadata.finalizers.first() {
+                    Some(finalizer) => {
+                        format!("repair the controller that removes finalizer {finalizer}")
+                    }
+                    None => format!("find out why the kubelet cannot stop {}", pod.metadata.name),
+                },
+            ),
+        };
+        Self::in_workload(state, fault, predicate, describe_pod(facts, step, pod))
+    }
+
+    fn host_port(state: &WorkloadState<'_, '_>, pod: &Pod) -> Self {
+        let (facts, key) = (state.facts, &state.key);
+        let taken = health::taken_host_port(facts.snapshot, pod);
+        // In a rollout, the old pod holds the port only until it has stopped.
+        let Some((port, holder)) = taken.filter(|(_, holder)| !holder.metadata.is_terminating())
+        else {
+            return Self::starting(state);
+        };
+
+        let node = pod.node().unwrap_or_default();
+        let (holder, advice) = if state.pods.iter().any(|own| own.key() == holder.key()) {
+            let step = format!("give each replica of {} a node of its own, or run fewer", key.name);
+            let fix = lasting::for_shared_port(facts.fixes(), key);
+            ("another replica", Advice::fix_or(fix, Remedy::new(step)))
+        } else {
+            let step = format!("keep {} off {node}, or change one of the two ports", key.name);
+            (holder.metadata.name.as_str(), Remedy::new(step).into())
+        };
+        let predicate =
+            format!("crash-loops on {node}, where {holder} holds host port {}", port.port);
+        Self::in_workload(state, Fault::HostPort, predicate, advice)
+    }
+
+    /// Returns the cause as a clause that follows one about the workload `named`.
+    pub(super) fn describe(&self, named: Option<&str>) -> String {
+        let subject = if named == Some(&self.subject) { "it" } else { &self.subject };
+        format!("{subject} {}", self.predicate)
+    }
+
+    /// Appends the cause to the message of a finding, and links the two.
+    pub(super) fn explain(&self, mut finding: Finding, workloads: &[WorkloadKey]) -> Finding {
+        let named = finding.object.is_workload().then_some(finding.object.name.as_str());
+        finding.message = format!("{}: {}", finding.message, self.describe(named));
+        self.link(finding, workloads)
+    }
+
+    /// Gives a finding about these workloads this cause, and its repair.
+    pub(super) fn link(&self, mut finding: Finding, workloads: &[WorkloadKey]) -> Finding {
+        finding.cause = Some(Cause::Broken(self.fault));
+        finding.origin = Some(Box::new(Origin {
+            fault: self.fault,
+            object: self.object.clone(),
+            workloads: workloads.iter().map(workload_ref).collect(),
+            is_isolated: self.is_isolated,
+            is_consequence: false,
+        }));
+        finding.evidence.extend(self.evidence.clone());
+        finding.with_remedy(self.advice.clone())
+    }
+}
+
+fn describe_pod(facts: &ClusterFacts<'_>, text: impl Into<String>, pod: &Pod) -> Remedy {
+    let (namespace, name) = pod.key();
+    inspect(facts, text, &["describe", "pod", name, "-n", namespace])
+}

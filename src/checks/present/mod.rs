@@ -1,0 +1,55 @@
+//! What is broken now, and why. The views, `verify`, `audit`, `stuck` and the opening of each
+//! prediction all ask here.
+//!
+//! `diagnosis` follows a workload to its root cause, and `cause` words each cause and its repair.
+//! The other modules are standing checks that report one kind of symptom each. Their findings carry
+//! an [`Origin`](crate::document::origin::Origin), by which `remediation` groups them.
+
+pub(super) mod backends;
+pub(super) mod budgets;
+mod cause;
+mod diagnosis;
+pub(super) mod leases;
+pub(super) mod nodes;
+pub(crate) mod workloads;
+
+use std::collections::BTreeSet;
+
+use crate::checks::standing::facts::ClusterFacts;
+use crate::checks::standing::{self, Topic};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Severity};
+use crate::document::kubectl::CommandBuilder;
+use crate::gpustack::install::Install;
+
+/// Returns what is broken in the whole cluster. Pods that are only starting do not count.
+pub(crate) fn findings(
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    kubectl: &CommandBuilder,
+) -> Vec<Finding> {
+    let facts = ClusterFacts::new(snapshot, install, kubectl, true);
+    let mut findings = standing::run_checks(Topic::Present, &facts);
+    findings.retain(|finding| finding.is_present() && !finding.repeats_outage());
+    findings
+}
+
+/// Returns the outages that matter to any prediction, once for each cause: those of GPUStack's
+/// components, and of webhooks that pods must pass.
+pub(crate) fn outages(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Vec<Finding> {
+    let kubectl = CommandBuilder::default();
+    let facts = ClusterFacts::new(snapshot, install, &kubectl, false);
+    let components = workloads::check(&facts).into_iter();
+    let components = components.filter(|finding| finding.code == Code::WorkloadDown);
+
+    let (mut seen, mut outages) = (BTreeSet::new(), Vec::new());
+    for finding in backends::critical_outages(&facts).into_iter().chain(components) {
+        if finding.severity > Severity::Info
+            && seen.insert(finding.origin.as_ref().map(|origin| origin.object.clone()))
+        {
+            outages.push(finding);
+        }
+    }
+    outages
+}

@@ -1,0 +1,73 @@
+//! Nodes that are down: `node-not-ready`.
+
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
+
+use crate::checks::failure::current;
+use crate::checks::standing::facts::ClusterFacts;
+use crate::checks::{join_names, new_finding, object_ref};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::phrasing::distinct_names;
+use crate::kubernetes::health;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::simulation::eviction::baseline::Baseline;
+
+use super::cause::RootCause;
+
+/// Reports NotReady nodes. One without a pod of the checked workloads is only a note.
+pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let snapshot = facts.snapshot;
+    let baseline = LazyCell::new(|| Baseline::new(snapshot));
+    let residents = LazyCell::new(|| workloads_by_node(facts));
+
+    let mut findings = Vec::new();
+    for node in snapshot.nodes.loaded().iter().filter(|node| health::is_down(node)) {
+        let name = node.metadata.name.as_str();
+        let keys = residents.get(name).map_or(&[][..], Vec::as_slice);
+        let (severity, fact) = match keys {
+            [] => (Severity::Info, "it has no pod of the checked workloads".to_owned()),
+            _ => {
+                (Severity::AtRisk, format!("it has pods of {}", join_names(&distinct_names(keys))))
+            }
+        };
+        let (object, message) = (object_ref("Node", "", name), format!("{name} is NotReady"));
+        let mut finding =
+            new_finding(Code::NodeNotReady, severity, Certainty::Certain, object, message)
+                .on_node(name)
+                .with_fact(fact)
+                .with_consequence("its pods do not serve, and no new pod is scheduled there");
+
+        if !keys.is_empty() && current::has_failed(node) {
+            let failed = current::failed_node(&baseline, name, facts.kubectl);
+            for waiting in failed.iter().flat_map(|failed| &failed.waiting) {
+                let pod = snapshot.pods.find(&waiting.namespace, &waiting.pod);
+                let key = pod.and_then(|pod| workloads::workload_key(snapshot, pod));
+                let Some(key) = key.filter(|key| waiting.needs_action && keys.contains(key)) else {
+                    continue;
+                };
+                finding.evidence.push(format!("{} {}", waiting.pod, waiting.why));
+                if !workloads::pods_of(snapshot, &key).iter().any(|pod| facts.is_ready(pod)) {
+                    finding.severity = Severity::Unsafe;
+                    finding.message =
+                        format!("{name} is NotReady, and {} stays down until you act", key.name);
+                }
+            }
+        }
+        findings.push(RootCause::node_down(facts, name).link(finding, keys));
+    }
+    findings
+}
+
+fn workloads_by_node<'a>(facts: &ClusterFacts<'a>) -> BTreeMap<&'a str, Vec<WorkloadKey>> {
+    let mut by_node: BTreeMap<&str, Vec<WorkloadKey>> = BTreeMap::new();
+    for workload in &facts.workloads {
+        for node in workload.pods.iter().filter_map(|pod| pod.node()) {
+            let keys = by_node.entry(node).or_default();
+            if keys.last() != Some(&workload.key) {
+                keys.push(workload.key.clone());
+            }
+        }
+    }
+    by_node
+}

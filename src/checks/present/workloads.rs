@@ -1,0 +1,179 @@
+//! Workloads that lack working pods: `workload-down`, `replicas-not-ready`, `stuck-terminating`.
+
+use std::slice;
+
+use crate::checks::standing::facts::ClusterFacts;
+use crate::checks::{new_finding, object_ref, saturating_i64, workload_ref};
+use crate::cluster::objects::Pod;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::origin::Fault;
+use crate::document::phrasing::singular_or_plural;
+use crate::document::placement::ReplicaState;
+use crate::gpustack::components::LossImpact;
+use crate::kubernetes::health::{self, PodFault};
+use crate::kubernetes::workloads::{self, WorkloadKey};
+
+use super::cause::RootCause;
+use super::diagnosis::WorkloadState;
+
+/// Reports workloads that are down, or that have fewer Ready pods than replicas.
+pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for workload in facts.workloads.iter().filter(|workload| workload.unread.is_none()) {
+        let state =
+            WorkloadState::new(facts, &workload.key, workload.pods.clone(), workload.desired);
+        findings.extend(report(&state, workload.desired.is_some()));
+        findings.extend(state.pods.iter().filter_map(|pod| terminating_finding(&state, pod)));
+    }
+    findings
+}
+
+/// Reports DaemonSets with stuck pods on nodes that work.
+pub(crate) fn check_daemon_sets(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for set in facts.daemon_sets() {
+        let key = WorkloadKey::new("DaemonSet", &set.metadata.namespace, &set.metadata.name);
+        let mut pods = workloads::pods_of(facts.snapshot, &key);
+        pods.retain(|pod| {
+            !pod.is_finished() && facts.node_of(pod).is_some_and(|node| node.is_ready())
+        });
+        findings.extend(report(&WorkloadState::new(facts, &key, pods, None), false));
+    }
+    findings
+}
+
+/// Reports a workload that has no Ready pod, even if it is not stuck yet.
+pub(crate) fn outage(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<Finding> {
+    let state = WorkloadState::find(facts, key);
+    if state.desired == 0 || state.ready > 0 || state.is_partly_read() {
+        return None;
+    }
+    let message = format!("{} has no Ready pod now", key.name);
+    let finding = describe(&state, Code::ReplicasNotReady, Severity::AtRisk, message);
+    Some(state.cause()?.explain(finding, slice::from_ref(key)))
+}
+
+/// Rewords the finding about a leader without a standby, if its other replicas are stuck.
+pub(crate) fn explain_missing_standby(
+    facts: &ClusterFacts<'_>,
+    key: &WorkloadKey,
+    finding: Finding,
+) -> Finding {
+    let Some(cause) = WorkloadState::find(facts, key).cause().filter(|cause| cause.is_stuck) else {
+        return finding;
+    };
+    let message = format!("{} has lost its standby", key.name);
+    cause.explain(Finding { message, ..finding }, slice::from_ref(key))
+}
+
+/// Pods that are only starting are reported if the workload `has_replica_count`.
+fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding> {
+    let WorkloadState { key, ready, desired, .. } = state;
+    // An application at 0 replicas was turned off on purpose. `backends` checks its callers.
+    if *desired == 0 && !(has_replica_count && *ready == 0 && state.is_part_of_gpustack()) {
+        return Vec::new();
+    }
+    let Some(cause) = state.cause() else { return Vec::new() };
+
+    let message = if ready < desired {
+        format!("{} is {ready}/{desired} Ready", key.name)
+    } else {
+        format!("{} has a stuck pod", key.name)
+    };
+    let mut degraded = describe(state, Code::ReplicasNotReady, Severity::AtRisk, message);
+    if !cause.is_stuck {
+        let is_expected =
+            !has_replica_count || ready >= desired || *ready > 0 && state.is_cache_leader();
+        return if is_expected { Vec::new() } else { vec![degraded.with_remedy(cause.advice)] };
+    }
+
+    let mut findings = Vec::new();
+    degraded.stays_up = *ready > 0 || state.is_partly_read();
+    if !degraded.stays_up {
+        let severity = outage_severity(state, &cause);
+        degraded.severity = severity.min(Severity::AtRisk);
+        findings.push(describe(
+            state,
+            Code::WorkloadDown,
+            severity,
+            format!("{} is down", key.name),
+        ));
+    }
+    if *desired > 0 {
+        findings.push(degraded);
+    }
+    findings.into_iter().map(|finding| cause.explain(finding, slice::from_ref(key))).collect()
+}
+
+fn outage_severity(state: &WorkloadState<'_, '_>, cause: &RootCause) -> Severity {
+    // The pods of a dead node may be replaced soon. The node's finding is unsafe if they are not.
+    let may_recover =
+        cause.fault == Fault::NodeDown && state.pods.iter().all(|pod| pod.node().is_some());
+    match state.role().loss {
+        LossImpact::ApiRequests if !may_recover => Severity::Unsafe,
+        LossImpact::ApiRequests | LossImpact::FeatureLabels | LossImpact::Storage => {
+            Severity::AtRisk
+        }
+        LossImpact::Housekeeping => Severity::Info,
+    }
+}
+
+/// Builds a finding that lists the pods that are not Ready.
+fn describe(
+    state: &WorkloadState<'_, '_>,
+    code: Code,
+    severity: Severity,
+    message: String,
+) -> Finding {
+    let mut finding =
+        new_finding(code, severity, Certainty::Certain, workload_ref(&state.key), message);
+    for pod in &state.pods {
+        let (replica, why) = state.facts.replica_state(pod);
+        if replica != ReplicaState::Ready {
+            let place = pod.node().map(|node| format!(" on {node}")).unwrap_or_default();
+            let why = why.map(|why| format!(": {}", why.trim_end_matches('.'))).unwrap_or_default();
+            finding.evidence.push(format!(
+                "{}{place} {}{why}",
+                pod.metadata.name,
+                replica.verb_phrase()
+            ));
+        }
+    }
+    let missing = state.desired.saturating_sub(saturating_i64(state.pods.len()));
+    if missing > 0 {
+        finding.evidence.push(format!("{missing} not created"));
+    } else if state.desired == 0 {
+        finding.evidence.push("replicas: 0".to_owned());
+    }
+
+    finding.with_consequence(match usize::try_from(state.ready).unwrap_or(0) {
+        0 => "it serves nothing".to_owned(),
+        ready => {
+            let is = singular_or_plural(ready, "is", "are");
+            format!("only {ready} {is} left for the next drain or node failure")
+        }
+    })
+}
+
+fn terminating_finding(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<Finding> {
+    let deadline = pod.metadata.deletion_timestamp.get()?;
+    if health::fault(state.facts.snapshot, pod, 0) != Some(PodFault::Terminating) {
+        return None;
+    }
+    let is_drained = state.facts.node_of(pod).is_some_and(|node| node.spec.unschedulable);
+    let (namespace, name) = pod.key();
+    let finding = new_finding(
+        Code::StuckTerminating,
+        if is_drained { Severity::AtRisk } else { Severity::Info },
+        Certainty::Certain,
+        object_ref("Pod", namespace, name),
+        format!("pod {name} stays Terminating"),
+    )
+    .with_fact(format!("its grace period ended at {deadline}"))
+    .with_consequence("a drain of its node waits for it");
+    Some(
+        RootCause::of_pod(state, pod, PodFault::Terminating)
+            .link(finding, slice::from_ref(&state.key)),
+    )
+}

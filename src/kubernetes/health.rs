@@ -1,0 +1,227 @@
+//! Finds why an existing pod does not work, and tells a stuck pod from one that is starting.
+//!
+//! The waiting reasons are those of `pkg/kubelet/images/types.go` and
+//! `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
+
+use crate::cluster::objects::{ContainerStatus, Node, Pod};
+use crate::cluster::snapshot::Snapshot;
+
+use super::host_ports::{self, BoundPort};
+use super::{clock, probes, startup};
+
+/// The time that any pod may take to start or to stop. It is the default `progressDeadlineSeconds`.
+pub(crate) const MIN_PATIENCE_SECONDS: u32 = 600;
+
+/// The restarts from which a container that is not in its back-off may count as crash-looping.
+const MIN_RESTARTS: i64 = 3;
+
+pub(super) const IMAGE_ERRORS: [&str; 4] =
+    ["ErrImageNeverPull", "ErrImagePull", "ImagePullBackOff", "InvalidImageName"];
+pub(super) const CRASH_LOOP: &str = "CrashLoopBackOff";
+const CONFIG_ERRORS: [&str; 3] =
+    ["CreateContainerConfigError", "CreateContainerError", "RunContainerError"];
+
+/// The reason why a pod does not work. The variants that say the most come first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PodFault<'a> {
+    Image {
+        container: &'a str,
+    },
+    Config {
+        reason: &'a str,
+    },
+    HostPort,
+    Crash {
+        container: &'a str,
+    },
+    NodeDown {
+        node: &'a str,
+    },
+    Unschedulable,
+    /// It has not been Ready for longer than a start takes.
+    Unready,
+    /// Its grace period has long ended.
+    Terminating,
+}
+
+/// Returns whether a node reports that it is not Ready, or has stopped reporting.
+pub(crate) fn is_down(node: &Node) -> bool {
+    let mut conditions = node.status.conditions.iter();
+    conditions.any(|condition| condition.kind == "Ready" && condition.status != "True")
+}
+
+/// Returns whether the pod is Ready, is not terminating, and is on a responsive node.
+pub(crate) fn is_serving(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.is_ready() && snapshot.is_pod_running(pod)
+}
+
+/// Returns whether any container of the pod may be running.
+pub(crate) fn has_process(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let statuses = &pod.status.container_statuses;
+    snapshot.is_pod_running(pod)
+        && (statuses.is_empty() || statuses.iter().any(|status| status.state.waiting.is_none()))
+}
+
+/// Returns the fault of a pod, or `None` if it works, starts, stops or waits in a queue.
+/// `peer_seconds` is the longest start of its peers.
+pub(crate) fn fault<'a>(
+    snapshot: &Snapshot,
+    pod: &'a Pod,
+    peer_seconds: u32,
+) -> Option<PodFault<'a>> {
+    if is_serving(snapshot, pod) {
+        return taken_host_port(snapshot, pod).map(|_| PodFault::HostPort);
+    }
+    // The status of a pod on a silent node is older than that silence, and its replacement fails, too.
+    let failed_before = !snapshot.is_kubelet_responsive(pod)
+        && !pod.metadata.is_terminating()
+        && [&IMAGE_ERRORS[..], &CONFIG_ERRORS, &[CRASH_LOOP]]
+            .iter()
+            .any(|reasons| find_waiting(pod, reasons).is_some());
+    if !failed_before
+        && let Some(node) = pod.node()
+        && snapshot.nodes.find("", node).is_some_and(is_down)
+    {
+        return Some(PodFault::NodeDown { node });
+    }
+    if let Some(deadline) = pod.metadata.deletion_timestamp.get() {
+        let seconds = clock::now(snapshot)?.as_second() - deadline.as_second();
+        return (seconds > MIN_PATIENCE_SECONDS.into()).then_some(PodFault::Terminating);
+    }
+    if pod.node().is_none() {
+        let mut conditions = pod.status.conditions.iter();
+        let is_refused = conditions.any(|condition| condition.reason == "Unschedulable");
+        return is_refused.then_some(PodFault::Unschedulable);
+    }
+
+    if let Some((container, _)) = find_waiting(pod, &IMAGE_ERRORS) {
+        return Some(PodFault::Image { container });
+    }
+    if let Some((_, reason)) = find_waiting(pod, &CONFIG_ERRORS) {
+        return Some(PodFault::Config { reason });
+    }
+    if taken_host_port(snapshot, pod).is_some() {
+        return Some(PodFault::HostPort);
+    }
+    if let Some((container, _)) = find_waiting(pod, &[CRASH_LOOP]) {
+        return Some(PodFault::Crash { container });
+    }
+
+    // Between two back-offs, a crash-looping container is running or has terminated.
+    let is_late = is_overdue(snapshot, pod, peer_seconds) == Some(true);
+    let times = pod.status.times;
+    let has_exited = pod.status.phase == "Running"
+        && times.unready.is_some()
+        && times.containers_started.is_none();
+    match statuses(pod).find(|status| !status.ready && status.restart_count >= MIN_RESTARTS) {
+        Some(status) if is_late || has_exited => Some(PodFault::Crash { container: &status.name }),
+        _ => is_late.then_some(PodFault::Unready),
+    }
+}
+
+/// Returns whether a pod has not been Ready for longer than its probes and its peers allow for a
+/// start, or `None` if the times are not known.
+pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> Option<bool> {
+    let since = match pod.status.times.unready {
+        Some(second) => second.get().into(),
+        // Older snapshots lack that time. Only a Pending pod is known to have never been Ready.
+        None if pod.status.phase == "Pending" => pod.status.start_time.get()?.as_second(),
+        None => return None,
+    };
+    let limits = pod.spec.containers.iter().filter_map(probes::start_limit);
+    let patience = limits
+        .map(|(_, seconds)| seconds)
+        .chain([peer_seconds, startup::initial_delay(&pod.spec)])
+        .fold(MIN_PATIENCE_SECONDS, u32::max);
+    Some(clock::now(snapshot)?.as_second() - since > patience.into())
+}
+
+fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
+    pod.status.init_container_statuses.iter().chain(pod.status.container_statuses.iter())
+}
+
+/// Returns the first container that waits for one of these reasons, and its reason.
+fn find_waiting<'a>(pod: &'a Pod, reasons: &[&str]) -> Option<(&'a str, &'a str)> {
+    statuses(pod).find_map(|status| {
+        let reason = status.state.waiting.as_ref()?.reason.as_str();
+        reasons.contains(&reason).then_some((status.name.as_str(), reason))
+    })
+}
+
+/// Returns the host port on which a pod crashes, and the Ready pod on its node that holds it.
+pub(crate) fn taken_host_port<'a>(
+    snapshot: &'a Snapshot,
+    pod: &Pod,
+) -> Option<(BoundPort, &'a Pod)> {
+    // Without a probe, a pod that crash-loops is Ready for a moment at each start.
+    if pod.is_ready() && !(pod.status.has_restarted() && startup::is_ready_once_started(&pod.spec))
+    {
+        return None;
+    }
+    let wanted = host_ports::bound_ports(&pod.spec);
+    if wanted.is_empty() {
+        return None;
+    }
+
+    let mut holders = snapshot.pods.loaded_on_node(pod.node()?).filter(|other| {
+        let is_steadier = other.status.restart_count() < pod.status.restart_count();
+        !other.is_finished() && other.is_ready() && (!pod.is_ready() || is_steadier)
+    });
+    holders.find_map(|holder| {
+        let taken = host_ports::bound_ports(&holder.spec);
+        let mut ports = wanted.iter();
+        let port =
+            ports.find(|port| taken.iter().any(|held| host_ports::ports_conflict(port, held)))?;
+        Some((port.clone(), holder))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    /// Returns a cluster with one pod that has not been Ready for some minutes.
+    fn unready_for(minutes: u32, container: &str, status: &str) -> Snapshot {
+        let mut cluster = snapshot(&format!(
+            "{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: n}}, \
+                spec: {{nodeName: a, containers: [{{name: c, {container}}}]}}, \
+                status: {{phase: Running, containerStatuses: [{{name: c, {status}}}], conditions: \
+                [{{type: Ready, status: 'False', lastTransitionTime: '2026-01-01T00:00:00Z'}}]}}}}"
+        ));
+        cluster.observed_at = format!("2026-01-01T00:{minutes:02}:00Z").parse().ok();
+        cluster
+    }
+
+    fn fault_in(cluster: &Snapshot, peer_seconds: u32) -> Option<PodFault<'_>> {
+        fault(cluster, cluster.pods.find("n", "p").unwrap(), peer_seconds)
+    }
+
+    #[test]
+    fn a_pod_may_start_as_slowly_as_its_probes_and_peers_allow() {
+        let probe = "startupProbe: {periodSeconds: 60, failureThreshold: 30}";
+        assert_eq!(fault_in(&unready_for(9, "", ""), 0), None);
+        assert_eq!(fault_in(&unready_for(11, "", ""), 0), Some(PodFault::Unready));
+        assert_eq!(fault_in(&unready_for(11, "", ""), 900), None);
+        assert_eq!(fault_in(&unready_for(29, probe, ""), 0), None);
+        assert_eq!(fault_in(&unready_for(31, probe, ""), 0), Some(PodFault::Unready));
+    }
+
+    #[test]
+    fn container_errors_count_at_once() {
+        let (container, reason) = ("c", "CreateContainerConfigError");
+        for (status, expected) in [
+            ("state: {waiting: {reason: ErrImagePull}}", Some(PodFault::Image { container })),
+            ("state: {waiting: {reason: CrashLoopBackOff}}", Some(PodFault::Crash { container })),
+            (
+                "state: {waiting: {reason: CreateContainerConfigError}}",
+                Some(PodFault::Config { reason }),
+            ),
+            ("restartCount: 5, state: {terminated: {}}", Some(PodFault::Crash { container })),
+            ("restartCount: 5, state: {running: {startedAt: '2026-01-01T00:00:01Z'}}", None),
+            ("state: {waiting: {reason: ContainerCreating}}", None),
+        ] {
+            assert_eq!(fault_in(&unready_for(1, "", status), 0), expected, "{status}");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! Adds what is broken now to an audit.
+
+use crate::checks::acceptance::mark_accepted;
+use crate::checks::{present, results};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::audit::Problem;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Severity};
+use crate::remediation::lasting::events::{self, Depth, Evaluator, Event, Outcomes};
+use crate::remediation::repaired::Faults;
+
+use super::AuditScope;
+
+/// Returns the problems in the scope that exist now, and those that they hide. Also gives the
+/// problems in `outcomes` that follow from them their cause. `counts` selects those in the scope.
+pub(super) fn assess(
+    evaluator: &Evaluator<'_>,
+    snapshot: &Snapshot,
+    scope: &AuditScope,
+    outcomes: &mut Outcomes,
+    counts: impl Fn(&Event, &Problem) -> bool,
+) -> Vec<Problem> {
+    let findings = findings_in_scope(evaluator, snapshot, scope);
+    let faults = Faults::new(&findings);
+    let mut problems = events::problems(snapshot, &Event::View, findings);
+    let Some(repaired) = faults.repair(snapshot) else { return problems };
+
+    let mut affected = outcomes.keys().cloned().collect();
+    faults.retain_affected(snapshot, &mut affected);
+    let (after, _) = evaluator.evaluate(&repaired, &affected, Depth::Full);
+    let compared = outcomes.iter_mut().filter(|(event, _)| affected.contains(event));
+    faults.claim(compared.flat_map(|(_, problems)| problems), &after);
+
+    let known = counted(outcomes, &counts).chain(&problems).map(|problem| &*problem.finding);
+    let hidden = faults.hidden(counted(&after, &counts).cloned().collect(), known);
+    problems.extend(hidden);
+    problems
+}
+
+fn counted<'o>(
+    outcomes: &'o Outcomes,
+    counts: &impl Fn(&Event, &Problem) -> bool,
+) -> impl Iterator<Item = &'o Problem> {
+    outcomes
+        .iter()
+        .flat_map(move |(event, all)| all.iter().filter(move |problem| counts(event, problem)))
+}
+
+fn findings_in_scope(
+    evaluator: &Evaluator<'_>,
+    snapshot: &Snapshot,
+    scope: &AuditScope,
+) -> Vec<Finding> {
+    let mut findings = present::findings(snapshot, evaluator.install, &evaluator.options.kubectl);
+    findings.retain_mut(|finding| {
+        let Some(origin) = &mut finding.origin else { return false };
+        let count = origin.workloads.len();
+        origin.workloads.retain(|workload| scope.contains(workload));
+        // A workload that the user has named matters, even if nothing depends on it.
+        origin.is_isolated &= scope.workloads.is_empty();
+        // A node may be unsafe only for workloads outside the scope.
+        let is_partial = finding.code == Code::NodeNotReady && origin.workloads.len() < count;
+        if origin.is_isolated || is_partial {
+            finding.severity = finding.severity.min(Severity::AtRisk);
+        }
+        !origin.workloads.is_empty() || scope.contains(&finding.object)
+    });
+    mark_accepted(&evaluator.options.accept, &mut findings);
+    results::sort_findings(&mut findings);
+    findings
+}

@@ -1,0 +1,204 @@
+//! Compares a broken cluster with its repaired copy.
+//!
+//! A fault distorts predictions in two ways. It adds problems, such as a rollout that stalls on a dead
+//! node: those join the risk of the fault. And it hides problems, because a workload that is down
+//! has nothing to lose: those are restored if the verdict would otherwise improve.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::catalog::providers;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::PlanCommand;
+use crate::document::audit::{EventKind, Problem};
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Severity};
+use crate::document::kubectl::CommandBuilder;
+use crate::document::origin::{Fault, Origin};
+use crate::document::risk::Cause;
+use crate::fixes::Fix;
+use crate::kubernetes::workloads;
+use crate::simulation::apply::nodes::set_cordoned;
+use crate::simulation::apply::recovery;
+use crate::what_if;
+
+use super::lasting::events::{Event, Outcomes, is_lasting};
+use super::lasting::proof::SMALL_CLUSTER;
+use super::risks::causes;
+
+/// The findings about what is broken now, worst first.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Faults(Vec<Finding>);
+
+/// Returns the cluster after a fix, or `None` if that cannot be simulated.
+pub(super) fn apply(snapshot: &Snapshot, fix: &Fix) -> Option<Snapshot> {
+    let commands =
+        PlanCommand::from_actions(&CommandBuilder::default(), fix.simulated_actions().to_vec());
+    what_if::apply_actions(snapshot.clone(), &commands, 0).ok()
+}
+
+impl Faults {
+    pub(crate) fn new(findings: &[Finding]) -> Self {
+        // Even a node with only DaemonSet pods hides the problems of its own failure.
+        let present = findings.iter().filter(|finding| {
+            finding.is_present()
+                && (finding.severity > Severity::Info || finding.code == Code::NodeNotReady)
+        });
+        Self(present.cloned().collect())
+    }
+
+    fn origins(&self) -> impl Iterator<Item = &Origin> {
+        self.0.iter().filter_map(|finding| finding.origin.as_deref())
+    }
+
+    /// Returns the cluster without the faults, or `None` if no repair can be simulated.
+    pub(crate) fn repair(&self, snapshot: &Snapshot) -> Option<Snapshot> {
+        let (mut nodes, mut keys) = (BTreeSet::new(), BTreeSet::new());
+        for Origin { fault, object, .. } in self.origins() {
+            match fault {
+                Fault::NodeDown => {
+                    nodes.insert(object.name.as_str());
+                }
+                Fault::Image
+                | Fault::Config
+                | Fault::Crash
+                | Fault::Unready
+                | Fault::Starting
+                | Fault::Terminating => {
+                    keys.insert(causes::workload_key(object));
+                }
+                // These have a fix.
+                Fault::Cordon | Fault::HostPort | Fault::ScaledToZero => {}
+                Fault::Unschedulable | Fault::NotCreated | Fault::NoBackend | Fault::NoLeader => {}
+            }
+        }
+        let fixes = self.0.iter().filter_map(|finding| finding.fix.as_deref());
+        let fixes: BTreeMap<_, &Fix> = fixes.map(|fix| (fix.id(), fix)).collect();
+        if nodes.is_empty() && keys.is_empty() && fixes.is_empty() {
+            return None;
+        }
+
+        // A maintenance is under way, and it ends with all nodes in service.
+        let mut open = snapshot.clone();
+        if self.origins().any(|origin| origin.fault == Fault::Cordon) {
+            let cordoned = snapshot.nodes.loaded().iter().filter(|node| node.spec.unschedulable);
+            let names: Vec<String> = cordoned.map(|node| node.metadata.name.clone()).collect();
+            set_cordoned(&mut open, &names, false);
+        }
+        let recovered = recovery::recover(&open, &nodes, &keys);
+        Some(fixes.values().fold(recovered, |cluster, fix| apply(&cluster, fix).unwrap_or(cluster)))
+    }
+
+    /// Keeps the events to evaluate again. A large cluster always has some broken applications, and
+    /// for those it keeps only the events that stop their pods or their storage.
+    pub(crate) fn retain_affected(&self, snapshot: &Snapshot, events: &mut BTreeSet<Event>) {
+        if snapshot.pods.loaded().len() <= SMALL_CLUSTER
+            || !self.origins().all(|origin| origin.is_isolated)
+        {
+            return;
+        }
+        let on_nfs: BTreeSet<_> = providers::users_of_nfs(snapshot).map(|pod| pod.key()).collect();
+        let mut affected = BTreeSet::new();
+        for key in self.origins().map(|origin| causes::workload_key(&origin.object)) {
+            let pods = workloads::pods_of(snapshot, &key);
+            // Its storage may be on any node.
+            if pods
+                .iter()
+                .any(|pod| pod.spec.claim_names().next().is_some() || on_nfs.contains(&pod.key()))
+            {
+                return;
+            }
+            affected.extend(pods.iter().filter_map(|pod| pod.node()).flat_map(Event::of_node));
+            affected.insert(Event::Rollout(key));
+        }
+        events.retain(|event| affected.contains(event));
+    }
+
+    /// Blames a fault for each problem that the repaired cluster lacks, or has in a milder form.
+    pub(crate) fn claim<'p>(
+        &self,
+        problems: impl IntoIterator<Item = &'p mut Problem>,
+        repaired: &Outcomes,
+    ) {
+        if repaired.is_empty() {
+            return;
+        }
+        let mut left = BTreeMap::new();
+        for problem in repaired.values().flatten() {
+            let worst = left
+                .entry((problem.event, problem.code, &problem.object))
+                .or_insert(grade(problem));
+            *worst = grade(problem).max(*worst);
+        }
+        for problem in problems {
+            let remains =
+                left.get(&(problem.event, problem.code, &problem.object)) >= Some(&grade(problem));
+            if !remains
+                && !problem.needs_repair()
+                && problem.code != Code::NotAssessed
+                && let Some(fault) = self.find_culprit(problem)
+            {
+                blame(problem, fault);
+            }
+        }
+    }
+
+    /// Prefers a fault of the problem's own workload or node to one that can affect any.
+    fn find_culprit(&self, problem: &Problem) -> Option<&Finding> {
+        let counted = self.0.iter().filter(|finding| finding.affects_verdict());
+        let mut faults = counted.filter_map(|finding| Some((finding, finding.origin.as_deref()?)));
+        let own = faults.clone().find(|(_, origin)| {
+            origin.object == problem.subject || origin.workloads.contains(&problem.subject)
+        });
+        let (finding, _) = own.or_else(|| {
+            faults.find(|(_, origin)| {
+                !origin.is_isolated && !matches!(origin.fault, Fault::NoBackend | Fault::NoLeader)
+            })
+        })?;
+        Some(finding)
+    }
+
+    /// Returns the problems of the repaired cluster that are more severe than all known findings.
+    pub(crate) fn hidden<'f>(
+        &self,
+        mut repaired: Vec<Problem>,
+        known: impl Iterator<Item = &'f Finding>,
+    ) -> Vec<Problem> {
+        let worst = known.filter(|finding| !finding.accepted).map(|finding| finding.severity).max();
+        repaired.retain(|Problem { finding, .. }| {
+            finding.affects_verdict()
+                && finding.severity != Severity::Unknown
+                && Some(finding.severity) > worst
+        });
+
+        for problem in &mut repaired {
+            let mut nodes = self
+                .0
+                .iter()
+                .filter(|finding| finding.code == Code::NodeNotReady && !finding.accepted);
+            match nodes.find(|finding| Some(&finding.object.name) == problem.node.as_ref()) {
+                // This failure has happened.
+                Some(fault) if problem.event == EventKind::NodeFailure => blame(problem, fault),
+                _ => {
+                    problem.cause = Cause::AfterRepair;
+                    problem.culprits.clear();
+                    problem.message.insert_str(0, "even after the repair, ");
+                    problem.finding.message.clone_from(&problem.message);
+                }
+            }
+        }
+        repaired
+    }
+}
+
+fn grade(problem: &Problem) -> (Severity, bool) {
+    (problem.finding.severity, is_lasting(&problem.finding))
+}
+
+fn blame(problem: &mut Problem, fault: &Finding) {
+    let Some(origin) = fault.origin.as_deref() else { return };
+    problem.cause = Cause::Broken(origin.fault);
+    problem.finding.origin = Some(Box::new(Origin { is_consequence: true, ..origin.clone() }));
+    if fault.fix.is_some() {
+        problem.finding.fix.clone_from(&fault.fix);
+    }
+}

@@ -1,0 +1,79 @@
+//! Lets broken nodes and pods work again, as after a repair that no command describes.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::objects::{Condition, Pod};
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+
+use super::{budgets, nodes, scheduler};
+
+/// Returns the cluster in which these nodes are Ready, and so are their pods and the scheduled pods
+/// of these workloads.
+pub(crate) fn recover(
+    old: &Snapshot,
+    names: &BTreeSet<&str>,
+    keys: &BTreeSet<WorkloadKey>,
+) -> Snapshot {
+    let mut new = old.clone();
+    let revived =
+        names.iter().filter_map(|name| old.nodes.find("", name)).cloned().map(|mut node| {
+            node.status.conditions = vec![ready_condition()].into();
+            node.spec.taints.retain(|taint| !nodes::CONDITION_TAINTS.contains(&taint.key.as_str()));
+            node
+        });
+    new.objects.nodes.upsert_all(revived.collect());
+
+    let on_nodes = names.iter().flat_map(|name| old.pods.loaded_on_node(name));
+    let pods = on_nodes.chain(keys.iter().flat_map(|key| workloads::pods_of(old, key)));
+    let ids: BTreeSet<_> = pods
+        .filter(|pod| pod.node().is_some() && !pod.is_finished())
+        .filter_map(|pod| old.pods.id_of(&pod.metadata.namespace, &pod.metadata.name))
+        .collect();
+    let (mut started, mut shrunk) = (Vec::new(), BTreeSet::new());
+    for id in &ids {
+        let pod = old.pods.at(*id);
+        if pod.metadata.is_terminating() {
+            shrunk.extend(workloads::workload_key(old, pod));
+        } else {
+            started.push((*id, make_ready(pod.clone())));
+        }
+    }
+    new.objects.pods.replace_pods(ids, started);
+
+    // A pod that cannot be created or scheduled stays missing, which only understates the repair.
+    for key in shrunk.iter().filter(|key| workloads::desired_replicas(old, key).is_some()) {
+        let _ = super::scale(old, &mut new, key, 0);
+    }
+    let _ = scheduler::schedule_without_preemption(&mut new, 0);
+    budgets::recompute_all(&mut new);
+    count_ready_replicas(&mut new);
+    new
+}
+
+fn ready_condition() -> Condition {
+    Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() }
+}
+
+fn make_ready(mut pod: Pod) -> Pod {
+    if !pod.is_ready() {
+        pod.status.phase = "Running".into();
+        pod.status.conditions = vec![ready_condition()].into();
+        pod.status.container_statuses = Vec::new().into();
+        pod.status.init_container_statuses = Vec::new().into();
+    }
+    pod
+}
+
+fn count_ready_replicas(snapshot: &mut Snapshot) {
+    let deployments = snapshot.deployments.loaded().iter();
+    let degraded = deployments
+        .filter(|deployment| deployment.status.ready_replicas < deployment.status.replicas);
+    let counted = degraded.cloned().map(|mut deployment| {
+        let pods = workloads::pods_of(snapshot, &WorkloadKey::from_deployment(&deployment));
+        deployment.status.ready_replicas = pods.iter().map(|pod| i64::from(pod.is_ready())).sum();
+        deployment
+    });
+    let counted = counted.collect();
+    snapshot.objects.deployments.upsert_all(counted);
+}
