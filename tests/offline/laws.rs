@@ -2,6 +2,7 @@
 //!
 //! - With less data, no verdict and no cell of the audit becomes `safe`.
 //! - With less room, or with a provider down on another node, an `unsafe` does not improve.
+//! - A crash loop or a dead node gives no view and no audit a better verdict.
 //! - Each finding that counts is in one risk, the to-do is the first cure, and that cure works.
 //! - `fixes` and `remaining` are in the order of the risks, and renaming a workload changes no cure.
 //! - The default answer names or counts every risk, every node and every workload that goes down.
@@ -17,6 +18,7 @@ use gpustack_ha::gpustack::install::{self, Installations};
 use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
+use crate::damage;
 use crate::runner::{Formats, Input, kind_of};
 use crate::seeded;
 
@@ -81,6 +83,7 @@ fn check_with_providers(cluster: &Input, is_provider: fn(&str) -> bool) -> Resul
     let violations = [
         less_data(cluster, &audit)?,
         less_room(cluster, is_provider)?,
+        worse(cluster, &audit)?,
         agreement(cluster, &audit)?,
         cures(cluster)?,
         views(cluster, &audit)?,
@@ -296,6 +299,53 @@ fn stop_provider_elsewhere(object: &mut Value, node: &str, is_provider: fn(&str)
     {
         object["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
     }
+}
+
+fn worse(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
+    let placement = ask(cluster, "placement --complete")?;
+    let at_risk = identify(&placement["risks"][0]["workloads"][0]);
+    let components = list(&placement["components"]).iter();
+    let Some(victim) = components.min_by_key(|component| identify(component) != at_risk) else {
+        return Ok(Vec::new());
+    };
+    let replicas = list(&victim["replicas"]);
+    let pods: Vec<&str> = replicas.iter().map(|replica| text(&replica["pod"])).collect();
+    let crashed = damage::crash(cluster, text(&victim["namespace"]), &pods);
+    let mut faults = vec![(format!("{} crash-loops", victim["name"]), crashed)];
+    faults.extend(replicas.iter().find_map(|replica| {
+        let node = replica["node"].as_str()?;
+        Some((format!("{node} is NotReady"), damage::stop_node(cluster, node)?))
+    }));
+
+    let mut violations = Vec::new();
+    for command in ["placement", "verify", "leases", "pdb", "audit"] {
+        let line = format!("{command} --complete");
+        let before = match command {
+            "placement" => &placement,
+            "audit" => audit,
+            _ => &ask(cluster, &line)?,
+        };
+        let verdict = text(&before["verdict"]);
+        // A pod that does not run holds no port.
+        let on_port =
+            list(&before["risks"]).iter().filter(|risk| risk["cause"] == "host-port-taken");
+        let on_port: Vec<&Value> = on_port.flat_map(|risk| list(&risk["workloads"])).collect();
+        let must_stay = list(&before["findings"]).iter().any(|finding| {
+            finding["severity"] == verdict
+                && finding["code"] != "host-port-collision"
+                && !on_port.contains(&&finding["object"])
+        });
+        if !must_stay || verdict == "unknown" {
+            continue;
+        }
+        for (fault, damaged) in &faults {
+            let after = &ask(damaged, &line)?["verdict"];
+            if ![verdict, "unknown", "unsafe"].contains(&text(after)) {
+                violations.push(format!("{command} is {verdict}, but {after} once {fault}"));
+            }
+        }
+    }
+    Ok(violations)
 }
 
 fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {

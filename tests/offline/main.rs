@@ -6,6 +6,7 @@ mod captures;
 mod cases;
 #[path = "../control_plane/compare.rs"]
 mod compare;
+mod damage;
 mod each;
 mod grading;
 mod laws;
