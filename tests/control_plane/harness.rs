@@ -22,7 +22,7 @@ pub struct Harness {
     pub cluster: Cluster,
     pub api: Api,
     state: State,
-    kubelets: Kubelets,
+    pub kubelets: Kubelets,
 }
 
 impl Harness {

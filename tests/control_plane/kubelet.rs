@@ -23,6 +23,9 @@ use crate::volumes::Volumes;
 /// mounted.
 pub const NOT_RUNNING_REASONS: [&str; 2] = ["PodOSNotSupported", "ContainerCreating"];
 
+/// An image that cannot be pulled.
+pub const MISSING_IMAGE: &str = "example.com/missing:1";
+
 const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 const KUEUE_LABELS: [(&str, &str); 2] =
     [("app.kubernetes.io/name", "kueue"), ("control-plane", "controller-manager")];
@@ -117,6 +120,17 @@ impl Kubelets {
             // A webhook may reject this update, as it would the node controller's.
             let _ = api.strategic_merge(&format!("{}/status", pod_path(pod)), &unready);
         }
+    }
+
+    /// Starts the kubelet and the pods of a node again.
+    pub fn power_on(&self, api: &Api, node: &str) {
+        self.silent.lock().expect("nodes").remove(node);
+        let ready = json!({"type": "Ready", "status": "True", "lastHeartbeatTime": now()});
+        api.strategic_merge(
+            &format!("/api/v1/nodes/{node}/status"),
+            &json!({"status": {"conditions": [ready]}}),
+        )
+        .expect("the node's status");
     }
 
     pub fn stop(self) {
@@ -255,6 +269,10 @@ impl KubeletLoop {
         for pod in &pods {
             let node = str_at(pod, "/spec/nodeName");
             if silent.contains(node) {
+                let record = self.pods.get_mut(str_at(pod, "/metadata/uid"));
+                if let Some(record) = record.filter(|record| record.stage == PodStage::Ready) {
+                    record.stage = PodStage::New;
+                }
                 self.sockets.close(str_at(pod, "/metadata/uid"));
                 self.kueue.iter_mut().for_each(|kueue| kueue.kill(str_at(pod, "/metadata/uid")));
             } else if let Some(&address) = self.addresses.get(node) {
@@ -345,12 +363,14 @@ impl KubeletLoop {
             let _ = self.api.strategic_merge(&format!("{}/status", pod_path(pod)), &rejected);
             return;
         }
+        let lacks_image = str_at(pod, "/spec/containers/0/image") == MISSING_IMAGE;
         if record.stage == PodStage::New
-            && !(volumes.are_attached(pod) && can_mount_volumes(&self.api, pod))
+            && (lacks_image || !(volumes.are_attached(pod) && can_mount_volumes(&self.api, pod)))
         {
+            let reason = if lacks_image { "ImagePullBackOff" } else { NOT_RUNNING_REASONS[1] };
             let containers = [
                 json!({"name": str_at(pod, "/spec/containers/0/name"), "image": "", "imageID": "", "ready": false, "restartCount": 0,
-                "state": {"waiting": {"reason": NOT_RUNNING_REASONS[1]}}}),
+                "state": {"waiting": {"reason": reason}}}),
             ];
             let waits = json!({"metadata": {"uid": uid}, "status": {"phase": "Pending", "containerStatuses": containers, "startTime": now()}});
             if pod["status"]["containerStatuses"].is_null() {

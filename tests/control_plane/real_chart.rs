@@ -2,8 +2,10 @@
 //!
 //! `journey` follows a user from the default values to a drained cluster, while `runtime` simulates
 //! the chart's processes. `values_files` follows one from the audit to the upgrades of three releases.
+//! `incidents` breaks the installation, and repairs it as advised.
 //! `lint` compares `values lint` with what Helm renders for each key.
 
+mod incidents;
 pub mod journey;
 mod lint;
 mod package;
@@ -24,9 +26,16 @@ pub const HELM_ENV_VAR: &str = "CONTROL_PLANE_REAL_CHART";
 /// The same, for the trial of `values_files`.
 pub const VALUES_ENV_VAR: &str = "CONTROL_PLANE_VALUES_FILES";
 
+/// The same, for the trial of `incidents`.
+pub const INCIDENTS_ENV_VAR: &str = "CONTROL_PLANE_INCIDENTS";
+
 pub fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
-    for (name, variable) in [("real-chart", HELM_ENV_VAR), ("values-files", VALUES_ENV_VAR)] {
+    for (name, variable) in [
+        ("real-chart", HELM_ENV_VAR),
+        ("values-files", VALUES_ENV_VAR),
+        ("incidents", INCIDENTS_ENV_VAR),
+    ] {
         // Each takes minutes, and other trials cover the differences of Helm 3.
         trials.extend(sample::first([HELM4, HELM3], 1).map(|helm| {
             tools::trial(format!("{name}-{}", helm.name()), &[helm], move || {
@@ -45,6 +54,10 @@ pub fn run_trial(helm: &Path, components: &Path) -> Vec<String> {
 
 pub fn run_values_trial(helm: &Path, components: &Path) -> Vec<String> {
     run_as_user(helm, components, values_files::run)
+}
+
+pub fn run_incidents_trial(helm: &Path, components: &Path) -> Vec<String> {
+    run_as_user(helm, components, incidents::run)
 }
 
 fn run_as_user(

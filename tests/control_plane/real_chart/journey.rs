@@ -13,6 +13,7 @@ use serde_json::Value;
 
 use crate::api::{Api, has_condition, str_at};
 use crate::harness::{Harness, plugin_binary};
+use crate::kubelet::Kubelets;
 use crate::{observed, settling};
 
 use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
@@ -20,7 +21,7 @@ use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
 pub const UPGRADE: &str = "helm upgrade gpustack-operator ./chart -n gpustack-system";
 
 /// The example of GPUStack's page on high availability.
-const DOCUMENTED_VALUES: &str = include_str!("../../values/lint/clean-three-nodes.yaml");
+pub const DOCUMENTED_VALUES: &str = include_str!("../../values/lint/clean-three-nodes.yaml");
 
 /// Simulates a reboot by changing the boot ID.
 const REBOOT: &str = r#"kubectl patch node "$NODE" --subresource=status --type=merge -p "{\"status\": {\"nodeInfo\": {\"bootID\": \"$(date +%s%N)\"}}}""#;
@@ -114,12 +115,16 @@ fn paste_values(user: &User<'_>) -> Step {
         if !paragraph(&page, "To do:").contains("Helm values below") {
             return ensure(round > 0, "the audit of the defaults has no values");
         }
-        let lines = page.lines().skip_while(|line| !line.starts_with("Values for release"));
-        let values: Vec<&str> = lines.skip(1).take_while(|line| line.starts_with(' ')).collect();
-        ensure(!values.is_empty(), "the audit prints no block of values")?;
-        user.upgrade_as_predicted(&values.join("\n"))?;
+        user.upgrade_as_predicted(&printed_values(&page)?)?;
     }
     Err("the to-do still has values, so they do not cure their risk".to_owned())
+}
+
+pub fn printed_values(page: &str) -> Result<String, String> {
+    let lines = page.lines().skip_while(|line| !line.starts_with("Values for release"));
+    let values: Vec<&str> = lines.skip(1).take_while(|line| line.starts_with(' ')).collect();
+    ensure(!values.is_empty(), "the answer has no block of values")?;
+    Ok(values.join("\n"))
 }
 
 /// The documented spread of Kueue has no `matchLabelKeys`, so its rollout may end with two pods on
@@ -176,7 +181,7 @@ fn paragraph(page: &str, label: &str) -> String {
 }
 
 /// Returns the nodes of the Ready pods of each Deployment that has one.
-fn ready_nodes(api: &Api) -> BTreeMap<String, BTreeSet<String>> {
+pub fn ready_nodes(api: &Api) -> BTreeMap<String, BTreeSet<String>> {
     let sets = api.list_cached("/apis/apps/v1/replicasets");
     let prefix = format!("Deployment/{NAMESPACE}/");
     let mut nodes: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
@@ -193,7 +198,8 @@ fn ready_nodes(api: &Api) -> BTreeMap<String, BTreeSet<String>> {
 
 /// A shell with the plugin, kubectl and Helm on its `PATH`, in a directory with the chart.
 pub struct User<'a> {
-    api: &'a Api,
+    pub api: &'a Api,
+    pub kubelets: &'a Kubelets,
     kubeconfig: &'a Path,
     pub folder: PathBuf,
 }
@@ -216,7 +222,12 @@ impl<'a> User<'a> {
         ] {
             symlink(target, folder.join(name)).expect("a link");
         }
-        Self { api: &harness.api, kubeconfig: &harness.cluster.kubeconfig, folder }
+        Self {
+            api: &harness.api,
+            kubelets: &harness.kubelets,
+            kubeconfig: &harness.cluster.kubeconfig,
+            folder,
+        }
     }
 
     pub fn run_silently(&self, line: &str) -> Answer {

@@ -18,6 +18,8 @@ pub const WORKER: &str = "gpustack-operator-worker";
 const PODS: &str = "/api/v1/namespaces/gpustack-system/pods";
 const LEASES: &str = "/apis/coordination.k8s.io/v1/namespaces/gpustack-system/leases";
 const COMPLETES_ANNOTATION: &str = "test.gpustack-ha/completes";
+/// Marks a Lease that its candidates neither renew nor take.
+pub const FROZEN_ANNOTATION: &str = "test.gpustack-ha/frozen";
 const ROUNDS_PER_RENEWAL: u32 = 10;
 
 /// Sets the flag on drop, so that a panic ends the thread that polls it.
@@ -139,6 +141,11 @@ impl<'a> Processes<'a> {
             .collect();
         let leases = self.api.list_cached(LEASES);
         let lease = leases.iter().find(|lease| str_at(lease, "/metadata/name") == name);
+        if lease
+            .is_some_and(|lease| lease["metadata"]["annotations"][FROZEN_ANNOTATION].is_string())
+        {
+            return;
+        }
         let holder = lease.map_or("", |lease| str_at(lease, "/spec/holderIdentity"));
 
         let next = identities.iter().find(|identity| *identity == holder).or(identities.first());
