@@ -40,7 +40,7 @@ impl AcceptRule {
             Self::Code { code, target } => {
                 let has_code = finding.code == *code
                     || *code == Code::WorkloadDown && finding.repeats_outage();
-                has_code && objects.any(|it| target.covers(it))
+                has_code && objects.any(|object| target.covers(object))
             }
             Self::ByDesign => finding.cause == Some(Cause::WorkerRollout),
         }

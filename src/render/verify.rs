@@ -138,11 +138,11 @@ impl Report for Verification {
         }
         page.add_section("Checks", [table.into()]);
         // The table has a row for each finding that counts.
-        let counting = Vec::from_iter(
-            self.findings
-                .iter()
-                .filter(|finding| finding.affects_verdict() && !finding.repeats_outage()),
-        );
+        let counting: Vec<&Finding> = self
+            .findings
+            .iter()
+            .filter(|finding| finding.affects_verdict() && !finding.repeats_outage())
+            .collect();
         match counting.as_slice() {
             [_, _, ..] if !wide => {}
             [only] if !wide => page.add_findings([*only], wide),

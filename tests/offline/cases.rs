@@ -66,7 +66,7 @@ struct Case {
     /// Substrings that the text output must have. Line breaks count as spaces.
     #[serde(default)]
     shows: Vec<String>,
-    /// The same for the first sentence of the opening.
+    /// Substrings that the first sentence of the opening must have.
     #[serde(default)]
     opens: Vec<String>,
     /// Substrings that neither the text output nor standard error may have.

@@ -1,5 +1,5 @@
-//! What is broken now, and why. The views, `verify`, `audit`, `stuck` and the opening of each
-//! prediction all ask here.
+//! Finds current faults and their causes, for the views, `verify`, `audit`, `stuck` and the opening
+//! of each prediction.
 //!
 //! `diagnosis` follows a workload to its root cause, and `cause` words each cause and its repair.
 //! The other modules are standing checks that report one kind of symptom each. Their findings carry

@@ -37,7 +37,7 @@ pub(crate) enum Topic {
     /// The `pdb` command.
     Budgets,
     Leases,
-    /// What is broken now, which `audit` reports.
+    /// The current faults, which `audit` reports.
     Present,
 }
 
