@@ -732,6 +732,24 @@ mod tests {
         assert_eq!(named(&Holder::Released), (None, None));
     }
 
+    fn named<T: serde::de::DeserializeOwned>(name: &str) -> T {
+        serde_saphyr::from_str(&format!("{{metadata: {{name: {name}}}}}")).unwrap()
+    }
+
+    #[test]
+    fn only_a_product_name_relates_a_lease_to_a_pod() {
+        assert!(shares_word(&named("nfs.csi.k8s.io"), &named("csi-nfs-controller-x")));
+        assert!(!shares_word(&named("smb.csi.k8s.io"), &named("csi-nfs-io-x")));
+        assert!(!shares_word(&named("kube-controller-manager"), &named("kube-proxy-x")));
+    }
+
+    #[test]
+    fn a_lease_is_named_after_whole_words() {
+        let names = ["web", "web-leader", "web.example.com", "webhook", "my-web"];
+        let matches = names.map(|name| is_named_after(&named(name), "web"));
+        assert_eq!(matches, [true, true, true, false, false]);
+    }
+
     #[test]
     fn takeover_includes_the_jitter_of_its_polls() {
         assert_eq!(takeover_after_loss(15, 2), [13, 24]);

@@ -6,6 +6,7 @@ use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::EventKind;
 use crate::document::finding::Certainty;
 use crate::document::kubectl::CommandBuilder;
+use crate::document::origin::{Fault, Origin};
 
 use super::causes::EventInfo;
 use super::*;
@@ -106,4 +107,29 @@ fn a_fault_that_exists_now_ranks_above_a_missing_safeguard() {
     assert_eq!(standing(Code::WebhookSingleEndpoint), HarmClass::Extension);
     assert_eq!(standing(Code::BelowHaReplicas), HarmClass::Outage);
     assert_eq!(standing(Code::PdbMissing), HarmClass::Degraded);
+}
+
+fn symptom(code: Code, severity: Severity) -> Finding {
+    let object = object_ref("Deployment", "app", "web");
+    let finding = new_finding(code, severity, Certainty::Certain, object.clone(), String::new());
+    let origin = Origin {
+        fault: Fault::Crash,
+        object,
+        workloads: Vec::new(),
+        is_isolated: false,
+        is_consequence: false,
+    };
+    Finding { origin: Some(Box::new(origin)), ..finding }
+}
+
+#[test]
+fn symptoms_rank_by_severity_and_then_by_reach() {
+    let ascending = [
+        Finding { origin: None, ..symptom(Code::SingleReplica, Severity::Unsafe) },
+        symptom(Code::ReplicasNotReady, Severity::AtRisk),
+        symptom(Code::WorkloadDown, Severity::AtRisk),
+        symptom(Code::WebhookDown, Severity::AtRisk),
+        symptom(Code::LeaseStale, Severity::Unsafe),
+    ];
+    assert!(ascending.is_sorted_by(|lower, higher| symptom_rank(lower) < symptom_rank(higher)));
 }
