@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::document::accepted::accepted_findings;
 use crate::document::finding::Remedy;
+use crate::document::finding::Severity;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::fix::Cost;
 use crate::document::phrasing::with_period;
@@ -114,7 +115,10 @@ pub(super) fn headline(
     let lead = match (&answer.header.provided, answer.first_risk(), accepted) {
         (Some(provided), ..) => {
             let conditions = format!("this holds provided that {}", provided.describe_conditions());
-            Lead::plain(conditions).after([provided.why.as_deref().unwrap_or(good).to_owned()])
+            // Unlike a finding, its risk names the event, and so does not read as a present outage.
+            let known = answer.counted_risks().find(|risk| risk.severity != Severity::Unknown);
+            let text = known.map(|risk| &risk.text).or(provided.why.as_ref());
+            Lead::plain(conditions).after([text.map_or(good, String::as_str).to_owned()])
         }
         (_, Some(risk), _) => Lead::of_risk(risk).after(summary),
         (_, _, Some(finding)) => Lead { stated: vec![finding], ..Lead::plain(&finding.message) },

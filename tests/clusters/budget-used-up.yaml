@@ -3,7 +3,7 @@ run:
   app/web: {on: [n1, n2], unready: true}
 cases:
   an exhausted PDB can allow an eviction later:
-    {ask: [pdb, -A], verdict: safe, exit: 0, absent: [pdb-never-allows], document: {/budgets/0/canEverAllow: true, /budgets/0/allowedNow: 0}}
+    {ask: [pdb, -A], verdict: at-risk, exit: 0, findings: [pdb-holds-pods], absent: [pdb-never-allows], document: {/budgets/0/canEverAllow: true, /budgets/0/allowedNow: 0}}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -21,12 +21,11 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [webhook-down: unsafe]
-  it is not reported while it starts:
+  it is only at-risk while it starts:
     ask: [placement, -n, starting]
     verdict: at-risk
     exit: 0
-    findings: [replicas-not-ready]
-    absent: [webhook-down]
+    findings: [replicas-not-ready, webhook-down: at-risk]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

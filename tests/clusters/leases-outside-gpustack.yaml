@@ -14,11 +14,12 @@ cases:
     exit: 0
     findings: [lease-stale: at-risk]
     opens: [billing has no leader]
-  a dump takes some time:
+  a dump takes some time, so a recent expiry is only possible:
     ask: [leases, -n, listed-early]
-    verdict: safe
+    verdict: at-risk
     exit: 0
-    absent: [lease-stale]
+    findings: [lease-stale: at-risk]
+    document: {/findings/0/certainty: possible}
   a lease outlives its application:
     ask: [leases, -n, uninstalled]
     verdict: safe

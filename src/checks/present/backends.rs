@@ -251,6 +251,7 @@ impl<'a> DeadBackend<'_, 'a> {
         let (snapshot, first, cause) = (self.facts.snapshot, self.callers[0], self.cause());
         let severity = match cause.fault {
             _ if self.is_critical() => Severity::Unsafe,
+            _ if !cause.is_stuck && first.fails_closed => Severity::AtRisk,
             _ if !cause.is_stuck => return None,
             _ if !first.fails_closed => Severity::Info,
             // The first is often left over from an uninstalled application. The second may end by itself.

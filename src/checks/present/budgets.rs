@@ -32,15 +32,16 @@ fn report(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Option<Findin
     }
     let keys: Vec<_> = analysis.covered.iter().filter_map(|covered| covered.key.clone()).collect();
     let mut causes = keys.iter().filter_map(|key| WorkloadState::find(facts, key).cause());
-    let mut cause =
-        causes.find(|cause| !matches!(cause.fault, Fault::Starting | Fault::ScaledToZero))?;
+    let mut cause = causes.find(|cause| {
+        cause.is_undated || !matches!(cause.fault, Fault::Starting | Fault::ScaledToZero)
+    })?;
 
     let nodes = held.iter().filter_map(|pod| facts.node_of(pod));
     let cordoned: BTreeSet<&String> =
         nodes.filter(|node| node.spec.unschedulable).map(|node| &node.metadata.name).collect();
     let cordoned: Vec<String> = cordoned.into_iter().cloned().collect();
     let name = &analysis.budget.metadata.name;
-    let (severity, message) = if cordoned.is_empty() {
+    let (severity, message) = if cordoned.is_empty() || cause.is_undated {
         (Severity::AtRisk, format!("PDB {name} allows no eviction"))
     } else {
         cause.is_isolated = false;

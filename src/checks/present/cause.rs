@@ -23,6 +23,8 @@ pub(super) struct RootCause {
     pub predicate: String,
     /// Whether it lasts until somebody acts.
     pub is_stuck: bool,
+    /// Whether no time shows if it is stuck or only starting, as in older snapshots.
+    pub is_undated: bool,
     pub is_isolated: bool,
     pub evidence: Option<String>,
     pub advice: Advice,
@@ -46,6 +48,7 @@ impl RootCause {
             object,
             predicate: predicate.into(),
             is_stuck: true,
+            is_undated: false,
             is_isolated: false,
             evidence: None,
             advice: advice.into(),
@@ -120,7 +123,14 @@ impl RootCause {
                 ("has no new pod yet", inspect(facts, text, &args))
             }
         };
-        Self { is_stuck: false, ..Self::in_workload(state, Fault::Starting, predicate, remedy) }
+        let is_undated = pod.is_some_and(|pod| {
+            pod.status.phase == "Running" && health::is_overdue(facts.snapshot, pod, 0).is_none()
+        });
+        Self {
+            is_stuck: false,
+            is_undated,
+            ..Self::in_workload(state, Fault::Starting, predicate, remedy)
+        }
     }
 
     pub(super) fn of_pod(state: &WorkloadState<'_, '_>, pod: &Pod, fault: PodFault<'_>) -> Self {

@@ -107,12 +107,14 @@ fn report(state: &WorkloadState<'_, '_>, lease: &Lease, retry_seconds: i64) -> O
     let (snapshot, meta, spec) = (state.facts.snapshot, &lease.metadata, &lease.spec);
     let is_expired = leases::is_expired(snapshot, lease) == Some(true);
     let has_candidate = running(state).next().is_some() || state.is_partly_read();
-    if !should_run(state) || has_candidate && !is_expired {
+    // A dump may have listed the Lease before the heartbeats that date it.
+    let may_be_expired = leases::age_seconds(snapshot, lease) > Some(spec.lease_duration_seconds);
+    if !should_run(state) || has_candidate && !may_be_expired {
         return None;
     }
     // A stuck replica does not explain why a Ready one fails to take the Lease.
     let stuck = state.cause().filter(|cause| cause.is_stuck && state.ready == 0);
-    if !is_expired && stuck.is_none() {
+    if !may_be_expired && stuck.is_none() {
         return None;
     }
 
@@ -126,14 +128,24 @@ fn report(state: &WorkloadState<'_, '_>, lease: &Lease, retry_seconds: i64) -> O
     let is_overdue = clock::now(snapshot)
         .zip(since)
         .is_some_and(|(now, since)| now.as_second() - since > takeover);
-    let severity = match (is_overdue && is_expired, has_candidate) {
-        (true, _) => lasting_severity(state),
-        (false, true) => Severity::Info,
-        (false, false) => Severity::AtRisk,
+    let is_certain = is_expired || !has_candidate;
+    let severity = if is_overdue && is_expired {
+        lasting_severity(state)
+    } else if is_overdue || !has_candidate {
+        Severity::AtRisk
+    } else if is_certain {
+        Severity::Info
+    } else {
+        return None;
     };
 
     let object = object_ref("Lease", &meta.namespace, &meta.name);
     let mut finding = leaderless_finding(state, Code::LeaseStale, severity, object);
+    if !is_certain {
+        finding.certainty = Certainty::Possible;
+        finding.message = format!("{} may have no leader", state.key.name);
+        finding.evidence.push("the files do not show when the lease was read".to_owned());
+    }
     finding.evidence.push(match spec.holder_identity.as_str() {
         "" => "it was released".to_owned(),
         holder => format!("holder {holder:?}"),

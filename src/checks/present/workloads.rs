@@ -4,7 +4,7 @@ use std::slice;
 
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref, saturating_i64, workload_ref};
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
@@ -39,6 +39,34 @@ pub(crate) fn check_daemon_sets(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             !pod.is_finished() && facts.node_of(pod).is_some_and(|node| node.is_ready())
         });
         findings.extend(report(&WorkloadState::new(facts, &key, pods, None), false));
+    }
+    findings
+}
+
+/// Reports the pods of Jobs, static pods and bare pods, which belong to no checked workload.
+pub(crate) fn check_single_pods(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for pod in facts.snapshot.pods.loaded().iter() {
+        let (namespace, name) = pod.key();
+        let owner = pod.metadata.controller().map(|owner| &owner.kind);
+        let is_single = matches!(owner, None | Some(WorkloadKind::Job | WorkloadKind::Node));
+        if !is_single || facts.is_ready(pod) || !facts.covers_namespace(namespace) {
+            continue;
+        }
+
+        let key = WorkloadKey::new("Pod", namespace, name);
+        let state = WorkloadState::new(facts, &key, vec![pod], None);
+        findings.extend(terminating_finding(&state, pod));
+
+        // A Job serves no client, and a dead node has its own finding.
+        let should_serve = owner != Some(&WorkloadKind::Job) && !pod.is_finished();
+        if should_serve && facts.node_of(pod).is_some_and(|node| node.is_ready()) {
+            let outage =
+                report(&state, false).into_iter().find(|finding| !finding.repeats_outage());
+            // It may have peers, as a member of the control plane does.
+            findings
+                .extend(outage.map(|finding| Finding { severity: Severity::AtRisk, ..finding }));
+        }
     }
     findings
 }
@@ -85,7 +113,19 @@ fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding
     if !cause.is_stuck {
         let is_expected =
             !has_replica_count || ready >= desired || *ready > 0 && state.is_cache_leader();
-        return if is_expected { Vec::new() } else { vec![degraded.with_remedy(cause.advice)] };
+        if is_expected {
+            return Vec::new();
+        }
+        // The outage is a fact, and nothing shows that it ends.
+        if cause.is_undated && *ready == 0 && !state.is_partly_read() {
+            let message = format!("{} has no Ready pod", key.name);
+            let severity = outage_severity(state, &cause).min(Severity::AtRisk);
+            let down = describe(state, Code::WorkloadDown, severity, message);
+            return [down, degraded]
+                .map(|finding| cause.link(finding, slice::from_ref(key)))
+                .into();
+        }
+        return vec![degraded.with_remedy(cause.advice)];
     }
 
     let mut findings = Vec::new();

@@ -20,6 +20,7 @@ use crate::gpustack::serving;
 use crate::gpustack::setting::ValuesLocation;
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::health;
+use crate::kubernetes::health::PodFault;
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Placement};
 use crate::kubernetes::workloads::{self, WorkloadKey};
@@ -221,13 +222,14 @@ impl<'a> ClusterFacts<'a> {
             let why = format!("port {} is taken by {}", port.port, other.metadata.name);
             return (ReplicaState::CrashLoops, Some(why));
         }
-        if let Some(why) = describe_waiting_container(pod, |reason| reason == "CrashLoopBackOff") {
+        if let Some(PodFault::Crash { container }) = health::fault(self.snapshot, pod, 0) {
+            let why = format!("container {container}: CrashLoopBackOff");
             return (ReplicaState::CrashLoops, Some(why));
         }
         if pod.status.phase == "Pending" || pod.node().is_none() {
             return (
                 ReplicaState::Pending,
-                why_pending(pod).or_else(|| describe_waiting_container(pod, |_| true)),
+                why_pending(pod).or_else(|| describe_waiting_container(pod)),
             );
         }
         if !self.snapshot.is_kubelet_responsive(pod) {
@@ -240,7 +242,7 @@ impl<'a> ClusterFacts<'a> {
             return (ReplicaState::Ready, None);
         }
         let unready = pod.status.container_statuses.iter().find(|status| !status.ready);
-        let why = describe_waiting_container(pod, |_| true)
+        let why = describe_waiting_container(pod)
             .or_else(|| unready.map(|status| format!("container {} is not ready", status.name)));
         (ReplicaState::NotReady, why)
     }
@@ -365,12 +367,12 @@ fn why_pending(pod: &Pod) -> Option<String> {
 }
 
 /// Describes the first container that is waiting for a reason that `matches_reason` accepts.
-fn describe_waiting_container(pod: &Pod, matches_reason: impl Fn(&str) -> bool) -> Option<String> {
-    let statuses = pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
-    statuses
-        .filter_map(|status| Some((status, status.state.waiting.as_ref()?)))
-        .find(|(_, waiting)| matches_reason(&waiting.reason))
-        .map(|(status, waiting)| format!("container {}: {}", status.name, waiting.reason))
+fn describe_waiting_container(pod: &Pod) -> Option<String> {
+    let mut statuses =
+        pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
+    statuses.find_map(|status| {
+        Some(format!("container {}: {}", status.name, status.state.waiting.as_ref()?.reason))
+    })
 }
 
 fn namespaces_in_scope<'a>(

@@ -49,6 +49,7 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Present, Placement], present::nodes::check),
     (&[Present, Placement], present::workloads::check),
     (&[Present, Placement], present::workloads::check_daemon_sets),
+    (&[Present, Placement], present::workloads::check_single_pods),
     (&[Present, Placement, Budgets], present::budgets::check),
     (&[Present, Placement, Leases], present::leases::check),
     (&[Budgets], budgets::check_never_allows),
