@@ -15,6 +15,8 @@ mod drainers;
 mod dry_runs;
 mod durations;
 mod election;
+#[path = "../support/fields.rs"]
+mod fields;
 mod gitops;
 mod gpustack;
 mod groups;
@@ -59,6 +61,8 @@ mod views;
 mod volumes;
 mod watch_cache;
 mod what_if;
+#[path = "../support/worse.rs"]
+mod worse;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

@@ -9,7 +9,7 @@ use crate::cluster::Cluster;
 use crate::observed::Reality;
 
 /// Every kind that a preflight may read.
-const KINDS: [&str; 33] = [
+pub const KINDS: [&str; 33] = [
     "nodes",
     "namespaces",
     "pods",

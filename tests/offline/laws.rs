@@ -18,9 +18,10 @@ use gpustack_ha::gpustack::install::{self, Installations};
 use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
-use crate::damage;
+use crate::fields::{identify, list, text};
 use crate::runner::{Formats, Input, kind_of};
 use crate::seeded;
+use crate::worse;
 
 /// The kinds for which a running pod is no evidence, so that nothing is assumed about them.
 const DECIDING_KINDS: [Kind; 6] = [
@@ -140,20 +141,8 @@ fn ask(cluster: &Input, line: &str) -> Result<Value, Failed> {
     Ok(cluster.run_in_process(&arguments, Formats::Verdicts)?.document.unwrap_or_default())
 }
 
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap_or_default()
-}
-
-fn list(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
-}
-
 fn rank(verdict: &Value) -> Option<usize> {
     VERDICTS.iter().position(|it| verdict == it)
-}
-
-fn identify(object: &Value) -> [&str; 3] {
-    ["kind", "namespace", "name"].map(|field| text(&object[field]))
 }
 
 fn cells(audit: &Value) -> Verdicts {
@@ -302,50 +291,14 @@ fn stop_provider_elsewhere(object: &mut Value, node: &str, is_provider: fn(&str)
 }
 
 fn worse(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
-    let placement = ask(cluster, "placement --complete")?;
-    let at_risk = identify(&placement["risks"][0]["workloads"][0]);
-    let components = list(&placement["components"]).iter();
-    let Some(victim) = components.min_by_key(|component| identify(component) != at_risk) else {
-        return Ok(Vec::new());
-    };
-    let replicas = list(&victim["replicas"]);
-    let pods: Vec<&str> = replicas.iter().map(|replica| text(&replica["pod"])).collect();
-    let crashed = damage::crash(cluster, text(&victim["namespace"]), &pods);
-    let mut faults = vec![(format!("{} crash-loops", victim["name"]), crashed)];
-    faults.extend(replicas.iter().find_map(|replica| {
-        let node = replica["node"].as_str()?;
-        Some((format!("{node} is NotReady"), damage::stop_node(cluster, node)?))
-    }));
-
-    let mut violations = Vec::new();
-    for command in ["placement", "verify", "leases", "pdb", "audit"] {
+    worse::violations(&cluster.objects, |damaged, command| {
         let line = format!("{command} --complete");
-        let before = match command {
-            "placement" => &placement,
-            "audit" => audit,
-            _ => &ask(cluster, &line)?,
-        };
-        let verdict = text(&before["verdict"]);
-        // A pod that does not run holds no port.
-        let on_port =
-            list(&before["risks"]).iter().filter(|risk| risk["cause"] == "host-port-taken");
-        let on_port: Vec<&Value> = on_port.flat_map(|risk| list(&risk["workloads"])).collect();
-        let must_stay = list(&before["findings"]).iter().any(|finding| {
-            finding["severity"] == verdict
-                && finding["code"] != "host-port-collision"
-                && !on_port.contains(&&finding["object"])
-        });
-        if !must_stay || verdict == "unknown" {
-            continue;
+        match damaged {
+            Some(objects) => ask(&Input::new(objects.to_vec()), &line),
+            None if command == "audit" => Ok(audit.clone()),
+            None => ask(cluster, &line),
         }
-        for (fault, damaged) in &faults {
-            let after = &ask(damaged, &line)?["verdict"];
-            if ![verdict, "unknown", "unsafe"].contains(&text(after)) {
-                violations.push(format!("{command} is {verdict}, but {after} once {fault}"));
-            }
-        }
-    }
-    Ok(violations)
+    })
 }
 
 fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {

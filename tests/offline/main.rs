@@ -6,8 +6,9 @@ mod captures;
 mod cases;
 #[path = "../control_plane/compare.rs"]
 mod compare;
-mod damage;
 mod each;
+#[path = "../support/fields.rs"]
+mod fields;
 mod grading;
 mod laws;
 mod loads;
@@ -35,6 +36,8 @@ mod style;
 mod switches;
 mod withheld;
 mod wording;
+#[path = "../support/worse.rs"]
+mod worse;
 
 use std::fs;
 use std::path::{Path, PathBuf};

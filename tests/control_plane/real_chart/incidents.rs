@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use crate::api::str_at;
 use crate::kubelet::MISSING_IMAGE;
+use crate::{fields, record, worse};
 
 use super::journey::{self, DOCUMENTED_VALUES, Step, UPGRADE, User, ensure};
 use super::runtime::{FROZEN_ANNOTATION, NAMESPACE, WORKER};
@@ -19,11 +20,14 @@ const PATIENCE: Duration = Duration::from_secs(120);
 pub fn run(user: &User<'_>) -> Step {
     user.succeed(&format!("{UPGRADE} --install --create-namespace"))?;
     user.wait_until_settled();
+    check_faults_improve_nothing(user)?;
     take_host_port(user)?;
 
     upgrade(user, DOCUMENTED_VALUES)?;
     expect_nothing_broken(user)?;
+    check_faults_improve_nothing(user)?;
     update_an_application(user)?;
+    drain_crashing_pods(user)?;
     // The scale-up also spreads Kueue evenly, which its rollout may not have done.
     for incident in [scale_kueue_to_zero, abandon_lease, break_image, stop_node, hang_a_drain] {
         incident(user)?;
@@ -40,6 +44,40 @@ fn upgrade(user: &User<'_>, values: &str) -> Step {
 fn node_of(user: &User<'_>, workload: &str) -> Result<String, String> {
     let mut nodes = journey::ready_nodes(user.api).remove(workload).unwrap_or_default();
     nodes.pop_first().ok_or(format!("{workload} has no Ready pod"))
+}
+
+/// Records the cluster, and checks the law of `worse` on that recording.
+fn check_faults_improve_nothing(user: &User<'_>) -> Step {
+    let recording = user.document(&format!("kubectl get {} -A", record::KINDS.join(",")))?;
+    let objects = fields::list(&recording["items"]);
+    let violations = worse::violations(objects, |damaged, command| {
+        let list = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": damaged.unwrap_or(objects)});
+        fs::write(user.folder.join("recording.json"), list.to_string()).expect("a file");
+        user.document(&format!("kubectl gpustack-ha {command} -f recording.json --complete"))
+    })?;
+    ensure(violations.is_empty(), &violations.join("\n"))
+}
+
+/// The PDB that `pdb` advises must not hold pods that crash.
+fn drain_crashing_pods(user: &User<'_>) -> Step {
+    user.succeed("kubectl create deployment shop --image=shop --replicas=2")?;
+    user.succeed("kubectl rollout status deployment/shop --timeout=2m")?;
+    let advice = user.document("kubectl gpustack-ha pdb -n default")?;
+    user.succeed(str_at(&advice, "/findings/0/remedy/command"))?;
+
+    let crash = r#"{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null},
+        "template": {"metadata": {"annotations": {"test.gpustack-ha/crash": "true"}}}}}"#;
+    user.succeed(&format!("kubectl patch deployment shop -p '{crash}'"))?;
+    eventually(|| {
+        let pods = user.run_silently("kubectl get pods -l app=shop").page;
+        ensure(pods.matches("CrashLoopBackOff").count() == 2, &pods)
+    })?;
+
+    let pods = user.document("kubectl get pods -l app=shop")?;
+    let node = str_at(&pods, "/items/0/spec/nodeName");
+    user.succeed(&format!("kubectl drain {node} --pod-selector=app=shop --timeout=1m"))?;
+    user.succeed(&format!("kubectl uncordon {node} && kubectl delete deployment/shop pdb/shop"))
+        .map(drop)
 }
 
 fn take_host_port(user: &User<'_>) -> Step {
