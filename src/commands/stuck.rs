@@ -13,7 +13,7 @@ use crate::document::finding::Verdict;
 use crate::document::stuck::StuckNodes;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::DrainFlags;
-use crate::maintenance::stuck;
+use crate::maintenance::{records, stuck};
 use crate::remediation;
 
 use crate::commands::common::failure::Failure;
@@ -52,7 +52,9 @@ impl ReadOnlyCommand for StuckArgs {
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         let flags = DrainFlags::default();
         let query = reading::drain::DrainQuery { names: &[], each: false, flags: &flags };
-        let (snapshot, _) = reading::drain::read(connection, &query, select_held_nodes).await?;
+        let (reader, mut snapshot, _) =
+            reading::drain::read_with_reader(connection, &query, select_held_nodes).await?;
+        reader.read(&records::required_lists(&snapshot), &mut snapshot).await?;
         Ok(snapshot)
     }
 

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef, Severity};
+use crate::document::finding::{Finding, FindingKey, ObjectRef, Severity};
 use crate::document::risk::Cause;
 
 /// A rule that accepts findings. They are still shown, but do not affect the verdict.
@@ -32,7 +32,30 @@ pub enum Target {
     Object(ObjectRef),
 }
 
+/// The codes of pods that nothing recreates.
+pub(crate) const UNREPLACED_POD_CODES: [Code; 3] =
+    [Code::UnmanagedPod, Code::OrphanedPod, Code::OrphanedDaemonSetPod];
+
 impl AcceptRule {
+    /// Returns the rule that recognizes a finding in a later preflight. A pod that was moved has
+    /// another name and another node, so findings about such pods and about nodes match by code.
+    pub(crate) fn announced((code, object): &FindingKey) -> Self {
+        let target = match (object.kind.as_str(), &object.namespace) {
+            ("Pod" | "Node", _) if !UNREPLACED_POD_CODES.contains(code) => Target::All,
+            (_, Some(namespace)) => Target::Name(format!("{namespace}/{}", object.name)),
+            (_, None) => Target::Name(object.name.clone()),
+        };
+        Self::Code { code: *code, target }
+    }
+
+    /// Returns the flag that gives this rule, or `None` if it comes from an annotation.
+    pub(crate) fn to_arg(&self) -> Option<String> {
+        match self {
+            Self::Code { target: Target::Namespace(_) | Target::Object(_), .. } => None,
+            _ => Some(format!("--accept={self}")),
+        }
+    }
+
     /// Returns whether the rule accepts the finding.
     pub fn matches(&self, finding: &Finding) -> bool {
         let mut objects = std::iter::once(&finding.object).chain(&finding.aliases);

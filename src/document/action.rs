@@ -7,6 +7,7 @@ use serde::{Serialize, Serializer};
 use serde_json::Value;
 
 use crate::document::kubectl::CommandBuilder;
+use crate::document::object_change::{Field, FieldChange};
 use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
 use crate::kubernetes::scheduling::DisplayTaint;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -32,6 +33,13 @@ pub enum PlanAction {
     Scale {
         targets: WorkloadTargets,
         replicas: i64,
+        /// The replicas that the workloads must have, or the command fails.
+        current: Option<i64>,
+    },
+    /// Changes fields, and fails unless they have their old values.
+    SetFields {
+        object: ActionObject,
+        fields: Vec<FieldChange>,
     },
     /// A JSON merge patch.
     Patch {
@@ -132,9 +140,27 @@ fn cluster_scoped_argv(verb: [&str; 2], names: &[String], rest: &[&str]) -> Vec<
 }
 
 impl PlanAction {
-    /// Like [`Self::argv`], but only for the actions that `drain` may run without a person.
-    pub(crate) fn unattended_argv(&self) -> Option<Vec<String>> {
-        self.argv().filter(|_| !matches!(self, Self::Inspect(_) | Self::Kubectl(_) | Self::Run(_)))
+    /// Makes a change and its undo fail if somebody else has set their fields.
+    pub(crate) fn add_conditions(&mut self, undo: &mut Self) {
+        match (&mut *self, &mut *undo) {
+            (
+                Self::Scale { replicas: new, current, .. },
+                Self::Scale { replicas: old, current: changed, .. },
+            ) => {
+                (*current, *changed) = (Some(*old), Some(*new));
+            }
+            (Self::Patch { object, patch: new }, Self::Patch { patch: old, .. }) => {
+                let (object, fields) = (object.clone(), FieldChange::between(old, new));
+                if !fields.is_empty() {
+                    *undo = Self::SetFields {
+                        object: object.clone(),
+                        fields: fields.iter().map(FieldChange::reversed).collect(),
+                    };
+                    *self = Self::SetFields { object, fields };
+                }
+            }
+            _ => {}
+        }
     }
 
     /// Returns the namespace and `KIND/NAME` of each object in which kubectl then owns a field.
@@ -143,7 +169,7 @@ impl PlanAction {
             Self::Scale { targets: WorkloadTargets { namespace, references }, .. } => {
                 references.iter().map(|reference| (namespace.clone(), reference.clone())).collect()
             }
-            Self::Patch { object, .. } => {
+            Self::Patch { object, .. } | Self::SetFields { object, .. } => {
                 vec![(object.namespace.clone(), format!("{}/{}", object.resource, object.name))]
             }
             _ => Vec::new(),
@@ -164,8 +190,10 @@ impl PlanAction {
         let mut merged: Vec<Self> = Vec::new();
         for action in actions {
             // A scale-up must stay behind a patch that it depends on, such as a spread.
-            let mut later =
-                merged.iter_mut().rev().take_while(|it| !matches!(it, Self::Patch { .. }));
+            let mut later = merged
+                .iter_mut()
+                .rev()
+                .take_while(|known| !matches!(known, Self::Patch { .. } | Self::SetFields { .. }));
             if !later.any(|known| known.try_merge_objects(&action)) {
                 merged.push(action);
             }
@@ -177,9 +205,10 @@ impl PlanAction {
     pub(crate) fn try_merge_objects(&mut self, other: &Self) -> bool {
         match (self, other) {
             (Self::Uncordon(nodes), Self::Uncordon(more)) => nodes.extend_from_slice(more),
-            (Self::Scale { targets, replicas }, Self::Scale { targets: more, replicas: count })
-                if replicas == count && targets.namespace == more.namespace =>
-            {
+            (
+                Self::Scale { targets, replicas, current },
+                Self::Scale { targets: more, replicas: count, current: old },
+            ) if replicas == count && current == old && targets.namespace == more.namespace => {
                 targets.references.extend_from_slice(&more.references);
             }
             _ => return false,
@@ -199,8 +228,20 @@ impl PlanAction {
                 argv
             }
             Self::UndoRollout(targets) => targets.argv(&["rollout", "undo"], &[]),
-            Self::Scale { targets, replicas } => {
-                targets.argv(&["scale"], &[&format!("--replicas={replicas}")])
+            Self::Scale { targets, replicas, current } => {
+                let mut argv = targets.argv(&["scale"], &[&format!("--replicas={replicas}")]);
+                argv.extend(current.map(|count| format!("--current-replicas={count}")));
+                argv
+            }
+            Self::SetFields { object, fields } => {
+                let (format, patch) = match fields.as_slice() {
+                    // Only this plugin uses that label, and a JSON patch fails if its map is missing.
+                    [only] if only.field == Field::Deselected => {
+                        ("--type=merge", only.merge_patch())
+                    }
+                    _ => ("--type=json", fields.iter().flat_map(FieldChange::operations).collect()),
+                };
+                object.argv_for_verb("patch", &[format, "-p", &patch.to_string()])
             }
             Self::Patch { object, patch } => {
                 object.argv_for_verb("patch", &["--type=merge", "-p", &patch.to_string()])
@@ -250,19 +291,6 @@ impl PlanAction {
             Self::Drain(_) | Self::Shell(_) | Self::Manual(_) => return None,
         })
     }
-
-    /// Returns the action that cleans up after this one has failed.
-    ///
-    /// A rollout is undone only here, and not with the rest of a plan: before the rollout has
-    /// started, `kubectl rollout undo` would go back to the application's previous release.
-    pub(crate) fn cleanup_after_failure(&self) -> Option<Self> {
-        match self {
-            Self::Wait { targets, condition: WaitCondition::RolledOut } => {
-                Some(Self::UndoRollout(targets.clone()))
-            }
-            _ => None,
-        }
-    }
 }
 
 /// An action together with the cluster that it addresses. It is serialized as its command line.
@@ -285,18 +313,8 @@ impl PlanCommand {
         actions.into_iter().map(|action| Self::new(kubectl, action)).collect()
     }
 
-    /// Returns `kubectl` followed by the shell-quoted connection flags.
-    pub(crate) fn program(&self) -> String {
-        self.kubectl.prefix().join(" ")
-    }
-
     pub fn is_manual(&self) -> bool {
         matches!(self.action, PlanAction::Manual(_))
-    }
-
-    /// See [`PlanAction::cleanup_after_failure`].
-    pub(crate) fn cleanup_after_failure(&self) -> Option<Self> {
-        self.action.cleanup_after_failure().map(|action| Self::new(&self.kubectl, action))
     }
 }
 
@@ -318,5 +336,29 @@ impl fmt::Display for PlanCommand {
 impl Serialize for PlanCommand {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_patch_and_its_undo_each_test_the_value_of_the_other() {
+        let object =
+            ActionObject { resource: "job", namespace: "app".to_owned(), name: "train".to_owned() };
+        let [mut change, mut undo] = [true, false].map(|is_on| PlanAction::Patch {
+            object: object.clone(),
+            patch: json!({"spec": {"suspend": is_on}}),
+        });
+        change.add_conditions(&mut undo);
+
+        for (action, old) in [(change, false), (undo, true)] {
+            let patch: Value = action.argv().unwrap().pop().unwrap().parse().unwrap();
+            assert_eq!(patch[0], json!({"op": "test", "path": "/spec/suspend", "value": old}));
+            assert_eq!(patch[1]["value"], !old);
+        }
     }
 }

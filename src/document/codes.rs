@@ -109,6 +109,7 @@ codes! {
         node until it is marked unreachable.";
     ApiAddressMoves "api-address-moves": "The virtual IP of the API moves to another node.";
     NodeAlreadyCordoned "node-already-cordoned": "The node was cordoned before the drain.";
+    ChangesLeft "changes-left": "A drain has changed the cluster, and has not undone that.";
     NodeForgotten "node-forgotten": "A node is drained and still cordoned.";
     AnotherNodeCordoned "another-node-cordoned": "Another node is cordoned, so no replacement is \
         scheduled there.";

@@ -11,8 +11,12 @@ use crate::document::finding::{Finding, NotAssessed, ObjectRef, Remedy, Verdict}
 use crate::document::header::Header;
 use crate::document::plan::Plan;
 use crate::document::preflight::CountRange;
+use crate::document::preflight::DrainCall;
 use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
+
+/// The taint with which the script keeps new pods off the nodes that it has yet to drain.
+pub(crate) const TO_DO_TAINT: &str = "gpustack-ha/to-do";
 
 /// The order in which to drain nodes, and which of them to drain together.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -25,9 +29,8 @@ pub struct DrainPlan {
     pub verdict: Verdict,
     /// The `kubectl drain` flags of every step.
     pub flags: Vec<String>,
-    /// The kubectl command and its connection flags, quoted for a shell.
     #[serde(skip)]
-    pub kubectl: Vec<String>,
+    pub call: DrainCall,
     /// The steps, in order.
     pub steps: Vec<PlanStep>,
     /// The time that all steps take; absent if a step has no estimate.

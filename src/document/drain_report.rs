@@ -43,6 +43,13 @@ pub(crate) struct DrainReport {
     /// Workloads that still have fewer Ready pods than before the drain; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub not_back: Vec<RecoveringWorkload>,
+    /// Workloads that had no Ready pod although the preflight did not predict it; absent if there
+    /// are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub outages: Vec<ObjectRef>,
+    /// The changes that were not undone, each with its reason; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub not_undone: Vec<String>,
 }
 
 /// A workload that has not recovered from the drain yet.
@@ -106,15 +113,4 @@ pub(crate) struct CordonState {
     pub before: bool,
     /// Whether it is cordoned now.
     pub after: bool,
-}
-
-impl RealDrainOutcome {
-    /// Returns the process exit code.
-    pub(crate) const fn exit_code(self) -> u8 {
-        match self {
-            Self::Drained => 0,
-            Self::Interrupted => 130,
-            _ => 1,
-        }
-    }
 }

@@ -31,6 +31,9 @@ pub(crate) struct DrillReport {
     pub foretold_seconds: Option<[u32; 2]>,
     /// Results of the probes, which ran once a second.
     pub probes: Vec<ProbeResult>,
+    /// Webhooks for new pods for which no response proved a call; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub not_probed: Vec<String>,
     /// Whether the node accepts pods again.
     pub uncordoned: bool,
     /// How the drill ended.

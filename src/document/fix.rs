@@ -333,7 +333,17 @@ impl Fix {
                     | Cost::AssumesTopChart
             )
         });
-        Self { is_temporary: true, ..self }
+        Self { is_temporary: true, ..self.with_conditions() }
+    }
+
+    /// Makes its last actions and their undo fail if somebody else has set their fields.
+    pub(crate) fn with_conditions(mut self) -> Self {
+        for (action, undo) in self.actions.iter_mut().rev().zip(&mut self.undo) {
+            if action.edited_objects() == undo.edited_objects() {
+                action.add_conditions(undo);
+            }
+        }
+        self
     }
 }
 

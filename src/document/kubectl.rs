@@ -76,6 +76,15 @@ impl CommandBuilder {
         Vec::from_iter(words.chain(self.flags.clone())).join(" ")
     }
 
+    /// Returns the command line that undoes what the records on these nodes list.
+    pub(crate) fn command_to_undo_run(&self, nodes: &[String]) -> String {
+        let mut words = vec!["kubectl gpustack-ha drain".to_owned()];
+        words.extend(nodes.iter().map(|node| shell_quote(node)));
+        words.push("--undo --yes".to_owned());
+        words.extend(self.flags.iter().cloned());
+        words.join(" ")
+    }
+
     /// Returns a command line that repeats the current preflight with `--dry-run=server`. If the
     /// current command is not a preflight, the line runs one for `node`.
     pub(crate) fn command_to_rerun_with_dry_run(&self, node: &str) -> String {

@@ -10,6 +10,7 @@ use crate::document::finding::{Certainty, Finding, FindingKey, Severity, Verdict
 use crate::document::helm_values::HelmSetting;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
+use crate::document::preflight::DrainCall;
 use crate::document::preflight::DrainPreflight;
 use crate::document::risk::Cure;
 
@@ -161,6 +162,7 @@ impl Plan {
             restarted: Vec::new(),
             is_split_drain: false,
             drain_with_pauses: None,
+            call: None,
             drain_count: 1,
             remaining_findings: Vec::new(),
             cures: Vec::new(),
@@ -211,6 +213,9 @@ pub struct Plan {
     /// The drain command with a pause for the work on each node, if it uncordons them itself.
     #[serde(skip)]
     pub drain_with_pauses: Option<String>,
+    /// The call of the drain, if it may differ from the requested one.
+    #[serde(skip)]
+    pub call: Option<DrainCall>,
     /// The number of consecutive drains in the drain command.
     #[serde(skip)]
     pub drain_count: usize,

@@ -443,6 +443,17 @@ pub struct NodeLoad {
     pub after_range: CountRange,
 }
 
+/// The parts of a drain command, with which a script calls the plugin instead.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DrainCall {
+    /// The kubectl command and its connection flags, quoted for a shell.
+    pub kubectl: Vec<String>,
+    /// The flags of `kubectl drain`, and those that affect the verdict.
+    pub flags: Vec<String>,
+    /// The waits after each node but the last, if each is uncordoned before the next.
+    pub waits: Vec<Vec<String>>,
+}
+
 /// The state of the cluster after the drain and before any uncordon.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -516,9 +527,8 @@ pub struct DrainPreflight {
     /// Command that uncordons the nodes; `None` if the drain command uncordons each in turn.
     #[serde(skip)]
     pub uncordon: Option<PlanCommand>,
-    /// Command that undoes only the cordons that this drain adds.
     #[serde(skip)]
-    pub undo_cordons: Option<PlanCommand>,
+    pub call: DrainCall,
     /// The drained nodes that are already cordoned.
     #[serde(skip)]
     pub cordoned: Vec<String>,

@@ -540,7 +540,7 @@ mod tests {
         Fix {
             text: format!("run 2 replicas of {name}"),
             plural: "run another replica of",
-            actions: vec![PlanAction::Scale { targets: (&key).into(), replicas: 2 }],
+            actions: vec![PlanAction::Scale { targets: (&key).into(), replicas: 2, current: None }],
             workload: Some(key),
             ..Fix::default()
         }

@@ -119,7 +119,7 @@ mod tests {
     fn scale(name: &str, replicas: i64) -> Script {
         let references = vec![format!("deployment/{name}")];
         let targets = WorkloadTargets { namespace: "app".to_owned(), references };
-        CommandBuilder::default().script(PlanAction::Scale { targets, replicas })
+        CommandBuilder::default().script(PlanAction::Scale { targets, replicas, current: None })
     }
 
     #[test]

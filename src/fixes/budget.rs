@@ -12,6 +12,7 @@ use crate::document::action::{ActionObject, PlanAction};
 use crate::document::chart_goal::ChartGoal;
 use crate::document::finding::ObjectRef;
 use crate::document::helm_values::HelmSetting;
+use crate::document::object_change::UNMATCHED_LABEL;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values;
 use crate::kubernetes::selectors;
@@ -19,9 +20,6 @@ use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscale
 
 use super::owner::{Owner, conflict};
 use super::{Blocker, Cost, Fix, FixContext, FixKind, patch};
-
-/// A label that no pod has. A PDB that requires it selects nothing.
-const UNMATCHED_LABEL: &str = "gpustack-ha/no-pod";
 
 const MIN_AVAILABLE: &str = "minAvailable";
 const MAX_UNAVAILABLE: &str = "maxUnavailable";

@@ -26,21 +26,16 @@ pub(crate) fn command_line_for_nodes(
     kubectl: &CommandBuilder,
     nodes: &[String],
     flags: &[String],
-    evictions: &[EvictionRow],
-    losses: &[WorkloadLoss],
-    cluster: &Baseline<'_>,
+    waits: &[Vec<String>],
 ) -> (String, String) {
     let mut commands = Vec::new();
     let mut pauses = Vec::new();
     for (index, node) in nodes.iter().enumerate() {
-        if let Some(previous) = index.checked_sub(1) {
-            let evicted = evictions.iter().filter(|row| row.node == nodes[previous]);
-            commands.extend(wait_commands(kubectl, &nodes[..index], evicted, losses, cluster));
-        }
         let drain = ["drain", node.as_str()].into_iter().chain(flags.iter().map(String::as_str));
         commands.push(kubectl.command_line(drain));
         pauses.push((commands.len(), node));
         commands.push(kubectl.command_line(["uncordon", node]));
+        commands.extend(waits.get(index).into_iter().flatten().cloned());
     }
     let unattended = commands.join(" && ");
     for (index, node) in pauses.into_iter().rev() {
@@ -48,6 +43,21 @@ pub(crate) fn command_line_for_nodes(
         commands.insert(index, format!("echo {prompt} && read -r _"));
     }
     (unattended, commands.join(" && "))
+}
+
+/// Builds the waits after each node but the last.
+pub(crate) fn waits_between_nodes(
+    kubectl: &CommandBuilder,
+    nodes: &[String],
+    evictions: &[EvictionRow],
+    losses: &[WorkloadLoss],
+    cluster: &Baseline<'_>,
+) -> Vec<Vec<String>> {
+    let waits = (1..nodes.len()).map(|next| {
+        let evicted = evictions.iter().filter(|row| row.node == nodes[next - 1]);
+        wait_commands(kubectl, &nodes[..next], evicted, losses, cluster)
+    });
+    waits.collect()
 }
 
 /// The objects to wait for in one namespace.
@@ -289,16 +299,10 @@ mod tests {
         rows[7].action = PodAction::Keep;
         rows[9].original_pod = Some("api-7c-1".to_owned());
         let (nodes, flags) = (["a", "b", "c"].map(str::to_owned), ["--force".to_owned()]);
+        let kubectl = CommandBuilder::default();
+        let waits = waits_between_nodes(&kubectl, &nodes, &rows, &[], &Baseline::new(&cluster));
         assert_eq!(
-            command_line_for_nodes(
-                &CommandBuilder::default(),
-                &nodes,
-                &flags,
-                &rows,
-                &[],
-                &Baseline::new(&cluster)
-            )
-            .0,
+            command_line_for_nodes(&kubectl, &nodes, &flags, &waits).0,
             "kubectl drain a --force && kubectl uncordon a \
                 && kubectl rollout status deployment/api deployment/web statefulset/db -n app --timeout=30m \
                 && kubectl wait --for=create pod/kafka-1 -n app --timeout=30m \

@@ -105,7 +105,7 @@ pub(crate) fn from_zero(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fi
     Ok(Fix {
         text: format!("scale {} up again", key.name),
         workload: Some(key.clone()),
-        actions: vec![PlanAction::Scale { targets: (&scale_target(snapshot, key)?).into(), replicas }],
+        actions: vec![PlanAction::Scale { targets: (&scale_target(snapshot, key)?).into(), replicas, current: None }],
         costs: vec![Cost::Trade("if its chart or manifest asks for more replicas, use that number. If it asks for 0, change it there, too".to_owned())],
         ..Fix::default()
     })
@@ -138,7 +138,8 @@ fn through_owner(
     if let Some(config_map) = scalable::proportional_autoscaler(snapshot, key) {
         return Err(Blocker::Proportional(config_map.to_owned()));
     }
-    let set = |replicas| vec![PlanAction::Scale { targets: (&target).into(), replicas }];
+    let set =
+        |replicas| vec![PlanAction::Scale { targets: (&target).into(), replicas, current: None }];
     let change = match find_autoscaler(snapshot, key) {
         Some(scaler) => raise_minimum(scaler, replicas)?,
         None => Fix {

@@ -42,7 +42,7 @@ pub(crate) fn deadline(probe: &Probe) -> u32 {
 }
 
 /// Returns the probe that limits a container's start, and the time that it allows.
-pub(super) fn start_limit(container: &Container) -> Option<(&'static str, u32)> {
+pub(crate) fn start_limit(container: &Container) -> Option<(&'static str, u32)> {
     let startup = (*container.startup_probe).as_ref().map(|probe| ("startup", deadline(probe)));
     startup
         .or_else(|| (*container.liveness_probe).as_ref().map(|probe| ("liveness", deadline(probe))))

@@ -128,7 +128,7 @@ pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usi
         },
         verdict,
         flags: request.flag_args.clone(),
-        kubectl: request.kubectl.prefix(),
+        call: request.call(),
         leader_moves: UpperBound {
             at_most: max_leader_moves(&all_election_nodes(snapshot), &step_nodes),
         },

@@ -37,6 +37,7 @@ use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{DrainFlags, DrainerRule};
 use crate::kubernetes::health;
 use crate::kubernetes::workloads;
+use crate::maintenance::records::leftovers;
 use crate::remediation;
 use crate::simulation::eviction::baseline::Baseline;
 
@@ -118,6 +119,8 @@ pub(crate) fn assess(
         failed_nodes.iter().filter_map(|it| current::blocked_pods_finding(&it.node, &it.waiting)),
     );
     findings.extend(workloads_waiting_for_nodes(snapshot, options));
+    findings.extend(leftovers::findings(snapshot, &options.kubectl, |_| true));
+    findings.extend(leftovers::taint_finding(snapshot, &options.kubectl));
     for finding in &mut findings {
         finding.accepted = options.accept.iter().any(|accepted| accepted.matches(finding));
     }

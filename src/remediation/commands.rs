@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::checks::drain::preflight::DrainRequest;
-use crate::cluster::objects::IntOrPercent;
-use crate::cluster::objects::WorkloadKind;
+use crate::cluster::objects::{IntOrPercent, RESYNC_ANNOTATION, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction, WaitCondition, WorkloadTargets};
 use crate::document::preflight::{OutageEnd, ServedKind};
@@ -21,9 +20,6 @@ use super::modified_cluster::nodes_cordoned_together;
 use super::search::Evaluation;
 use super::tolerations;
 
-/// An annotation whose only purpose is to make the disruption controller resync a PDB.
-const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
-
 /// The actions before the drain, and those after the work on the nodes.
 #[derive(Debug, Default)]
 pub(super) struct Actions {
@@ -32,13 +28,14 @@ pub(super) struct Actions {
 }
 
 impl Actions {
-    fn push(&mut self, action: PlanAction, undo: PlanAction) {
+    fn push(&mut self, mut action: PlanAction, mut undo: PlanAction) {
+        action.add_conditions(&mut undo);
         self.before.push(action);
         self.after.push(undo);
     }
 
     fn extend(&mut self, fixes: impl IntoIterator<Item = Fix>) {
-        for fix in fixes {
+        for fix in fixes.into_iter().map(Fix::with_conditions) {
             self.before.extend(fix.actions);
             self.after.extend(fix.undo);
         }

@@ -110,5 +110,5 @@ fn scale_up_undo_command(command: &[String]) -> Option<Vec<String>> {
         true => before.clone(),
         false => word.clone(),
     };
-    Some(command.iter().map(word).collect())
+    Some(command.iter().map(word).chain([format!("--current-replicas={replicas}")]).collect())
 }

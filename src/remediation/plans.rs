@@ -449,6 +449,7 @@ pub(super) fn build_plan(
         failed_requests,
         is_split_drain: evaluation.first_drain.is_some(),
         drain_with_pauses: document.drain_with_pauses.clone(),
+        call: Some(document.call.clone()),
         drain_count: plan::count_drains(document),
         remaining_findings: Finding::codes_and_objects_affecting_verdict(&document.findings),
         delete_node: advised_node_deletion_command(document, nodes),

@@ -50,6 +50,17 @@ pub(super) fn narrowed_tolerations(
             });
         }
     }
+    // An empty list has no field manager, so nothing would prove who set it. Admission adds this
+    // toleration anyway (`plugin/pkg/admission/defaulttolerationseconds`).
+    if kept.is_empty() {
+        kept.push(Toleration {
+            key: format!("{NODE_TAINT_PREFIX}not-ready"),
+            operator: "Exists".to_owned(),
+            effect: "NoExecute".to_owned(),
+            toleration_seconds: Some(300),
+            ..Toleration::default()
+        });
+    }
     Some((all.to_vec(), kept))
 }
 

@@ -2,7 +2,9 @@
 
 use crate::document::drain_report::{DrainReport, RealDrainOutcome, RecoveringWorkload};
 use crate::document::finding::Verdict;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize, with_period};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, capitalize, pluralize, with_period,
+};
 use crate::render::page::{Block, Headline, Page, Prose, Report};
 
 /// Maximum number of recovering workloads that the headline names.
@@ -40,19 +42,20 @@ impl Report for DrainReport {
             ),
         };
         let drained = self.outcome == RealDrainOutcome::Drained;
-        let (verdict, text) = match drained {
-            true => {
-                let pods = pluralize(self.evicted.len(), "pod");
-                let is_down = self.not_back.iter().any(|workload| workload.ready == 0);
-                let verdict = if is_down { Verdict::AtRisk } else { Verdict::Safe };
-                (
-                    verdict,
-                    format!("{nodes} is drained: {pods} evicted.{}", self.describe_not_back()),
-                )
-            }
-            false => (Verdict::Unsafe, format!("{}{left}", with_period(&because))),
+        let (pods, not_back) = (pluralize(self.evicted.len(), "pod"), self.describe_not_back());
+        let (verdict, text) = if !drained {
+            (Verdict::Unsafe, format!("{}{left}{not_back}", with_period(&because)))
+        } else if self.because.is_some() {
+            (Verdict::Unsafe, format!("{nodes} is drained, but {because}.{not_back}"))
+        } else {
+            let is_down = self.not_back.iter().any(|workload| workload.ready == 0);
+            let verdict = if is_down { Verdict::AtRisk } else { Verdict::Safe };
+            (verdict, format!("{nodes} is drained: {pods} evicted.{not_back}"))
         };
         let to_do = match self.outcome {
+            RealDrainOutcome::Drained if self.because.is_some() => {
+                "look into that before you start the work."
+            }
             RealDrainOutcome::Drained if self.not_back.is_empty() => "do the work, then uncordon.",
             RealDrainOutcome::Drained => {
                 "do the work, then uncordon. Before the next node, wait until those pods are Ready."
@@ -75,9 +78,12 @@ impl Report for DrainReport {
             Block::from(Prose::labelled(format!("lease {}", moved.lease), text))
         });
         page.add_section("Leaders", moves);
+        let not_undone = self.not_undone.iter().map(|clause| with_period(&capitalize(clause)));
+        page.add_section("Not undone", not_undone.map(|sentence| Prose::text(sentence).into()));
         let cordoned = self.cordoned.iter().filter(|cordon| cordon.after);
         let cordoned: Vec<&str> = cordoned.map(|cordon| cordon.node.as_str()).collect();
-        if self.outcome != RealDrainOutcome::Refused && !cordoned.is_empty() {
+        // If no command has run, the cordon is that of somebody else.
+        if !self.commands.is_empty() && !cordoned.is_empty() {
             let label = match drained {
                 true => "After the work".to_owned(),
                 false => format!("Still cordoned: {}. To give up", cordoned.join(", ")),
@@ -127,6 +133,8 @@ mod tests {
             undo_command: String::new(),
             restore_commands: Vec::new(),
             helm_conflict: None,
+            outages: Vec::new(),
+            not_undone: Vec::new(),
             not_back: vec![RecoveringWorkload { object, ready: 0, before: 1 }],
         };
         let style = Style { color: false, width: 200, ascii: false, headers: true };

@@ -30,6 +30,12 @@ impl DrillReport {
             };
             notes.push(Prose::labelled("Predicted", with_period(&text)));
         }
+        if !self.not_probed.is_empty() {
+            notes.push(Prose::labelled(
+                "Webhooks not tested",
+                with_period(&self.not_probed.join(", ")),
+            ));
+        }
         notes
     }
 

@@ -48,6 +48,7 @@ pub(crate) mod placement;
 pub(crate) mod plan_script;
 pub(crate) mod plans;
 pub(crate) mod preflight;
+mod preflight_script;
 pub(crate) mod prometheus;
 mod requests;
 mod risks;

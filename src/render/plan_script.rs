@@ -10,34 +10,24 @@ use std::hash::Hasher;
 
 use jiff::Timestamp;
 
+use crate::document::accepted::AcceptRule;
 use crate::document::action::{PlanAction, PlanCommand, WaitCondition, WorkloadTargets};
-use crate::document::codes::Code;
-use crate::document::drain_plan::{DrainPlan, PlanStep};
-use crate::document::finding::ObjectRef;
+use crate::document::drain_plan::{DrainPlan, PlanStep, TO_DO_TAINT};
+use crate::document::header::Header;
 use crate::document::phrasing::pluralize;
 use crate::document::plan::Plan;
+use crate::document::preflight::DrainCall;
+use crate::document::preparation::PreparationStep;
 use crate::text::shell;
 
 /// The part of the script that is the same for every plan.
 const SCRIPT_TEMPLATE: &str = include_str!("plan_script.sh");
 
-/// The functions with which a script gives fields back to their owners. They need `kube`.
-pub(super) const GIVE_BACK: &str = include_str!("give_back.sh");
-
-/// Returns the arguments of the shell function `borrow` for the objects that some commands edit.
-pub(super) fn borrowed_objects(commands: &[PlanCommand]) -> String {
-    let objects = commands.iter().flat_map(|command| command.action.edited_objects());
-    let words = objects.map(|(namespace, reference)| format!("{namespace},{reference}"));
-    let words: BTreeSet<String> = words.filter(|word| survives_word_splitting(word)).collect();
-    Vec::from_iter(words).join(" ")
-}
-
 /// Builds the script for a plan.
 pub(crate) fn script(plan: &DrainPlan) -> String {
     let read_at = plan.header.observed_at.as_deref();
     let nodes: usize = plan.steps.iter().map(|step| step.nodes.len()).sum();
-    let definitions =
-        [kubectl_wrappers(plan), drain_definitions(plan), plan_function(plan)].concat();
+    let definitions = [functions(plan), node_definitions(plan), plan_function(plan)].concat();
     let lines = [
         "#!/bin/sh".to_owned(),
         format!(
@@ -57,15 +47,16 @@ pub(crate) fn script(plan: &DrainPlan) -> String {
         "# stops before one that is unsafe.".to_owned(),
         "set -eu".to_owned(),
         String::new(),
+        format!("RUN={}", run_id(read_at, &definitions)),
         "# Names the nodes that are done; without this file, each is drained again.".to_owned(),
-        format!("DONE=${{DONE:-drained-{}}}", progress_file_suffix(read_at, &definitions)),
+        "DONE=${DONE:-drained-$RUN}".to_owned(),
         definitions,
     ];
-    lines.join("\n") + GIVE_BACK + SCRIPT_TEMPLATE
+    lines.join("\n") + SCRIPT_TEMPLATE
 }
 
-/// Returns a unique suffix for the plan's progress file, so that it never resumes another plan.
-fn progress_file_suffix(read_at: Option<&str>, definitions: &str) -> String {
+/// Returns a unique id for a script, so that it never resumes another plan.
+pub(super) fn run_id(read_at: Option<&str>, definitions: &str) -> String {
     // `kubectl get` output has no timestamp, so use the current time to keep the name unique.
     let time = read_at.map_or_else(|| Timestamp::now().to_string(), str::to_owned);
     let mut hasher = DefaultHasher::new();
@@ -75,16 +66,20 @@ fn progress_file_suffix(read_at: Option<&str>, definitions: &str) -> String {
     format!("{digits}-{:08x}", hasher.finish() >> 32)
 }
 
-/// Defines the kubectl wrappers. They stay on one cluster even if the current context changes while
-/// the script runs.
-fn kubectl_wrappers(plan: &DrainPlan) -> String {
+/// Defines `ha`, which runs a step in the plugin, and also returns its connection flags. They stay on
+/// one cluster even if the current context changes while the script runs.
+pub(super) fn plugin_function(
+    header: &Header,
+    call: &DrainCall,
+    cordoned: &[String],
+) -> (String, Connection) {
     let mut text = String::new();
-    let mut flags = plan.kubectl.get(1..).unwrap_or_default().to_vec();
+    let mut flags = call.kubectl.get(1..).unwrap_or_default().to_vec();
     for (secret, flag) in [("TOKEN", "--token"), ("PASSWORD", "--password")] {
         if flags.iter().any(|word| word.starts_with(&format!("{flag}="))) {
             text.push_str(&format!(
                 "# It is not written down here, as it is a secret.\n: \"${{{secret}:?set {secret} \
-                    to what drain-plan was given as {flag}}}\"\n"
+                    to what the plugin was given as {flag}}}\"\n"
             ));
         }
     }
@@ -93,8 +88,8 @@ fn kubectl_wrappers(plan: &DrainPlan) -> String {
             .iter()
             .any(|flag| word == flag || word.starts_with(&format!("{flag}=")))
     });
-    let live = plan.header.source == "live";
-    let context = plan.header.cluster.context.as_deref().filter(|_| live && !given);
+    let live = header.source == "live";
+    let context = header.cluster.context.as_deref().filter(|_| live && !given);
     flags.extend(context.map(|context| format!("--context={}", shell_quote(context))));
     let kubectl = [&["kubectl".to_owned()], flags.as_slice()].concat().join(" ");
     let mut shown = shell_quote(&kubectl);
@@ -106,50 +101,66 @@ fn kubectl_wrappers(plan: &DrainPlan) -> String {
         flags.push(r#"${CONTEXT:+"--context=$CONTEXT"}"#.to_owned());
         shown.push_str(r#""${CONTEXT:+ --context=$CONTEXT}""#);
     }
-    text.push_str(&format!("KUBECTL={shown} # as it is shown, to be pasted\n"));
     let flags: String = flags.iter().map(|flag| format!(" {flag}")).collect();
+
+    let mut drain = quote_all(&call.flags);
+    if !cordoned.is_empty() {
+        drain.push_str(&format!(" --was-cordoned={}", shell_quote(&cordoned.join(","))));
+    }
     // With `EXEC` set, kubectl replaces its shell, so that a signal reaches it directly.
+    text.push_str(&format!(
+        "# ha PHASE NODE...: the plugin checks the cluster again, and records each change on the node.\n\
+         ha() {{ ${{EXEC-}} kubectl gpustack-ha drain --phase \"$@\" --yes \"--run=$RUN\"{flags} {drain} ${{STUCK_AFTER:+\"--stuck-after=$STUCK_AFTER\"}}; }}\n"
+    ));
+    (text, Connection { flags, shown })
+}
+
+/// The connection of a script, as shell words.
+pub(super) struct Connection {
+    /// The flags, each after a space.
+    flags: String,
+    /// One word with kubectl and its flags, for messages.
+    shown: String,
+}
+
+/// Defines the functions that call kubectl and the plugin.
+fn functions(plan: &DrainPlan) -> String {
+    let cordoned = plan.baseline.iter().filter(|node| node.cordoned);
+    let cordoned: Vec<String> = cordoned.map(|node| node.node.clone()).collect();
+    let (mut text, Connection { flags, shown }) =
+        plugin_function(&plan.header, &plan.call, &cordoned);
+    text.push_str(&format!("KUBECTL={shown} # as it is shown, to be pasted\n"));
     text.push_str(&format!("kube() {{ ${{EXEC-}} kubectl{flags} \"$@\"; }}\n"));
-    for (function, command) in
-        [("preflight", "drain-preflight"), ("control_plane", "control-plane")]
+
+    let in_plan = format!(" --in-plan {}", quote_all(&plan.call.flags));
+    for (function, command, more) in
+        [("preflight", "drain-preflight", in_plan.as_str()), ("control_plane", "control-plane", "")]
     {
-        let accepted = match function {
-            "preflight" => format!(" --in-plan {}{}", drain_flags(plan), accept_flags(plan)),
-            _ => String::new(),
-        };
         text.push_str(&format!(
             "{function}() {{ kubectl gpustack-ha {command} --fail-on \"${{FAIL_ON:-unsafe}}\"{flags} \
-                \"$@\"{accepted}; }}\n"
+                \"$@\"{more}; }}\n"
         ));
     }
     text
 }
 
-fn drain_flags(plan: &DrainPlan) -> String {
-    plan.flags.iter().map(|flag| shell_quote(flag)).collect::<Vec<_>>().join(" ")
+pub(super) fn quote_all(words: &[String]) -> String {
+    words.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns an `--accept` flag for each accepted finding.
-fn accept_flags(plan: &DrainPlan) -> String {
-    let accepted = crate::document::accepted::accepted_findings(&plan.findings).map(|finding| {
-        let object = &finding.object;
-        let namespace =
-            object.namespace.as_ref().map_or_else(String::new, |namespace| format!("{namespace}/"));
-        shell_quote(&format!("--accept={}={namespace}{}", finding.code.as_str(), object.name))
-    });
-    accepted.map(|word| format!(" {word}")).collect()
+pub(super) fn prepare_flag(step: &PreparationStep) -> String {
+    format!("--prepare={}", shell_quote(&serde_json::to_string(step).unwrap_or_default()))
 }
 
-/// Defines the `drain` function, the node list, and the node UIDs that distinguish these nodes from
-/// those of another cluster.
-fn drain_definitions(plan: &DrainPlan) -> String {
+/// Defines the node list, and the node UIDs that distinguish these nodes from those of another
+/// cluster.
+fn node_definitions(plan: &DrainPlan) -> String {
     let nodes: Vec<&str> =
         plan.steps.iter().flat_map(|step| &step.nodes).map(String::as_str).collect();
     let known = plan.baseline.iter().filter(|node| !node.uid.is_empty());
     let uids: Vec<String> = known.map(|node| format!("{}={}", node.node, node.uid)).collect();
     format!(
-        "drain() {{ kube drain \"$@\" {}; }}\nNODES={}\nUIDS={}\n",
-        drain_flags(plan),
+        "MARK={TO_DO_TAINT}\nNODES={}\nUIDS={}\n",
         shell_quote(&nodes.join(" ")),
         shell_quote(&uids.join(" "))
     )
@@ -157,7 +168,7 @@ fn drain_definitions(plan: &DrainPlan) -> String {
 
 /// Defines the `plan` function, which runs the steps.
 fn plan_function(plan: &DrainPlan) -> String {
-    let kubectl = format!("{} ", plan.kubectl.join(" "));
+    let kubectl = format!("{} ", plan.call.kubectl.join(" "));
     let mut text = "\nplan() {\n".to_owned();
     let mut carried = InheritedState::default();
     for step in &plan.steps {
@@ -177,13 +188,13 @@ fn plan_function(plan: &DrainPlan) -> String {
 #[derive(Default)]
 struct InheritedState {
     /// The Deployments to restart if their pod is on the step's nodes, as
-    /// `NAMESPACE/NAME/FIELD_MANAGER`.
+    /// `NAMESPACE/NAME/`.
     movable: BTreeSet<String>,
     /// The Deployments to scale up if a pod is on the step's nodes, as `NAMESPACE/NAME/FROM:TO`.
     scalable: BTreeSet<String>,
     /// Whether a step so far is unsafe until it is prepared.
     is_unsafe_unprepared: bool,
-    /// `--accept` flags for the findings that the plan has announced.
+    /// The findings that the plan has announced, as `--accept` takes them.
     expected: BTreeSet<String>,
 }
 
@@ -217,9 +228,10 @@ impl InheritedState {
             self.is_unsafe_unprepared = true;
             text.push_str("  UNSAFE_UNPREPARED=1\n");
         }
-        for flag in step.expected_findings.iter().map(accept_flag) {
-            if survives_word_splitting(&flag) && self.expected.insert(flag.clone()) {
-                text.push_str(&format!("  EXPECTED=\"$EXPECTED {flag}\"\n"));
+        for rule in step.expected_findings.iter().map(|key| AcceptRule::announced(key).to_string())
+        {
+            if survives_word_splitting(&rule) && self.expected.insert(rule.clone()) {
+                text.push_str(&format!("  EXPECTED=\"$EXPECTED {rule}\"\n"));
             }
         }
         text
@@ -228,10 +240,9 @@ impl InheritedState {
 
 /// Returns the `MOVABLE` entries of a restart.
 fn movable_entries(command: &PlanCommand) -> Vec<String> {
-    let PlanAction::Restart { targets, field_manager } = &command.action else { return Vec::new() };
-    let manager = field_manager.unwrap_or("kubectl-rollout");
+    let PlanAction::Restart { targets, .. } = &command.action else { return Vec::new() };
     let names = targets.references.iter().filter_map(|it| it.strip_prefix("deployment/"));
-    names.map(|name| format!("{}/{name}/{manager}", targets.namespace)).collect()
+    names.map(|name| format!("{}/{name}/", targets.namespace)).collect()
 }
 
 /// Returns the `SCALABLE` entries of a plan: the Deployments that it scales, and waits for in full.
@@ -250,7 +261,7 @@ fn replica_counts(commands: &[PlanCommand], of_waits: bool) -> BTreeMap<String, 
     let mut counts = BTreeMap::new();
     for command in commands {
         let (targets, count) = match &command.action {
-            PlanAction::Scale { targets, replicas } if !of_waits => (targets, replicas),
+            PlanAction::Scale { targets, replicas, .. } if !of_waits => (targets, replicas),
             PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(ready) }
                 if of_waits =>
             {
@@ -288,68 +299,50 @@ fn without_scalable(commands: &[PlanCommand], entries: &[String]) -> Vec<PlanCom
     commands
 }
 
-/// Builds the flag that accepts an announced finding. A pod that was moved has another name and
-/// another node, so findings about pods and nodes are accepted by their code.
-fn accept_flag((code, object): &(Code, ObjectRef)) -> String {
-    let code = code.as_str();
-    match (object.kind.as_str(), &object.namespace) {
-        ("Pod" | "Node", _) => format!("--accept={code}"),
-        (_, Some(namespace)) => format!("--accept={code}={namespace}/{}", object.name),
-        (_, None) => format!("--accept={code}={}", object.name),
-    }
-}
-
 /// Returns whether a word survives the shell's word splitting, as every valid object name does.
 fn survives_word_splitting(word: &str) -> bool {
     shell_quote(word) == word
 }
 
 /// Quotes a word, and escapes control characters so that the script is safe to display.
-fn shell_quote(word: &str) -> String {
+pub(super) fn shell_quote(word: &str) -> String {
     shell::escape_command(&shell::shell_quote(word), false).into_owned()
 }
 
-/// Defines the functions that add and remove the step's other extra replicas, such as those of an
-/// autoscaler. Removing any may call a webhook that the drain took down, so `await_webhooks` comes
-/// first.
+/// Defines the function that adds the step's other extra replicas, such as those of an autoscaler.
+/// Removing any may call a webhook that the drain took down, so it also defines `await_webhooks`.
 fn scaling_functions(plan: &Plan) -> String {
-    let entries = scalable_entries(plan);
-    let before = without_scalable(&plan.before, &entries);
-    let (waits, undo): (Vec<PlanCommand>, Vec<PlanCommand>) =
-        without_scalable(&plan.after, &entries)
-            .into_iter()
-            .partition(|command| matches!(command.action, PlanAction::Wait { .. }));
-    let (waits, undo) = (scale_commands(&waits, "run kube"), scale_commands(&undo, "kube"));
-
     let mut text = String::new();
+    let waits = plan
+        .after
+        .iter()
+        .map(|command| &command.action)
+        .filter(|action| matches!(action, PlanAction::Wait { .. }));
+    let waits: Vec<String> = waits
+        .filter_map(PlanAction::argv)
+        .map(|words| format!("run kube {}", quote_all(&words)))
+        .collect();
     if !waits.is_empty() {
-        text.push_str(&shell_function("await_webhooks", &waits));
+        text.push_str(&shell_function("await_webhooks", &waits.join(" &&\n      ")));
     }
-    if !undo.is_empty() {
-        let borrow = format!("borrow {}", borrowed_objects(&before));
-        text.push_str(&shell_function(
-            "scale_up",
-            &[vec![borrow], scale_commands(&before, "run kube")].concat(),
-        ));
-        text.push_str(&shell_function("scale_back", &undo));
-        text.push_str("    SCALES=1\n");
+
+    let before = without_scalable(&plan.before, &scalable_entries(plan));
+    let steps =
+        before.iter().filter_map(|command| PreparationStep::from_action(&command.action)).flatten();
+    let scaling = steps.filter(|step| {
+        matches!(step, PreparationStep::Change(_) | PreparationStep::AwaitReady { .. })
+    });
+    let flags: String =
+        scaling.flat_map(|step| [" \\\n        ".to_owned(), prepare_flag(&step)]).collect();
+    if !flags.is_empty() {
+        text.push_str(&shell_function("with_scaling", &format!("\"$@\"{flags}")));
+        text.push_str("    SCALES=with_scaling\n");
     }
     text
 }
 
-fn shell_function(name: &str, commands: &[String]) -> String {
-    format!("    {name}() {{\n      {}\n    }}\n", commands.join(" &&\n      "))
-}
-
-/// Returns the commands of a plan apart from cordons and restarts, which the script does itself.
-fn scale_commands(commands: &[PlanCommand], program: &str) -> Vec<String> {
-    let actions = commands.iter().map(|command| &command.action).filter(|action| match action {
-        PlanAction::Wait { condition, .. } => *condition != WaitCondition::RolledOut,
-        action => matches!(action, PlanAction::Scale { .. } | PlanAction::Patch { .. }),
-    });
-    let words = actions.filter_map(PlanAction::argv);
-    let quoted = words.map(|words| Vec::from_iter(words.iter().map(|word| shell_quote(word))));
-    quoted.map(|words| format!("{program} {}", words.join(" "))).collect()
+fn shell_function(name: &str, body: &str) -> String {
+    format!("    {name}() {{\n      {body}\n    }}\n")
 }
 
 fn step_call(step: &PlanStep, kubectl: &str) -> String {

@@ -1,15 +1,11 @@
-MARK=gpustack-ha/to-do
 STEP=      # the nodes whose turn it is
 CHILD=     # what is waited for
 ENDED=     # whether the plan came to its end
 LEFT_OUT=0
-MOVABLE=   # Deployments that a restart moves before a drain, as NAMESPACE/NAME/FIELD_MANAGER
+MOVABLE=   # Deployments that a restart moves before a drain, as NAMESPACE/NAME/
 SCALABLE=  # Deployments that get more replicas for a drain, as NAMESPACE/NAME/FROM:TO
-GROWN=     # those of them that have to be scaled back
-EXPECTED=  # --accept flags for the findings that the plan has announced
-SCALES=    # whether the step defines scale_up and scale_back
-SCALED=    # whether scale_back has to run
-RESTARTING= # the rollout that is waited for
+EXPECTED=  # the findings that the plan has announced
+SCALES=    # the function that adds the step's other extra replicas to a command, if it has any
 UNSAFE_UNPREPARED= # whether a step may be unsafe until its restarts and extra replicas are done
 
 # Says what happens. Where nobody reads the output any more, the work goes on without.
@@ -43,7 +39,7 @@ among() {
   done
 }
 
-# cordoned NODE...: those of them that are. kubectl ends well, too, where a cordon or an uncordon was refused.
+# cordoned NODE...: those of them that are.
 cordoned() {
   found=$(kube get nodes --request-timeout=10s -o 'go-template={{range .items}}{{if .spec.unschedulable}}{{.metadata.name}}{{"\n"}}{{end}}{{end}}') || return 1
   printf '%s\n' "$found" | among "$@"
@@ -64,6 +60,7 @@ mark() {
 
 # unmark NODE...: for a while, as the API may be away with a machine that restarts.
 unmark() {
+  [ $# != 0 ] || return 0
   for pause in 0 0 1 2 4 8; do
     [ "$pause" = 0 ] || sleep "$pause"
     left=$(marked "$@" 2> /dev/null) && [ -z "$left" ] && return
@@ -74,20 +71,21 @@ unmark() {
   return 1
 }
 
-# Whatever ends this: nothing more is evicted, the taints go, and what stays cordoned is told.
+# Whatever ends this: nothing more is evicted, the extra replicas and the taints go, and what stays cordoned is told.
 finish() {
   code=$?
   trap '' INT TERM HUP
   set +e
-  if [ -n "$CHILD" ]; then kill "$CHILD" 2> /dev/null; fi
-  shrink || say 'cannot remove the extra replicas: see SCALABLE and scale_back in this script'
-  [ -z "$RESTARTING" ] || say "a restart has not finished; to abandon it: $KUBECTL rollout undo $RESTARTING"
+  if [ -n "$CHILD" ]; then kill "$CHILD" 2> /dev/null && wait "$CHILD" 2> /dev/null; fi
+  # This also undoes what a killed run has left in a step that is done.
+  # shellcheck disable=SC2086
+  [ -z "$NODES" ] || ha stop $NODES || [ "$code" != 0 ] || code=1
   # shellcheck disable=SC2086
   unmark $NODES || [ "$code" != 0 ] || code=1
   if [ -z "$ENDED" ]; then
     # shellcheck disable=SC2086
     if [ -n "$STEP" ] && left=$(cordoned $STEP) && [ -n "$left" ]; then
-      say "still cordoned: ${left% }; to give up: $KUBECTL uncordon ${left% }"
+      say "still cordoned: ${left% }; if this script cordoned it, to give up: $KUBECTL uncordon ${left% }"
     fi
     say "stopped; run the same again to go on where it was"
   fi
@@ -161,12 +159,17 @@ allowed() {
   exit 1
 }
 
+# flags NAME WORDS: prints --NAME=WORD for each word.
+flags() {
+  for word in $2; do printf '%s\n' "--$1=$word"; done
+}
+
 # as_planned NODE...: the drain is not unsafe, and has no at-risk finding that the plan did not announce.
 as_planned() {
   usual=$(preflight "$@") || { printf '%s\n' "$usual" && return 1; }
   if [ "${STOP_ON-}" != unsafe ]; then
-    # shellcheck disable=SC2086
-    worse=$(FAIL_ON=at-risk && preflight "$@" $EXPECTED) || { printf '%s\n' "$worse" && return 1; }
+    # shellcheck disable=SC2046
+    worse=$(FAIL_ON=at-risk && preflight "$@" $(flags accept "$EXPECTED")) || { printf '%s\n' "$worse" && return 1; }
   fi
   printf '%s\n' "$usual"
 }
@@ -185,48 +188,8 @@ on_nodes() {
   done
 }
 
-# grow ENTRY...: scales each Deployment up, and waits until all its pods are Ready.
-grow() {
-  for entry in "$@"; do
-    case "$GROWN " in *" $entry "*) continue ;; esac
-    name=${entry#*/}
-    borrow "${entry%%/*},deployment/${name%/*}"
-    GROWN="$GROWN $entry"
-    run kube scale "deployment/${name%/*}" -n "${entry%%/*}" "--replicas=${entry##*:}"
-  done
-  for entry in $GROWN; do
-    name=${entry#*/}
-    run kube wait "deployment/${name%/*}" -n "${entry%%/*}" "--for=jsonpath={.status.readyReplicas}=${entry##*:}" --timeout=10m
-  done
-}
-
-# shrink: removes the extra replicas of the step.
-shrink() {
-  failed=0
-  [ -z "$SCALED" ] || scale_back || failed=1
-  for entry in $GROWN; do
-    name=${entry#*/} counts=${entry##*/}
-    kube scale "deployment/${name%/*}" -n "${entry%%/*}" "--replicas=${counts%:*}" || failed=1
-  done
-  [ "$failed" = 0 ] && give_back
-}
-
 # A step defines this again if its drain takes a webhook down.
 await_webhooks() { :; }
-
-# restart ENTRY...: starts a new pod of each Deployment on another node, and waits until it has replaced the old one.
-restart() {
-  for entry in "$@"; do
-    name=${entry#*/}
-    run kube rollout restart "deployment/${name%/*}" -n "${entry%%/*}" "--field-manager=${entry##*/}"
-  done
-  for entry in "$@"; do
-    name=${entry#*/}
-    RESTARTING="deployment/${name%/*} -n ${entry%%/*}"
-    run kube rollout status "deployment/${name%/*}" -n "${entry%%/*}" --timeout=30m
-  done
-  RESTARTING=
-}
 
 # ask: whether the work is done. The terminal answers, not what this script was read from.
 ask() {
@@ -277,14 +240,21 @@ work() {
   exit 1
 }
 
+uid_and_record() {
+  kube get node "$1" -o 'jsonpath={.metadata.uid} {.metadata.annotations.gpustack-ha/record}'
+}
+
+# restore_record NODE SAVED: a node that has registered again has lost the record of the extra replicas.
+restore_record() {
+  now=$(uid_and_record "$1")
+  if [ "${now%% *}" != "${2%% *}" ] && [ -n "${2#* }" ]; then
+    kube annotate node "$1" "gpustack-ha/record=${2#* }" > /dev/null
+  fi
+}
+
 # release NODE: it takes pods again, and its turn is over.
 release() {
-  kube uncordon "$1" || true
-  now=$(cordoned "$1") || return 1
-  if [ -n "$now" ]; then
-    say "$1 cannot be uncordoned: see above"
-    return 1
-  fi
+  ha uncordon "$1" || return 1
   unmark "$1"
   echo "$1" >> "$DONE"
 }
@@ -301,41 +271,26 @@ step() {
   elif [ -z "$UNSAFE_UNPREPARED" ]; then
     allowed preflight "$@"
   fi
-  now=$(cordoned "$@" 2> /dev/null) || now=
-  [ -z "$now" ] || say "${now}is cordoned already. If an earlier run did not do that, find out who did"
   STEP="$*"
-  run kube cordon "$@"
-  now=$(cordoned "$@")
-  for node in "$@"; do
-    case " $now" in
-      *" $node "*) ;;
-      *)
-        say "$node cannot be cordoned: see above"
-        exit 1
-        ;;
-    esac
-  done
   if [ -n "$moving$growing$SCALES" ]; then
-    SCALED=$SCALES
-    [ -z "$SCALES" ] || scale_up || exit 1
-    # shellcheck disable=SC2086
-    grow $growing
-    # shellcheck disable=SC2086
-    restart $moving
+    # shellcheck disable=SC2046,SC2086
+    run $SCALES ha prepare "$@" --tolerate=unsafe $(flags scale-up "$growing") $(flags restart "$moving")
     allowed as_planned "$@"
   fi
-  run drain "$@"
+  if [ "${STOP_ON-}" = unsafe ]; then tolerated=at-risk; else tolerated=safe; fi
+  # shellcheck disable=SC2046
+  run ha evict "$@" "--tolerate=$tolerated" $(flags expect "$EXPECTED")
+  saved=$(uid_and_record "$1")
   for node in "$@"; do work "$node"; done
   for NODE in "$@"; do
     say "waiting until $NODE is Ready"
     run kube wait --for=condition=Ready "node/$NODE" --timeout=30m
+    if [ "$NODE" = "$1" ]; then restore_record "$1" "$saved"; fi
     whole release "$NODE"
   done
-  if [ -n "$SCALED$GROWN" ]; then
-    await_webhooks || exit 1
-    whole shrink
-  fi
-  STEP='' SCALES='' SCALED='' GROWN='' BORROWED='' KEPT=''
+  if [ -n "$growing$SCALES" ]; then await_webhooks || exit 1; fi
+  whole ha undo "$@"
+  STEP='' SCALES=''
 }
 
 main() {

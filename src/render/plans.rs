@@ -1,4 +1,4 @@
-//! Renders remediation plans as text and as a shell script.
+//! Renders remediation plans as text.
 
 use std::collections::BTreeSet;
 
@@ -9,16 +9,11 @@ use crate::document::finding::{Certainty, Finding, RemedyTiming};
 use crate::document::helm_values::ReleaseValues;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::plan::MAX_LISTED_COMMANDS;
-use crate::document::plan::{
-    FewerReplicas, LastingChange, Plan, describe_steps, unchanged_drain_plan,
-};
+use crate::document::plan::{FewerReplicas, LastingChange, Plan, describe_steps};
 use crate::document::preflight::DrainPreflight;
 use crate::document::risk::{CureKind, Risk};
 use crate::document::{downtime, phrasing};
 use crate::render::page::{Block, Prose, RESULT_LABEL};
-use crate::render::plan_script;
-use crate::text::escape;
-use crate::text::shell::{escape_command, shell_quote};
 
 const PLAN_LABEL: &str = "Plan";
 
@@ -243,7 +238,7 @@ pub(crate) fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
 pub(crate) fn restart_note(plan: &Plan) -> Option<Block> {
     let names = phrasing::abbreviated_sentence_list(&plan.restarted, phrasing::MAX_LISTED_NAMES);
     let text = format!(
-        "Two pods of {names} overlap briefly, as in an upgrade. If a restart stalls, run `kubectl rollout undo` on it."
+        "Two pods of {names} overlap briefly, as in an upgrade. If a restart stalls, run `kubectl rollout undo` on it, unless it was upgraded since."
     );
     (!plan.restarted.is_empty()).then(|| Prose::text(text).into())
 }
@@ -306,82 +301,4 @@ pub(crate) fn describe_remaining_downtime(plan: &Plan, wide: bool) -> impl Itera
 /// Builds a command block without a label.
 pub(crate) fn command_block(line: impl Into<String>) -> Block {
     Block::Command { label: String::new(), command: line.into() }
-}
-
-/// Builds a script that runs the best plan, and reverts its changes if a command fails.
-pub(crate) fn script(doc: &DrainPreflight) -> Option<String> {
-    let plain = unchanged_drain_plan(doc);
-    let safe = doc.verdict == crate::document::finding::Verdict::Safe;
-    let plan = doc.ways.first().or(safe.then_some(&plain))?;
-    let nodes = escape(&phrasing::describe_nodes(&doc.nodes), false).into_owned();
-    let read_at = doc.header.observed_at.as_deref().unwrap_or("an unknown time");
-    let down =
-        plan.downtime.iter().map(|down| format!("# {}.\n", escape(&down.to_string(), false)));
-    let given = doc.header.assumed.iter().filter(|assumed| assumed.is_given());
-    let given =
-        given.map(|it| format!("# Assumed, and not done here: {}\n", escape(&it.what, false)));
-    let down = given.chain(down);
-    let mut text = format!(
-        "#!/bin/sh\n# Drains {nodes}, as predicted for the cluster at {}.\n{}set -eu\n\n",
-        escape(read_at, false),
-        down.collect::<String>()
-    );
-    // Keep cordons that existed before. Skip manual steps, which are comments and cannot form a
-    // function body on their own.
-    let changes = plan.after.iter().filter(|it| !plan.before.is_empty() && !it.is_manual());
-    let changes = changes
-        .filter(|command| Some(*command) != doc.uncordon.as_ref())
-        .map(PlanCommand::to_string);
-    let undo = Vec::from_iter(doc.undo_cordons.iter().map(PlanCommand::to_string).chain(changes));
-    let borrowed = plan_script::borrowed_objects(&plan.before);
-    if let Some(command) = plan.before.first().filter(|_| !borrowed.is_empty()) {
-        let program = command.program();
-        text.push_str(&format!("kube() {{ {} \"$@\"; }}\n\n", escape_command(&program, false)));
-        text.push_str(&format!("{}\nborrow {borrowed}\n\n", plan_script::GIVE_BACK));
-    }
-    if !undo.is_empty() {
-        text.push_str("# Puts everything back.\nput_back() {\n");
-        undo.iter().for_each(|line| {
-            text.push_str(&format!("  {} || true\n", escape_command(line, false)))
-        });
-        text.push_str(if borrowed.is_empty() { "}\n\n" } else { "  give_back\n}\n\n" });
-        text.push_str(
-            "trap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT\n\
-             trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
-        );
-    }
-    if plan.drain_with_pauses.is_some() {
-        text.push_str("# Without a terminal, nothing waits for the work.\n");
-        text.push_str("[ -t 0 ] || read() { :; }\n\n");
-    }
-    for command in &plan.before {
-        let cleanup =
-            command.cleanup_after_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
-        let line = format!("{command}{}", cleanup.unwrap_or_default());
-        text.push_str(&format!("{}\n", escape_command(&line, false)));
-    }
-    // `set -e` ignores the failure of a command before `&&`.
-    let stop = if plan.drain_with_pauses.is_some() { " || exit" } else { "" };
-    text.push_str(&format!("{}{stop}\n", escape_command(plan.interactive_drain_command(), false)));
-    if !undo.is_empty() {
-        text.push_str("\ntrap - EXIT INT TERM HUP\n");
-    }
-    if !plan.after.is_empty() {
-        let when = match plan.drain_with_pauses.is_some() {
-            true => "Drained and uncordoned. To finish".to_owned(),
-            false => format!("Drained. After the work on {nodes}"),
-        };
-        let after = format!(
-            "{when}, run:\n{}",
-            Vec::from_iter(
-                plan.after.iter().map(|it| escape_command(&it.to_string(), false).into_owned())
-            )
-            .join("\n")
-        );
-        let conflict =
-            plan.helm_conflict.iter().map(|text| format!("\n# {}.", escape(text, false)));
-        let after = after + &String::from_iter(conflict);
-        text.push_str(&format!("printf '%s\\n' {}\n", shell_quote(&after)));
-    }
-    Some(text)
 }

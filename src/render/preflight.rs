@@ -33,7 +33,7 @@ impl Report for DrainPreflight {
     }
 
     fn script(&self) -> Option<String> {
-        plans::script(self)
+        super::preflight_script::script(self)
     }
 }
 

@@ -5,7 +5,7 @@ use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, format_duration, pluralize, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, capitalize, format_duration, pluralize, with_period,
 };
 use crate::document::script::Script;
 use crate::document::stuck::RemainingPod;
@@ -46,6 +46,7 @@ impl Report for StuckNodes {
         for node in &self.failed_nodes {
             page.add_section("Failed nodes", failed_node_blocks(node, wide));
         }
+        page.add_section("Left by a drain", leftover_blocks(self));
         page.add_section("Forgotten", fix_blocks(self));
         if wide {
             page.add_findings(&self.findings, wide);
@@ -81,7 +82,9 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         (nodes_in_state(doc, HeldState::Stuck), nodes_in_state(doc, HeldState::Forgotten));
     let (unknown, broken) =
         (nodes_in_state(doc, HeldState::Unknown), nodes_in_state(doc, HeldState::BrokenOff));
-    let reason = doc.findings.iter().find(|finding| finding.node.as_ref() == stuck.first());
+    let reason = doc.findings.iter().find(|finding| {
+        finding.node.as_ref() == stuck.first() && finding.code != Code::ChangesLeft
+    });
     let mut sentences = Vec::new();
     match (stuck.as_slice(), reason) {
         ([], _) => {}
@@ -95,6 +98,11 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
             abbreviated_list(&stuck, MAX_LISTED_NAMES)
         )),
     }
+    let left = doc
+        .findings
+        .iter()
+        .find(|finding| finding.code == Code::ChangesLeft && finding.affects_verdict());
+    sentences.extend(left.map(|finding| capitalize(&finding.message)));
     let can_finish = doc
         .header
         .provided
@@ -171,7 +179,9 @@ fn to_do_text(doc: &StuckNodes) -> Option<String> {
     }
     // A workload that is down follows from the state of a node, so that comes first.
     let open = doc.findings.iter().filter(|finding| finding.severity > Severity::Info);
-    let open = open.min_by_key(|finding| finding.code == Code::ReplicasNotReady);
+    let open = open.min_by_key(|finding| {
+        (finding.code == Code::ReplicasNotReady, finding.code == Code::NodeForgotten)
+    });
     if let Some(finding) = open {
         return Some(finding.remedy.sentence_above_command());
     }
@@ -299,13 +309,31 @@ fn plan_blocks(node: &HeldNode, wide: bool) -> Vec<Block> {
     blocks
 }
 
+/// Lists what unfinished drains have left, with the commands that undo it.
+fn leftover_blocks(doc: &StuckNodes) -> Vec<Block> {
+    let mut blocks = Vec::new();
+    for finding in doc.findings.iter().filter(|finding| finding.code == Code::ChangesLeft) {
+        let node = &finding.object.name;
+        blocks.push(Prose::text(format!("Left by a drain of {node}:")).into());
+        blocks.extend(finding.evidence.iter().map(|change| Prose::text(change).indented(1).into()));
+        if let Some(command) = &finding.remedy.command {
+            blocks.push(Prose::text(format!("{}:", capitalize(&finding.remedy.text))).into());
+            blocks.push(command_block(command.to_string()));
+        }
+    }
+    blocks
+}
+
 /// Returns the remedies for nodes without a plan. All forgotten nodes share one command.
 fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
     let has_no_plan = |finding: &&Finding| {
         let mut nodes = doc.nodes.iter().filter(|node| !node.ways.is_empty());
         !nodes.any(|node| Some(&node.node) == finding.node.as_ref())
     };
-    let open = doc.findings.iter().filter(|finding| !finding.accepted);
+    let open = doc
+        .findings
+        .iter()
+        .filter(|finding| !finding.accepted && finding.code != Code::ChangesLeft);
     let (forgotten, others): (Vec<&Finding>, Vec<&Finding>) =
         open.filter(has_no_plan).partition(|finding| finding.code == Code::NodeForgotten);
     let mut blocks = Vec::new();

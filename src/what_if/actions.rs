@@ -93,7 +93,11 @@ mod tests {
                 field_manager: rng.bool().then_some("flux"),
             },
             PlanAction::UndoRollout(targets.clone()),
-            PlanAction::Scale { targets: targets.clone(), replicas: rng.i64(0..100) },
+            PlanAction::Scale {
+                targets: targets.clone(),
+                replicas: rng.i64(0..100),
+                current: rng.bool().then_some(2),
+            },
             PlanAction::Patch {
                 object: object.clone(),
                 patch: json!({"spec": random_shell_unsafe_name(rng)}),

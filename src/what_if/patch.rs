@@ -94,6 +94,14 @@ fn apply_json_patch(object: &mut Value, patch: &Value) -> Result<(), String> {
             PatchOperation::Replace(replace) if parent.is_some_and(Value::is_object) => {
                 PatchOperation::Add(AddOperation { path: replace.path, value: replace.value })
             }
+            // It also treats a missing key as `null`. Snapshots omit `false`.
+            PatchOperation::Test(test)
+                if parent.is_some_and(Value::is_object)
+                    && object.pointer(&path).is_none()
+                    && matches!(test.value, Value::Null | Value::Bool(false)) =>
+            {
+                continue;
+            }
             other => other,
         };
         json_patch::patch(object, &[operation]).map_err(|error| {
@@ -317,6 +325,13 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn a_test_for_null_passes_only_if_the_field_is_absent() {
+        let test = json!([{"op": "test", "path": "/spec/minAvailable", "value": null}]);
+        assert!(apply_json_patch(&mut json!({"spec": {}}), &test).is_ok());
+        assert!(apply_json_patch(&mut json!({"spec": {"minAvailable": 1}}), &test).is_err());
+    }
 
     #[test]
     fn only_a_changed_list_with_separated_duplicates_is_doubtful() {

@@ -4,7 +4,7 @@ run:
   app/web: {on: [n1, n1], each: [{metadata: {labels: {app: web, kept: "yes"}}}, {}]}
 cases:
   the patch counts the extra replica, which the PDB does not select:
-    {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain], shows: ['{"maxUnavailable":3}']}
+    {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain], shows: ['"/spec/maxUnavailable","value":3']}
   only the replica that the PDB selects is stuck:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, document: {/evictions/0/pod: web-1-0, /evictions/0/action: stuck, /evictions/1/action: evict}}
 ---

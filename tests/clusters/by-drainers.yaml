@@ -11,8 +11,8 @@ cases:
     findings: [pdb-blocks-drain: unsafe]
     document:
       /done: {least: 0, most: 2}
-      /ways/0/before/0: kubectl patch pdb ledger -n app --type=merge -p '{"spec":{"minAvailable":0}}'
-      /ways/0/after/0: kubectl patch pdb ledger -n app --type=merge -p '{"spec":{"minAvailable":1}}'
+      /ways/0/before/0: kubectl patch pdb ledger -n app --type=json -p '[{"op":"test","path":"/spec/minAvailable","value":1},{"op":"add","path":"/spec/minAvailable","value":0}]'
+      /ways/0/after/0: kubectl patch pdb ledger -n app --type=json -p '[{"op":"test","path":"/spec/minAvailable","value":0},{"op":"add","path":"/spec/minAvailable","value":1}]'
   an EKS node group update gives up:
     ask: [drain-plan, --by, eks]
     verdict: unsafe

@@ -11,8 +11,8 @@ cases:
       /steps/0/outcome: hangs
       /steps/1/outcome: hangs
       /ways/0/outcome: finishes
-      /ways/0/before/0: kubectl scale deployment/web -n app --replicas=3
-      /ways/0/after: [kubectl scale deployment/web -n app --replicas=2]
+      /ways/0/before/0: kubectl scale deployment/web -n app --replicas=3 --current-replicas=2
+      /ways/0/after: [kubectl scale deployment/web -n app --replicas=2 --current-replicas=3]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

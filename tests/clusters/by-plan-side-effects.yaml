@@ -8,7 +8,7 @@ cases:
     outcome: fails
     exit: 1
     document:
-      /ways/0/before/0: kubectl scale deployment/web -n app --replicas=3
+      /ways/0/before/0: kubectl scale deployment/web -n app --replicas=3 --current-replicas=2
       /ways/0/sideEffects/0: the data of db-0 in /var/lib/mysql is deleted
 ---
 apiVersion: policy/v1

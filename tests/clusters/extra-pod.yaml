@@ -115,7 +115,7 @@ cases:
     findings: [replacement-returns]
     document:
       /ways/0/before/1: >-
-        kubectl patch deployment agent -n app --type=merge -p '{"spec":{"template":{"spec":{"tolerations":[]}}}}'
+        kubectl patch deployment agent -n app --type=json -p '[{"op":"test","path":"/spec/template/spec/tolerations","value":[{"operator":"Exists"}]},{"op":"add","path":"/spec/template/spec/tolerations","value":[{"effect":"NoExecute","key":"node.kubernetes.io/not-ready","operator":"Exists","tolerationSeconds":300}]}]'
   an accepted outage justifies no change:
     ask: [surges, flux, --accept, single-replica=web]
     verdict: at-risk

@@ -10,12 +10,12 @@ cases:
     outcome: finishes
     exit: 1
     document:
-      /ways/0/before/1: kubectl scale rollout/web -n app --replicas=3
-      /ways/0/after/1: kubectl scale rollout/web -n app --replicas=2
+      /ways/0/before/1: kubectl scale rollout/web -n app --replicas=3 --current-replicas=2
+      /ways/0/after/1: kubectl scale rollout/web -n app --replicas=2 --current-replicas=3
   an Argo Rollout with two active revisions is not scaled:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, document: {/noWayOut: ["api-a: Rollout api sets its replicas"]}}
   a ReplicationController is scaled:
-    {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, document: {/ways/0/before/1: kubectl scale replicationcontroller/old -n app --replicas=3}}
+    {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, document: {/ways/0/before/1: kubectl scale replicationcontroller/old -n app --replicas=3 --current-replicas=2}}
   "--with can scale a ReplicationController":
     {ask: [n3, --with, kubectl cordon n3, --with, kubectl scale rc/old -n app --replicas=3], verdict: safe, outcome: finishes, exit: 0}
 ---

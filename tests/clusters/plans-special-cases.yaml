@@ -16,9 +16,9 @@ cases:
     document:
       /ways/0/before:
         - kubectl cordon n1
-        - kubectl patch deployment tolerant -n app --type=merge -p '{"spec":{"template":{"spec":{"tolerations":[]}}}}'
+        - kubectl patch deployment tolerant -n app --type=json -p '[{"op":"test","path":"/spec/template/spec/tolerations","value":[{"operator":"Exists"}]},{"op":"add","path":"/spec/template/spec/tolerations","value":[{"effect":"NoExecute","key":"node.kubernetes.io/not-ready","operator":"Exists","tolerationSeconds":300}]}]'
         - kubectl rollout status deployment/tolerant -n app --timeout=10m
-      /ways/0/after/1: kubectl patch deployment tolerant -n app --type=merge -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
+      /ways/0/after/1: kubectl patch deployment tolerant -n app --type=json -p '[{"op":"test","path":"/spec/template/spec/tolerations","value":[{"effect":"NoExecute","key":"node.kubernetes.io/not-ready","operator":"Exists","tolerationSeconds":300}]},{"op":"add","path":"/spec/template/spec/tolerations","value":[{"operator":"Exists"}]}]'
       /ways/0/verdict: safe
   the plan tests an eviction webhook with a server-side dry run:
     ask: [n2]

@@ -16,9 +16,9 @@ cases:
       /ways/0/outcome: finishes
       /ways/0/certainty: certain
       /ways/0/before/0: kubectl cordon n1
-      /ways/0/before/1: kubectl scale deployment/web -n two --replicas=3
+      /ways/0/before/1: kubectl scale deployment/web -n two --replicas=3 --current-replicas=2
       /ways/0/before/2: "kubectl wait deployment/web -n two '--for=jsonpath={.status.readyReplicas}=3' --timeout=10m"
-      /ways/0/after: [kubectl uncordon n1, kubectl scale deployment/web -n two --replicas=2]
+      /ways/0/after: [kubectl uncordon n1, kubectl scale deployment/web -n two --replicas=2 --current-replicas=3]
       /noWayOut: []
   the only replica is restarted on another node:
     ask: [n1, --pod-selector, app=api]
@@ -41,8 +41,8 @@ cases:
     outcome: hangs
     exit: 1
     document:
-      /ways/0/before/1: "kubectl patch hpa auto -n scaled --type=merge -p '{\"spec\":{\"maxReplicas\":3,\"minReplicas\":3}}'"
-      /ways/0/after/1: "kubectl patch hpa auto -n scaled --type=merge -p '{\"spec\":{\"maxReplicas\":2,\"minReplicas\":1}}'"
+      /ways/0/before/1: "kubectl patch hpa auto -n scaled --type=json -p '[{\"op\":\"test\",\"path\":\"/spec/maxReplicas\",\"value\":2},{\"op\":\"add\",\"path\":\"/spec/maxReplicas\",\"value\":3},{\"op\":\"test\",\"path\":\"/spec/minReplicas\",\"value\":1},{\"op\":\"add\",\"path\":\"/spec/minReplicas\",\"value\":3}]'"
+      /ways/0/after/1: "kubectl patch hpa auto -n scaled --type=json -p '[{\"op\":\"test\",\"path\":\"/spec/maxReplicas\",\"value\":3},{\"op\":\"add\",\"path\":\"/spec/maxReplicas\",\"value\":2},{\"op\":\"test\",\"path\":\"/spec/minReplicas\",\"value\":3},{\"op\":\"add\",\"path\":\"/spec/minReplicas\",\"value\":1}]'"
   the result explains that a second replica fits on no other node:
     ask: [n1, --pod-selector, app=gpu]
     verdict: unsafe

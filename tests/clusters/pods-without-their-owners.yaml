@@ -21,7 +21,7 @@ cases:
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/ways/0/before/1: kubectl scale rollout/shop -n app --replicas=3}
+    document: {/ways/0/before/1: kubectl scale rollout/shop -n app --replicas=3 --current-replicas=2}
   it is not known whether a Job has a retry left:
     ask: [n4]
     without: [ReplicaSet, Deployment, StatefulSet, Job]

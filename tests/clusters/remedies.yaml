@@ -7,11 +7,11 @@ run:
 cases:
   the fix raises minReplicas if an HPA would undo the scaling:
     {ask: [auto], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain],
-     document: {/findings/0/remedy/command: "kubectl patch hpa auto -n app --type=merge -p '{\"spec\":{\"maxReplicas\":3,\"minReplicas\":2}}'"}}
+     document: {/findings/0/remedy/command: "kubectl patch hpa auto -n app --type=json -p '[{\"op\":\"test\",\"path\":\"/spec/minReplicas\",\"value\":1},{\"op\":\"add\",\"path\":\"/spec/minReplicas\",\"value\":2}]'"}}
   the fix relaxes the PDB if the replicas would share a ReadWriteOnce volume:
     {ask: [claim], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain],
-     document: {/findings/0/remedy/command: "kubectl patch pdb claim -n app --type=merge -p '{\"spec\":{\"minAvailable\":0}}'",
-                /findings/0/remedy/undo: "kubectl patch pdb claim -n app --type=merge -p '{\"spec\":{\"minAvailable\":1}}'"}}
+     document: {/findings/0/remedy/command: "kubectl patch pdb claim -n app --type=json -p '[{\"op\":\"test\",\"path\":\"/spec/minAvailable\",\"value\":1},{\"op\":\"add\",\"path\":\"/spec/minAvailable\",\"value\":0}]'",
+                /findings/0/remedy/undo: "kubectl patch pdb claim -n app --type=json -p '[{\"op\":\"test\",\"path\":\"/spec/minAvailable\",\"value\":0},{\"op\":\"add\",\"path\":\"/spec/minAvailable\",\"value\":1}]'"}}
   the fix deletes two of three overlapping PDBs:
     {ask: [three], verdict: unsafe, outcome: fails, exit: 1, findings: [pdb-overlap],
      document: {/findings/0/remedy/command: "kubectl delete pdb three-2 three-3 -n app"}}

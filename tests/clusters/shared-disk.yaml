@@ -21,7 +21,7 @@ cases:
     exit: 1
     document:
       /findings/1/object/name: scaled
-      /findings/1/remedy/command: 'kubectl patch hpa web-load -n app --type=merge -p ''{"spec":{"maxReplicas":5,"minReplicas":2}}'''
+      /findings/1/remedy/command: 'kubectl patch hpa web-load -n app --type=json -p ''[{"op":"test","path":"/spec/minReplicas","value":1},{"op":"add","path":"/spec/minReplicas","value":2}]'''
       /findings/0/object/name: two
       /findings/0/remedy/command: null
   no second replica is suggested if it would share the volume of the first:

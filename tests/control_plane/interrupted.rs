@@ -29,23 +29,27 @@ pub const INTERRUPTED_ENV_VAR: &str = "CONTROL_PLANE_INTERRUPTED";
 const STATE: &str = "tests/control_plane/fixtures/five-nodes.yaml";
 
 /// How long a phase may take to begin, and a command to exit.
-const PHASE_TIMEOUT: Duration = Duration::from_secs(90);
+const PHASE_TIMEOUT: Duration = Duration::from_secs(150);
 
-/// A kubectl wrapper that logs each call. `drain` blocks until the file `go` exists, and `uncordon`
+/// A kubectl wrapper that logs each call. `drain` blocks until the file `go` exists, and an uncordon
 /// takes an extra second if the file `slow` exists. The boot ID never changes, and a drill's probes
-/// always succeed.
+/// of APIs always succeed.
 const KUBECTL_WRAPPER: &str = r#"#!/bin/sh
+case "$*" in 'gpustack-ha drain '*) exec "$REAL" "$@" ;; esac
 echo "$* ;" >> "$FOLDER/calls"
 case " $* " in
   *" drain "*)
     while [ ! -f "$FOLDER/go" ]; do /bin/sleep 0.05; done
     exit 0 ;;
-  *" uncordon "*) [ ! -f "$FOLDER/slow" ] || /bin/sleep 1 ;;
+  *'"unschedulable":null'*) [ ! -f "$FOLDER/slow" ] || /bin/sleep 1 ;;
   *bootID*) echo 'first True'; exit 0 ;;
-  *" --raw "* | *" run "*) exit 0 ;;
+  *" --raw "*) exit 0 ;;
 esac
 exec "$REAL" "$@"
 "#;
+
+/// A part of the patch that uncordons a node.
+const UNCORDON: &str = r#""unschedulable":null"#;
 
 pub fn trial() -> Trial {
     harness::trial("interrupted", INTERRUPTED_ENV_VAR, STATE)
@@ -176,12 +180,16 @@ impl<'a> InterruptTrial<'a> {
         changed
     }
 
-    /// Removes the cordons and the taints.
+    /// Removes the cordons, the taints and the records.
     fn reset(&self) {
-        for node in self.modified_nodes() {
-            let name = node.split(' ').next().expect("a name");
-            let open = json!({"spec": {"unschedulable": null, "taints": null}});
-            self.api.merge_patch(&format!("/api/v1/nodes/{name}"), &open).expect("a node");
+        let open = json!({"metadata": {"annotations": {"gpustack-ha/record": null}}, "spec": {"unschedulable": null, "taints": null}});
+        for node in self.api.list("/api/v1/nodes") {
+            let name = str_at(&node, "/metadata/name");
+            if (self.node.is_empty() || name == self.node)
+                && node.to_string().contains("gpustack-ha")
+            {
+                self.api.merge_patch(&format!("/api/v1/nodes/{name}"), &open).expect("a node");
+            }
         }
     }
 
@@ -312,7 +320,7 @@ impl<'a> InterruptTrial<'a> {
                     Phase::Prompting => &|run| run.output().contains("(y/N)"),
                     Phase::Draining => &|_| self.kubectl_was_called(" drain "),
                     Phase::Waiting => &|run| run.output().contains("waiting until another"),
-                    Phase::Restoring => &|_| self.kubectl_was_called(" uncordon "),
+                    Phase::Restoring => &|_| self.kubectl_was_called(UNCORDON),
                 };
                 let what = format!("drill, {phase:?}");
                 problems.extend(self.interrupt(&what, command, interruption, reached, false));
@@ -322,22 +330,21 @@ impl<'a> InterruptTrial<'a> {
         problems
     }
 
-    /// Checks that a second Ctrl-C ends a drill immediately and prints the uncordon command.
+    /// Checks that a second Ctrl-C ends a drill immediately and prints the undo.
     fn test_second_interrupt(&self, binary: &Path) -> Option<String> {
         let command = self.command(binary, &["failover-drill", "--yes"]);
         self.create_marker("slow");
         let mut run = RunningCommand::spawn_on_terminal(&command);
         let drains = self.wait_until(&mut run, &|_| self.kubectl_was_called(" drain "));
         run.interrupt(Interruption::CtrlC);
-        let stops = self.wait_until(&mut run, &|_| self.kubectl_was_called(" uncordon "));
+        let stops = self.wait_until(&mut run, &|_| self.kubectl_was_called(UNCORDON));
         run.interrupt(Interruption::CtrlC);
         let ExitResult { exit, output: printed } = run.wait_or_kill(PHASE_TIMEOUT);
         println!("twice: exit {exit:?}\n{printed}");
         // Its last kubectl call is still running.
         std::thread::sleep(Duration::from_secs(2));
         self.reset();
-        let reported =
-            printed.contains("still cordoned: ") && printed.contains("To uncordon: kubectl ");
+        let reported = printed.contains("may still be cordoned") && printed.contains("--undo");
         let as_expected = drains && stops && exit == Some(130) && reported;
         (!as_expected).then(|| format!("Ctrl-C twice: exit {exit:?}, {printed}"))
     }
@@ -365,7 +372,7 @@ impl<'a> InterruptTrial<'a> {
                         &|run| run.output().contains("waiting for a")
                     }
                     (Phase::Waiting, _) => &|run| run.output().contains("press Enter"),
-                    _ => &|_| self.kubectl_was_called(" uncordon "),
+                    _ => &|_| self.kubectl_was_called(UNCORDON),
                 };
                 // An uncordon that is interrupted may or may not complete.
                 let cordoned = interruption != Interruption::Pipe
@@ -377,7 +384,7 @@ impl<'a> InterruptTrial<'a> {
         problems
     }
 
-    /// kubectl exits with 0 even if a cordon or an uncordon is rejected. Checks that the commands
+    /// Rejects a cordon and an uncordon. Checks that the commands
     /// report the real state of the nodes, with the API server's message.
     fn test_rejected_cordons(&self) -> Vec<String> {
         let binary = Path::new(plugin_binary());
@@ -424,7 +431,8 @@ impl<'a> InterruptTrial<'a> {
         fs::write(self.folder.join("plan.sh"), script).expect("a script");
         self.create_marker("go");
         let output = command.env("WORK", "true").env("DONE", "notes").output().expect("sh");
-        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
+        let printed =
+            String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned();
         let reported =
             printed.contains("n5 cannot be uncordoned") && printed.contains("uncordon n5");
         let notes = fs::read_to_string(self.folder.join("notes")).expect("the notes");

@@ -43,14 +43,23 @@ pub struct Kubelets {
     stop: Arc<AtomicBool>,
     /// The nodes whose kubelet has stopped reporting.
     silent: Arc<Mutex<BTreeSet<String>>>,
+    holds: Arc<Holds>,
     thread: JoinHandle<()>,
+}
+
+#[derive(Default)]
+struct Holds {
+    starts: AtomicBool,
+    stops: AtomicBool,
 }
 
 impl Kubelets {
     pub fn start(cluster: &Cluster, state: &State) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let silent = Arc::<Mutex<BTreeSet<String>>>::default();
+        let holds = Arc::<Holds>::default();
         let mut kubelets = KubeletLoop {
+            holds: Arc::clone(&holds),
             api: Api::new(&cluster.kubeconfig),
             sockets: Sockets::new(cluster.authority.server_config()),
             addresses: state
@@ -94,7 +103,17 @@ impl Kubelets {
                 }
             }
         });
-        Self { stop, silent, thread }
+        Self { stop, silent, holds, thread }
+    }
+
+    /// Keeps new pods from becoming Ready.
+    pub fn hold_starts(&self, holds: bool) {
+        self.holds.starts.store(holds, Ordering::Relaxed);
+    }
+
+    /// Keeps deleted pods Terminating.
+    pub fn hold_stops(&self, holds: bool) {
+        self.holds.stops.store(holds, Ordering::Relaxed);
     }
 
     /// Stops the kubelet and the pods of `node`, and leaves it to the node controller to notice.
@@ -150,6 +169,7 @@ pub fn now() -> String {
 }
 
 struct KubeletLoop {
+    holds: Arc<Holds>,
     api: Api,
     sockets: Sockets,
     addresses: BTreeMap<String, IpAddr>,
@@ -334,7 +354,7 @@ impl KubeletLoop {
             });
             // The process keeps serving until it exits.
             let ended = real_kueue.as_mut().is_none_or(|kueue| kueue.terminate_pod_process(uid));
-            if Instant::now() < ending || !ended {
+            if Instant::now() < ending || !ended || self.holds.stops.load(Ordering::Relaxed) {
                 return;
             }
             self.sockets.close(uid);
@@ -403,6 +423,7 @@ impl KubeletLoop {
             } else if age
                 < annotation_duration(pod, "start-delay").unwrap_or(Duration::from_millis(300))
                 || annotation_flag(pod, "never-ready")
+                || self.holds.starts.load(Ordering::Relaxed)
                 || pod["spec"]["readinessGates"].is_array() && !gates_are_set
             {
                 PodStage::Starting

@@ -63,6 +63,7 @@ mod watch_cache;
 mod what_if;
 #[path = "../support/worse.rs"]
 mod worse;
+mod writes;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -115,6 +116,7 @@ fn main() {
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
         (node_failure::NODE_FAILURE_ENV_VAR, node_failure::run_trial),
+        (writes::WRITES_ENV_VAR, writes::run_trial),
         (plan::PLAN_ENV_VAR, plan::run_trial),
         (advice::ADVICE_ENV_VAR, advice::run_trial),
         (drainers::DRAINER_ENV_VAR, drainers::run_trial),
@@ -151,6 +153,7 @@ fn main() {
         .chain(rbac::trials())
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
         .chain([what_if::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
+        .chain(writes::trials())
         .chain(advice::trials())
         .chain(rollouts::trials())
         .chain(groups::trials())

@@ -221,10 +221,9 @@ impl MaintenanceTrial<'_> {
             written.insert(format!("{program}: {verb} {resource} {part}{dry}"));
         }
         let wanted = [
-            // `drain` first does a server-side dry run.
+            // `drain` first does a server-side dry run, and the drill probes with one.
             "kubectl-gpustack_ha: create pods  for nothing",
             "kubectl-gpustack_ha: create pods eviction for nothing",
-            "kubectl: create pods  for nothing",
             "kubectl: create pods eviction",
             "kubectl: patch nodes ",
         ];

@@ -1390,8 +1390,8 @@ fn script_drains_and_names_the_outage_if_there_is_no_fix() {
     assert_eq!(output.status.code(), Some(1), "{}", stderr_of(&output));
     for line in [
         "# replicaset web (app) has no Ready pod until you uncordon the node.",
-        "kubectl drain a --ignore-daemonsets --delete-emptydir-data",
-        "  kubectl uncordon a || true",
+        "# kubectl drain a --ignore-daemonsets --delete-emptydir-data",
+        "  ha undo a || true",
     ] {
         assert!(script.lines().any(|other| other == line), "{line:?} is not in {script}");
     }

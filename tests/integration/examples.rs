@@ -150,6 +150,7 @@ fn format_example(finding: &Value) -> String {
         let mut command = format!("{:14}{}\n", "", text("/remedy/command"));
         if command.len() > WIDTH {
             command = command.replace(" -p ", &format!(" -p \\\n{:16}", ""));
+            command = command.replace(" --current-", &format!(" \\\n{:16}--current-", ""));
             command = command.replace(" && ", &format!(" &&\n{:16}", ""));
         }
         // A command with a long patch is left out, because it cannot be wrapped.

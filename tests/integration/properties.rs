@@ -140,16 +140,14 @@ fn is_pdb_named(object: &Value, namespace: &str, name: &str) -> bool {
 /// controller would. Returns the objects and the PDB's name, or `None` for other commands.
 fn apply_pdb_patch(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
     let words: Vec<&str> = command.split(' ').collect();
-    let ["kubectl", "patch", "pdb", name, "-n", namespace, "--type=merge", "-p", patch] = words[..]
+    let ["kubectl", "patch", "pdb", name, "-n", namespace, "--type=json", "-p", patch] = words[..]
     else {
         return None;
     };
-    let patch: Value = serde_json::from_str(patch.trim_matches('\'')).unwrap();
+    let patch: json_patch::Patch = serde_json::from_str(patch.trim_matches('\'')).unwrap();
     let mut objects = objects.to_vec();
     let budget = objects.iter_mut().find(|object| is_pdb_named(object, namespace, name)).unwrap();
-    for (field, value) in patch["spec"].as_object().unwrap() {
-        budget["spec"][field] = value.clone();
-    }
+    json_patch::patch(budget, &patch).unwrap();
     let (spec, status) = (&budget["spec"], &budget["status"]);
     let count = |field: &str| status[field].as_i64().unwrap_or(0);
     let wanted = match spec["maxUnavailable"].as_i64() {

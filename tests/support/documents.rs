@@ -211,7 +211,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
             why: String::new(),
         },
         drain_with_pauses: None,
-        undo_cordons: Some(command(PlanAction::Uncordon(strings(&["cp-1"])))),
+        call: Default::default(),
         uncordon: Some(command(PlanAction::Uncordon(strings(&["cp-1"])))),
         cordoned: Vec::new(),
         drain_command:

@@ -1,5 +1,6 @@
 //! The types that describe a drainer in the catalog.
 
+use crate::cluster::objects::FIELD_MANAGER;
 use crate::cluster::snapshot::Assumption;
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::document::drained_by::{DrainedBy, NodeFate};
@@ -238,7 +239,7 @@ impl Drainer {
         pool_label: None,
         ownership_marks: &[],
         draining_marks: &[],
-        field_managers: &["kubectl"],
+        field_managers: &["kubectl", FIELD_MANAGER],
         sources: &["kubernetes/kubectl: `pkg/drain/drain.go`, `pkg/drain/filters.go`"],
     };
 

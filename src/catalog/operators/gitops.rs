@@ -2,6 +2,7 @@
 
 use crate::cluster::objects::{Meta, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::object_change::FLUX_FIELD_MANAGER;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::owners;
@@ -43,5 +44,5 @@ pub(crate) fn override_field_manager(
     key: &WorkloadKey,
 ) -> Option<&'static str> {
     let (program, _) = gitops_application(workload_metadata(snapshot, key)?)?;
-    (program == FLUX).then_some("flux-client-side-apply")
+    (program == FLUX).then_some(FLUX_FIELD_MANAGER)
 }

@@ -85,17 +85,18 @@ pub(crate) fn assess(
     document.header.provided = collector.conditional_result(document.verdict);
     document.not_assessed = collector.not_assessed();
     document.nodes.clone_from(&request.nodes);
-    let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
-    (document.uncordon, document.cordoned) = (None, cordoned);
-    document.undo_cordons = request.uncordon_command(&schedulable);
-    let (unattended, with_pauses) = one_by_one::command_line_for_nodes(
-        &request.kubectl,
-        &request.nodes,
-        &request.flag_args,
+    (document.uncordon, document.cordoned) = (None, request.cordoned_nodes(snapshot));
+    let DrainRequest { kubectl, nodes, flag_args, .. } = request;
+    document.call = request.call();
+    document.call.waits = one_by_one::waits_between_nodes(
+        kubectl,
+        nodes,
         &document.evictions,
         &document.losses,
         &start,
     );
+    let (unattended, with_pauses) =
+        one_by_one::command_line_for_nodes(kubectl, nodes, flag_args, &document.call.waits);
     (document.drain_command, document.drain_with_pauses) = (unattended, Some(with_pauses));
     document
 }

@@ -20,6 +20,7 @@ use crate::document::header::Header;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::MAX_LISTED_NAMES;
+use crate::document::preflight::DrainCall;
 use crate::document::preflight::{
     CountRange, DrainPreflight, DrainResult, EvictionRow, WorkloadLoss,
 };
@@ -93,11 +94,28 @@ impl DrainRequest {
         self.one_by_one && self.nodes.len() > 1
     }
 
-    /// Splits the nodes into those that are already cordoned and the rest.
-    pub(super) fn partition_by_cordon(&self, snapshot: &Snapshot) -> (Vec<String>, Vec<String>) {
-        let cordoned =
-            |name: &String| snapshot.nodes.find("", name).is_some_and(|it| it.spec.unschedulable);
-        self.nodes.iter().cloned().partition(cordoned)
+    /// Returns the nodes that are already cordoned.
+    pub(super) fn cordoned_nodes(&self, snapshot: &Snapshot) -> Vec<String> {
+        let is_cordoned = |name: &&String| {
+            snapshot.nodes.find("", name).is_some_and(|node| node.spec.unschedulable)
+        };
+        self.nodes.iter().filter(is_cordoned).cloned().collect()
+    }
+
+    pub(crate) fn call(&self) -> DrainCall {
+        let mut flags = self.flag_args.clone();
+        // The plugin assumes these two, and kubectl does not.
+        for (is_on, flag) in [
+            (self.flags.ignore_daemonsets, "--ignore-daemonsets"),
+            (self.flags.delete_emptydir_data, "--delete-emptydir-data"),
+        ] {
+            if !is_on {
+                flags.push(format!("{flag}=false"));
+            }
+        }
+        flags.extend(self.accept.iter().filter_map(AcceptRule::to_arg));
+        flags.extend(self.max_downtime.map(|limit| format!("--max-downtime={}s", limit.as_secs())));
+        DrainCall { kubectl: self.kubectl.prefix(), flags, waits: Vec::new() }
     }
 
     /// Returns the command that uncordons `nodes`, or `None` if there are none.
@@ -154,7 +172,7 @@ pub(crate) fn evaluate_drain(
             &request.nodes,
             &request.kubectl,
         );
-        let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
+        let cordoned = request.cordoned_nodes(snapshot);
         let mut header = build_header("DrainPreflight", snapshot, context.install);
         header.assumed.extend(context.trace.model.assumed_replicas());
         let document = DrainPreflight {
@@ -187,7 +205,7 @@ pub(crate) fn evaluate_drain(
             drain_command: context.drain_command(),
             drain_with_pauses: None,
             uncordon: request.uncordon_command(&request.nodes),
-            undo_cordons: request.uncordon_command(&schedulable),
+            call: request.call(),
             cordoned,
             not_assessed: summary.not_assessed,
             ways: Vec::new(),

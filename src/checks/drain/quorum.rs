@@ -9,6 +9,7 @@ use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy};
 use crate::document::harm::{Harm, HarmClass};
+use crate::document::object_change::PACING_BUDGET_SUFFIX;
 use crate::fixes::budget;
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
@@ -137,7 +138,7 @@ fn quorum_remedy(
 
 /// Returns the name of the PDB that makes a drain evict one pod of the workload at a time.
 pub(crate) fn pacing_budget_name(workload: &WorkloadKey) -> String {
-    format!("{}-one-at-a-time", workload.name)
+    format!("{}{PACING_BUDGET_SUFFIX}", workload.name)
 }
 
 /// Returns labels with which a new PDB selects exactly the pods of a StatefulSet and their

@@ -135,6 +135,27 @@ pub(crate) enum DryRunOutcome {
     Skipped(String),
 }
 
+/// The call of a webhook that ended a request, with the webhook's name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum WebhookCall<'a> {
+    Denied(&'a str),
+    Failed(&'a str),
+}
+
+impl<'a> WebhookCall<'a> {
+    /// Reads the message, since the status has no field for the webhook
+    /// (`k8s.io/apiserver/pkg/util/webhook/error.go`).
+    pub(crate) fn from_denial(denial: &'a Denial) -> Option<Self> {
+        let (prefix, rest) = denial.message.split_once('"')?;
+        let (name, _) = rest.split_once('"')?;
+        match prefix {
+            "admission webhook " => Some(Self::Denied(name)),
+            "Internal error occurred: failed calling webhook " => Some(Self::Failed(name)),
+            _ => None,
+        }
+    }
+}
+
 impl ApiReader {
     /// Sends a dry run, and retries transient failures.
     pub(super) async fn send_dry_run(&self, dry_run: &DryRun) -> Result<Value, RequestError> {

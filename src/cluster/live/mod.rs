@@ -43,6 +43,20 @@ pub(crate) use self::list::{ListError, PAGE_SIZE};
 pub(crate) use self::stats::RequestStats;
 use super::connect::Connection;
 
+/// The API server's clock, on which processes on different machines agree.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ServerClock {
+    offset_seconds: i64,
+}
+
+impl ServerClock {
+    /// Returns the time in whole seconds.
+    pub(crate) fn now(self) -> Timestamp {
+        Timestamp::from_second(Timestamp::now().as_second() + self.offset_seconds)
+            .unwrap_or(Timestamp::MAX)
+    }
+}
+
 /// Reads lists over a connection, and collects request statistics.
 #[derive(Debug)]
 pub(crate) struct ApiReader {
@@ -50,7 +64,8 @@ pub(crate) struct ApiReader {
     verbosity: u8,
     retry_backoff: Backoff,
     server_reached: AtomicBool,
-    server_time: OnceLock<Timestamp>,
+    /// The time of the first response, by the clocks of the server and of this machine.
+    server_time: OnceLock<(Timestamp, Timestamp)>,
     created_at: Instant,
     stats: Mutex<Vec<RequestStats>>,
 }
@@ -80,7 +95,13 @@ impl ApiReader {
 
     /// Returns the API server's time, from the `Date` header of its first response.
     pub(crate) fn observed_at(&self) -> Option<Timestamp> {
-        self.server_time.get().copied()
+        self.server_time.get().map(|(server, _)| *server)
+    }
+
+    pub(crate) fn clock(&self) -> ServerClock {
+        let offset =
+            self.server_time.get().map(|(server, local)| server.as_second() - local.as_second());
+        ServerClock { offset_seconds: offset.unwrap_or(0) }
     }
 
     /// Returns whether an API server has responded and accepted the credentials.

@@ -97,7 +97,7 @@ impl ApiReader {
         let status = response.status();
         seen.0 = Some(status);
         if let Some(date) = http_date(response.headers()) {
-            self.server_time.get_or_init(|| date);
+            self.server_time.get_or_init(|| (date, Timestamp::now()));
         }
         let (head, mut body) = response.into_parts();
         if !status.is_success() {

@@ -14,6 +14,9 @@ use super::{FieldSet, Time};
 /// HorizontalPodAutoscaler API versions that no supported Kubernetes version serves.
 pub(super) const REMOVED_HPA_VERSIONS: [&str; 2] = ["autoscaling/v2beta1", "autoscaling/v2beta2"];
 
+/// The field manager of this plugin's changes.
+pub(crate) const FIELD_MANAGER: &str = "gpustack-ha";
+
 /// Helm's field manager.
 pub(crate) const HELM: &str = "helm";
 
@@ -34,6 +37,8 @@ struct ManagedSummary {
     cordon: Option<CordonRecord>,
     /// The entries of a workload or a PDB. The first is that of its creator, who owns the selector.
     workload: Vec<Entry>,
+    /// The other entries of this plugin, which prove a recorded change.
+    own: Vec<Entry>,
 }
 
 /// The field manager that set `spec.unschedulable`, and when it did.
@@ -224,6 +229,14 @@ struct SpecFields {
     min_available: Option<Nothing>,
     #[serde(rename = "f:maxUnavailable", skip_serializing_if = "Option::is_none")]
     max_unavailable: Option<Nothing>,
+    #[serde(rename = "f:unhealthyPodEvictionPolicy", skip_serializing_if = "Option::is_none")]
+    unhealthy_pod_eviction_policy: Option<Nothing>,
+    #[serde(rename = "f:minReplicas", skip_serializing_if = "Option::is_none")]
+    min_replicas: Option<Nothing>,
+    #[serde(rename = "f:maxReplicas", skip_serializing_if = "Option::is_none")]
+    max_replicas: Option<Nothing>,
+    #[serde(rename = "f:suspend", skip_serializing_if = "Option::is_none")]
+    suspend: Option<Nothing>,
 }
 
 /// Returns the index in [`REMOVED_HPA_VERSIONS`] of the first version whose manager has no entry
@@ -301,7 +314,13 @@ impl<'de> Deserialize<'de> for ManagedFields {
         let cordon = cordons
             .max_by_key(|entry| entry.time)
             .map(|entry| CordonRecord { manager: entry.manager.clone(), time: entry.time });
-        let kept = ManagedSummary { removed, cordon, workload: workload_entries(entries) };
+        let own = entries.iter().filter(|entry| {
+            entry.manager == FIELD_MANAGER && entry.fields.spec.unschedulable.is_none()
+        });
+        let own = own.cloned().collect();
+        let workload = workload_entries(entries);
+        let own = if workload.is_empty() { own } else { Vec::new() };
+        let kept = ManagedSummary { removed, cordon, workload, own };
         Ok(Self((kept != ManagedSummary::default()).then(|| Box::new(kept))))
     }
 }
@@ -321,10 +340,9 @@ impl Serialize for ManagedFields {
             ..Entry::default()
         });
         serializer.collect_seq(
-            removed
-                .into_iter()
-                .chain(cordon)
-                .chain(self.0.iter().flat_map(|it| it.workload.iter().cloned())),
+            removed.into_iter().chain(cordon).chain(
+                self.0.iter().flat_map(|kept| kept.workload.iter().chain(&kept.own).cloned()),
+            ),
         )
     }
 }

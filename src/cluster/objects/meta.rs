@@ -27,6 +27,15 @@ pub(crate) const OPENSHIFT_RELEASE_ANNOTATION: &str =
 /// Finding codes that the owners of a workload or a namespace accept, separated by commas.
 pub(crate) const ACCEPT_ANNOTATION: &str = "gpustack-ha/accept";
 
+/// The annotation of a node in which a drain records its changes.
+pub(crate) const RECORD_ANNOTATION: &str = "gpustack-ha/record";
+
+/// The annotation of a node that a drain of another node has uncordoned.
+pub(crate) const OPENED_ANNOTATION: &str = "gpustack-ha/uncordoned";
+
+/// An annotation whose only purpose is to make the disruption controller resync a PDB.
+pub(crate) const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
+
 /// Annotations that the rules read. All others are dropped, because some contain whole manifests,
 /// including any sensitive values.
 const RETAINED_ANNOTATIONS: &[&str] = &[
@@ -43,6 +52,9 @@ const RETAINED_ANNOTATIONS: &[&str] = &[
     "cluster.x-k8s.io/machine",
     "controller.kubernetes.io/pod-deletion-cost",
     ACCEPT_ANNOTATION,
+    OPENED_ANNOTATION,
+    RECORD_ANNOTATION,
+    RESYNC_ANNOTATION,
     "karpenter.sh/do-not-disrupt",
     LAST_APPLIED_ANNOTATION,
     OPENSHIFT_RELEASE_ANNOTATION,

@@ -46,7 +46,7 @@ pub use environment::ContainerEnv;
 pub use extensions::*;
 pub(crate) use field_set::FieldSet;
 pub use leases::*;
-pub(crate) use managed_fields::{Applier, CLIENT_SIDE_APPLY, HELM, OwnedField};
+pub(crate) use managed_fields::{Applier, CLIENT_SIDE_APPLY, FIELD_MANAGER, HELM, OwnedField};
 pub use managed_fields::{CordonRecord, ManagedFields};
 pub use meta::*;
 pub use nodes::*;

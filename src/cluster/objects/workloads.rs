@@ -66,6 +66,8 @@ slim! {
     struct WorkloadStatus {
         replicas: i64,
         ready_replicas: i64,
+        /// The pods with the current template. Older snapshots lack it.
+        updated_replicas: i64,
         /// The generation that this status was computed for.
         observed_generation: i64,
     }

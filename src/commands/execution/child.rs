@@ -2,8 +2,10 @@
 //! process group, so that Ctrl-C reaches it only through this program.
 
 use std::collections::BTreeSet;
+use std::io;
 use std::process::{Output, Stdio};
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader};
 use tokio::process::{Child, Command};
@@ -15,6 +17,9 @@ use crate::text::shell::shell_unquote;
 use crate::commands::execution::log_progress;
 
 const PROGRAM: &str = "kubectl";
+
+/// The time for a command that reads or writes one object.
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A kubectl runner with fixed connection flags.
 #[derive(Clone, Debug)]
@@ -52,13 +57,22 @@ impl KubectlRunner {
         command
     }
 
-    /// Runs a command to completion. Blocks, so it cannot be cancelled.
+    /// Runs a command to completion, and blocks until then. `--request-timeout` does not bound that,
+    /// because kubectl first repeats the discovery of each API group.
     ///
     /// # Errors
-    /// Fails if kubectl cannot be started.
-    pub(crate) fn output<S: AsRef<str>>(&self, words: &[S]) -> Result<Output, Failure> {
-        let words: Vec<String> = words.iter().map(|word| word.as_ref().to_owned()).collect();
-        self.command(&words).output().map_err(|error| kubectl_missing_error(&error.to_string()))
+    /// Fails if kubectl cannot be started, or with `TimedOut` after it was killed.
+    pub(crate) fn output(&self, words: &[&str]) -> io::Result<Output> {
+        let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
+        let mut command = Command::from(self.command(&words));
+        // The caller's thread may be inside a runtime, which cannot block.
+        let worker = std::thread::spawn(move || {
+            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+            runtime.block_on(async {
+                tokio::time::timeout(COMMAND_TIMEOUT, command.kill_on_drop(true).output()).await?
+            })
+        });
+        worker.join().unwrap_or_else(|_| Err(io::ErrorKind::Interrupted.into()))
     }
 
     /// Runs a command and returns its stdout. Dropping the future kills the process.

@@ -2,13 +2,19 @@
 
 use std::io::{self, BufRead, IsTerminal};
 
+use crate::checks::drain::preflight::DrainRequest;
+use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{progress, signals};
 use crate::commands::common::failure::Failure;
+use crate::commands::execution::checks::CurrentPreflight;
+use crate::document::accepted::UNREPLACED_POD_CODES;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
-use crate::document::phrasing::{abbreviated_list, pluralize, with_period};
+use crate::document::phrasing::{abbreviated_list, capitalize_clause, pluralize, with_period};
 use crate::document::preflight::DrainPreflight;
+use crate::maintenance::records::leftovers;
 use crate::render::page::Report;
+use crate::text::shell::escape_command;
 use crate::text::{escape, stderr};
 
 /// Maximum number of pods that the prompt lists by name.
@@ -30,14 +36,38 @@ pub(crate) fn print_summary(document: &DrainPreflight) -> Option<String> {
     let page = document.page(false);
     let headline = page.headline()?;
     crate::tell!("{:<9}{}", headline.label(), escape(&headline.text, false));
-    for finding in document.findings.iter().filter(|finding| finding.severity > Severity::Info) {
-        if !headline.stated.contains(&finding.key()) {
+    for finding in &document.findings {
+        // A short outage is only a note, but the user has to know of it.
+        let is_outage =
+            document.losses.iter().any(|loss| loss.is_down() && loss.matches_finding(finding));
+        if (finding.severity > Severity::Info || is_outage)
+            && !headline.stated.contains(&finding.key())
+        {
             crate::tell!("{:9}{}", "", escape(&with_period(&finding.message), false));
         }
     }
     let refused = matches!(document.verdict, Verdict::Unsafe | Verdict::Unknown);
     let reason = document.deciding_finding().map_or(&document.drain.why, |it| &it.message);
     refused.then(|| format!("the preflight says {}: {reason}", document.verdict.as_str()))
+}
+
+/// Prints what earlier runs have left on the nodes.
+pub(crate) fn print_leftovers(current: &CurrentPreflight) {
+    let DrainRequest { kubectl, nodes, .. } = &current.request;
+    for finding in leftovers::findings(&current.snapshot, kubectl, |node| nodes.contains(node)) {
+        crate::tell!("{}", escape(&with_period(&capitalize_clause(&finding.message)), false));
+        if let Some(command) = &finding.remedy.command {
+            crate::tell!(
+                "This run cleans that up when it ends. To do it without a drain:\n  {}\n",
+                escape_command(command, false)
+            );
+        }
+    }
+}
+
+/// Returns the name of the cluster for a prompt.
+pub(crate) fn cluster_name(snapshot: &Snapshot) -> &str {
+    snapshot.context.as_deref().or(snapshot.server.as_deref()).unwrap_or("this cluster")
 }
 
 /// Returns a sentence that lists the pods and data the drain would delete permanently.
@@ -58,8 +88,7 @@ pub(crate) fn describe_permanent_losses(document: &DrainPreflight) -> Option<Str
 /// Returns the pods that nothing recreates, as `namespace/name`.
 fn unreplaced_pods(document: &DrainPreflight, certainty: Certainty) -> Vec<String> {
     let findings = document.findings.iter().filter(|finding| {
-        matches!(finding.code, Code::UnmanagedPod | Code::OrphanedPod | Code::OrphanedDaemonSetPod)
-            && finding.certainty == certainty
+        UNREPLACED_POD_CODES.contains(&finding.code) && finding.certainty == certainty
     });
     let name = |finding: &Finding| match &finding.object.namespace {
         Some(namespace) => format!("{namespace}/{}", finding.object.name),
@@ -107,8 +136,7 @@ pub(crate) fn confirm(lost: Option<&str>, question: &str, yes: bool) -> Result<b
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checks::drain::preflight::DrainRequest;
-    use crate::commands::drain::assess_drain;
+    use crate::commands::execution::checks::assess_drain;
     use crate::document::drained_by::DrainedBy;
     use crate::document::kubectl::CommandBuilder;
     use crate::kubernetes::drain::DrainFlags;

@@ -1,21 +1,15 @@
-//! Applies a remediation for the user: makes its changes before the drain and registers their undo.
-
-use std::collections::BTreeSet;
+//! Finds a plan that `drain` can run for the user.
 
 use crate::checks::drain::preflight::DrainRequest;
-use crate::cluster::snapshot::Snapshot;
-use crate::commands::execution::log_progress;
-use crate::commands::execution::restore::RestoreGuard;
+use crate::commands::execution::agreement::Agreement;
+use crate::commands::execution::checks::CurrentPreflight;
 use crate::document::action::PlanAction;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::DrainPreflight;
+use crate::document::preparation::PreparationStep;
 use crate::gpustack::install;
 use crate::{inference, remediation};
-
-/// kubectl arguments, without connection flags.
-pub(crate) type KubectlArgs = Vec<String>;
 
 /// A remediation that consists only of kubectl commands.
 #[derive(Clone, Debug)]
@@ -30,6 +24,9 @@ pub(crate) struct ExecutablePlan {
     pub side_effects: Vec<String>,
     /// The one of those that `--restore` avoids.
     pub helm_conflict: Option<String>,
+    /// The risks that remain.
+    pub agreement: Agreement,
+    pub steps: Vec<PreparationStep>,
     /// Actions to run before the drain.
     pub before: Vec<PlanAction>,
     /// Actions that undo everything, including the cordons of the drained nodes.
@@ -39,11 +36,8 @@ pub(crate) struct ExecutablePlan {
 impl ExecutablePlan {
     /// Returns the first remediation, if it is certain to let the drain finish and needs no manual
     /// step.
-    pub(crate) fn find(
-        snapshot: &Snapshot,
-        request: &DrainRequest,
-        document: &DrainPreflight,
-    ) -> Option<Self> {
+    pub(crate) fn find(current: &CurrentPreflight) -> Option<Self> {
+        let CurrentPreflight { snapshot, request, document, .. } = current;
         let mut assumed = snapshot.clone();
         inference::infer_unread_kinds(&mut assumed);
         let (release, namespace) = (request.release.as_deref(), request.namespace.as_deref());
@@ -57,22 +51,23 @@ impl ExecutablePlan {
         let finishes =
             plan.outcome == DrainOutcome::Finishes && plan.certainty == Certainty::Certain;
         // Manual steps, a second drain and other programs need a person.
-        let needs_manual_step =
-            plan.before.iter().any(|command| command.action.unattended_argv().is_none());
+        let steps = plan.before.iter().map(|command| PreparationStep::from_action(&command.action));
+        let steps = steps.collect::<Option<Vec<_>>>()?.concat();
+        let agreement = Agreement::to_plan(&plan, current);
         // Pods left in Terminating would need manual cleanup.
         let leaves_terminating_pods =
             drain.flags.skip_wait_for_delete_timeout != request.flags.skip_wait_for_delete_timeout;
-        (finishes && !needs_manual_step && !leaves_terminating_pods && !drain.one_by_one).then(
-            || Self {
-                drain,
-                verdict: plan.verdict,
-                downtime: plan.downtime,
-                side_effects: plan.side_effects,
-                helm_conflict: plan.helm_conflict,
-                before: plan.before.into_iter().map(|command| command.action).collect(),
-                after: plan.after.into_iter().map(|command| command.action).collect(),
-            },
-        )
+        (finishes && !leaves_terminating_pods && !drain.one_by_one).then(|| Self {
+            drain,
+            agreement,
+            steps,
+            verdict: plan.verdict,
+            downtime: plan.downtime,
+            side_effects: plan.side_effects,
+            helm_conflict: plan.helm_conflict,
+            before: plan.before.into_iter().map(|command| command.action).collect(),
+            after: plan.after.into_iter().map(|command| command.action).collect(),
+        })
     }
 
     /// Returns a cordoned node that the remediation opens for new pods.
@@ -87,48 +82,21 @@ impl ExecutablePlan {
     pub(crate) fn preparation_commands(&self) -> impl Iterator<Item = String> {
         self.before
             .iter()
-            .filter_map(PlanAction::unattended_argv)
+            .filter_map(PlanAction::argv)
             .map(|words| self.drain.kubectl.command_line(words))
     }
 
     /// Returns the undo commands for after the drain has started. They leave the drained nodes
     /// cordoned, and skip waits because pods may stay Pending until the uncordon.
-    pub(crate) fn undo_commands(&self) -> Vec<KubectlArgs> {
+    pub(crate) fn undo_commands(&self) -> Vec<String> {
         let needed = self.after.iter().filter(|action| match action {
             PlanAction::Wait { .. } => false,
             PlanAction::Uncordon(nodes) => *nodes != self.drain.nodes,
             _ => true,
         });
-        needed.filter_map(PlanAction::unattended_argv).collect()
-    }
-
-    /// Runs the preparatory commands in order, registering the undo commands before each.
-    ///
-    /// # Errors
-    /// Returns the message of the first command that fails.
-    pub(crate) async fn run_preparation(
-        &self,
-        guard: &RestoreGuard,
-        cordoned: &[String],
-    ) -> Result<(), String> {
-        let mut undo = self.undo_commands();
-        let newly_cordoned = self.drain.nodes.iter().filter(|node| !cordoned.contains(node));
-        let uncordon: KubectlArgs =
-            ["uncordon".to_owned()].into_iter().chain(newly_cordoned.cloned()).collect();
-        if uncordon.len() > 1 {
-            undo.insert(0, uncordon);
-        }
-        guard.borrow(BTreeSet::from_iter(self.before.iter().flat_map(PlanAction::edited_objects)));
-        for action in &self.before {
-            let Some(argv) = action.unattended_argv() else { continue };
-            // A rollout is undone only while it is being waited for.
-            let cleanup =
-                action.cleanup_after_failure().and_then(|cleanup| cleanup.unattended_argv());
-            guard.set_undo(cleanup.into_iter().chain(undo.clone()).collect());
-            log_progress(&self.drain.kubectl.command_line(&argv));
-            guard.run(&argv).await.map_err(|failure| failure.message)?;
-        }
-        guard.set_undo(self.undo_commands());
-        Ok(())
+        needed
+            .filter_map(PlanAction::argv)
+            .map(|words| self.drain.kubectl.command_line(words))
+            .collect()
     }
 }

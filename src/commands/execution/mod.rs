@@ -1,15 +1,26 @@
-//! Support for `drain` and `failover-drill`, the commands that modify the cluster.
+//! The one way in which `drain`, `failover-drill` and the scripts change a cluster.
 //!
-//! `confirmation` gets the user's confirmation, `executable_plan` applies a remediation, `child`
-//! runs the real kubectl, `watch` polls the cluster during the drain, `restore` undoes the
-//! changes, and `field_owners` gives their fields back.
+//! A run asks for `confirmation`, holds its nodes, repeats its `checks` against the `agreement`,
+//! runs its `preparation`, checks again, and starts its `evictions`. `watch` and `workloads` poll
+//! the cluster meanwhile. Every other write goes through the `journal`, which records it in a
+//! `node_record` first, and sends it as a conditional patch of `objects`. The guard in `restore`
+//! closes the journal however the process ends.
 
+pub(crate) mod agreement;
+pub(crate) mod checks;
 pub(crate) mod child;
 pub(crate) mod confirmation;
+pub(crate) mod evictions;
 pub(crate) mod executable_plan;
-mod field_owners;
+pub(crate) mod journal;
+mod node_record;
+mod objects;
+pub(crate) mod preparation;
 pub(crate) mod restore;
+pub(crate) mod stop;
+mod undo;
 pub(crate) mod watch;
+mod workloads;
 
 use std::time::Duration;
 
@@ -21,6 +32,8 @@ use crate::commands::common::output::print;
 use crate::render::page::Report;
 use crate::text::duration::parse_go_duration;
 use crate::text::escape;
+
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Logs a timestamped progress message to stderr.
 pub(crate) fn log_progress(text: &str) {

@@ -1,312 +1,199 @@
-//! Tracks a command's changes to the cluster and undoes them however the command ends: success,
-//! error, panic, Ctrl-C, SIGHUP or SIGTERM.
-//!
-//! Cordon state is read back from the cluster, because kubectl exits 0 even if a cordon or uncordon
-//! was refused (`k8s.io/kubectl/pkg/cmd/drain/drain.go`, RunCordonOrUncordon).
+//! Renews the journal of a run, and closes it however the command ends: success, error, panic,
+//! Ctrl-C, SIGHUP or SIGTERM.
 
 use std::panic;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tokio::process::Child;
 use tokio::sync::watch;
 
+use crate::cluster::live::ServerClock;
 use crate::cluster::progress::{self, ProgressLine};
 use crate::cluster::signals::{self, Signal};
-use crate::commands::common::failure::Failure;
-use crate::document::kubectl;
+use crate::document::kubectl::CommandBuilder;
 
-use crate::commands::execution::child::{KubectlRunner, trimmed_output};
-use crate::commands::execution::executable_plan::KubectlArgs;
-use crate::commands::execution::field_owners::BorrowedObject;
-use crate::commands::execution::log_progress;
+use super::child::KubectlRunner;
+use super::journal::{Ending, Journal, Leftovers};
+use super::log_progress;
+use super::stop::Stop;
 
-/// Delay in seconds before each attempt to undo or uncordon. Failures can be temporary, for example
-/// while a webhook that the drain evicted restarts.
-const RETRY_DELAYS: [u64; 5] = [0, 1, 2, 4, 8];
+/// The seconds before each further attempt to close. A webhook that the drain evicted may be restarting.
+const RETRY_DELAYS: [u64; 4] = [1, 2, 4, 8];
 
-/// Timeout flag for cordon, uncordon and undo requests.
-const REQUEST_TIMEOUT_FLAG: &str = "--request-timeout=10s";
+/// The time after which no further attempt starts.
+const RETRY_LIMIT: Duration = Duration::from_secs(30);
 
 /// Rust's exit code for a panic that unwinds.
 const PANIC_EXIT_CODE: u8 = 101;
 
-/// What happens to the cordon when the command ends.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum CordonPolicy {
-    /// The node stays cordoned for the maintenance that follows.
-    Keep,
-    /// The node is uncordoned.
-    Uncordon,
+/// The facts that identify a run.
+#[derive(Clone, Debug)]
+pub(crate) struct Run {
+    pub id: String,
+    pub nodes: Vec<String>,
+    pub kubectl: KubectlRunner,
+    pub commands: CommandBuilder,
+    pub clock: ServerClock,
 }
 
-/// A guard that records changes to the cluster and undoes them on drop.
-#[derive(Debug)]
-pub(crate) struct RestoreGuard {
-    shared: Arc<GuardInner>,
-    signal_receiver: watch::Receiver<Option<Signal>>,
+/// Returns a unique id. It starts with the time, because the lower id wins a conflict.
+pub(crate) fn new_run_id(clock: ServerClock) -> String {
+    format!("{}-{:08x}", clock.now().strftime("%Y%m%d%H%M%S"), fastrand::u32(..))
 }
 
+/// A guard that closes its journal on drop.
 #[derive(Debug)]
-struct GuardInner {
-    kubectl: KubectlRunner,
-    display_kubectl: kubectl::CommandBuilder,
-    cordon_policy: CordonPolicy,
-    state: Mutex<PendingRestore>,
-    stop: watch::Sender<Option<Signal>>,
+pub(crate) struct RestoreGuard(Arc<Shared>);
+
+#[derive(Debug)]
+struct Shared {
+    run: Run,
+    journal: Mutex<Journal>,
+    /// The state that the signal handler needs. The journal may be locked for a whole request.
+    state: Mutex<State>,
+    signal: watch::Sender<Option<Signal>>,
 }
 
 #[derive(Debug, Default)]
-struct PendingRestore {
-    /// Nodes that this command may have cordoned.
-    cordoned: Vec<String>,
-    /// kubectl commands that undo the remediation.
-    undo: Vec<KubectlArgs>,
-    /// The objects whose fields are given back after the undo.
-    borrowed: Vec<BorrowedObject>,
+struct State {
+    /// The ending of a run that fails; `None` once the journal is closed.
+    fallback: Option<Ending>,
     /// Process ID of the running `kubectl drain`.
     child: Option<u32>,
     interrupts: usize,
+    /// The reason to stop that a heartbeat has found.
+    lost: Option<Stop>,
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl RestoreGuard {
-    /// Creates an empty guard, and installs its signal handler and panic hook.
-    pub(crate) fn install(
-        kubectl: KubectlRunner,
-        display_kubectl: kubectl::CommandBuilder,
-        cordon_policy: CordonPolicy,
-    ) -> Self {
+    /// Creates an empty journal, and installs the signal handler and the panic hook.
+    pub(crate) fn install(run: Run, fallback: Ending) -> Self {
         // Timestamped log lines replace the progress indicator from here on.
         ProgressLine::disable();
-        let (stop, signal_receiver) = watch::channel(None);
-        let state = Mutex::default();
-        let shared = Arc::new(GuardInner { kubectl, display_kubectl, cordon_policy, state, stop });
+        let shared = Arc::new(Shared {
+            journal: Mutex::new(Journal::new(run.kubectl.clone(), run.id.clone(), run.clock)),
+            state: Mutex::new(State { fallback: Some(fallback), ..State::default() }),
+            signal: watch::Sender::new(None),
+            run,
+        });
+
         let for_signals = Arc::clone(&shared);
         signals::set_handler(move |signal| for_signals.handle_signal(signal));
-        let for_panics = Arc::clone(&shared);
-        let previous_hook = panic::take_hook();
+        let (for_panics, previous_hook) = (Arc::clone(&shared), panic::take_hook());
         // Release builds abort after the hook and others unwind. Exiting here makes both the same.
         panic::set_hook(Box::new(move |panic| {
             previous_hook(panic);
-            let _ = for_panics.restore();
-            for_panics.exit_without_restoring(PANIC_EXIT_CODE)
+            for_panics.exit_after_panic()
         }));
-        Self { shared, signal_receiver }
+        // A simulation may block the main thread for longer than a record stays live.
+        let for_heartbeats = Arc::downgrade(&shared);
+        thread::spawn(move || send_heartbeats(&for_heartbeats));
+        Self(shared)
     }
 
-    /// Waits for a termination signal.
-    pub(crate) async fn wait_for_signal(&self) -> Signal {
-        let mut signal_receiver = self.signal_receiver.clone();
-        let received = signal_receiver.wait_for(Option::is_some).await.map(|signal| *signal);
-        match received {
-            Ok(Some(signal)) => signal,
-            // The sender is gone, so no signal can arrive.
-            _ => std::future::pending().await,
+    pub(crate) fn run(&self) -> &Run {
+        &self.0.run
+    }
+
+    /// Fails if a signal has arrived, or if the run has lost its record.
+    pub(crate) fn check(&self) -> Result<(), Stop> {
+        let stop =
+            self.received_signal().map(Stop::from).or_else(|| lock(&self.0.state).lost.clone());
+        stop.map_or(Ok(()), Err)
+    }
+
+    /// Returns the journal for the next write, unless the run has to stop.
+    pub(crate) fn journal(&self) -> Result<MutexGuard<'_, Journal>, Stop> {
+        self.check().map(|()| lock(&self.0.journal))
+    }
+
+    /// Runs `work` until it ends, or until a termination signal arrives.
+    pub(crate) async fn until_signal<T>(
+        &self,
+        work: impl Future<Output = Result<T, Stop>>,
+    ) -> Result<T, Stop> {
+        let mut receiver = self.0.signal.subscribe();
+        let signal =
+            async { receiver.wait_for(Option::is_some).await.ok().and_then(|signal| *signal) };
+        tokio::select! {
+            Some(signal) = signal => Err(signal.into()),
+            result = work => result,
         }
     }
 
-    /// Returns the termination signal, if one was received.
     pub(crate) fn received_signal(&self) -> Option<Signal> {
-        *self.signal_receiver.borrow()
+        *self.0.signal.borrow()
     }
 
-    /// Cordons the nodes.
-    ///
-    /// # Errors
-    /// Fails if a node is not cordoned afterwards.
-    pub(crate) fn cordon(&self, nodes: &[String]) -> Result<(), Failure> {
-        self.shared.state().cordoned = nodes.to_vec();
-        let words = [&["cordon".to_owned(), REQUEST_TIMEOUT_FLAG.to_owned()], nodes].concat();
-        let output = self.shared.kubectl.output(&words)?;
-        let cordoned = self.shared.still_cordoned(nodes)?;
-        self.shared.state().cordoned.retain(|node| cordoned.contains(node));
-        match nodes.iter().find(|node| !cordoned.contains(node)) {
-            Some(node) => Err(Failure::unreadable(
-                explain_refusal("cordoned", node, &trimmed_output(&output.stderr)),
-                None,
-            )),
-            None => Ok(()),
-        }
-    }
-
-    /// Replaces the undo commands. Call this before making the changes that they undo.
-    pub(crate) fn set_undo(&self, undo: Vec<KubectlArgs>) {
-        self.shared.state().undo = undo;
-    }
-
-    /// Records who owns the fields of some objects. Call this before changing them.
-    pub(crate) fn borrow(&self, objects: impl IntoIterator<Item = (String, String)>) {
-        let read = |object| BorrowedObject::read(&self.shared.kubectl, object);
-        let borrowed = objects.into_iter().filter_map(read).collect();
-        self.shared.state().borrowed = borrowed;
-    }
-
-    /// Keeps the remediation in place, and returns the command lines that would undo it.
-    pub(crate) fn keep_changes(&self) -> Vec<String> {
-        self.shared.state().borrowed.clear();
-        let undo = std::mem::take(&mut self.shared.state().undo);
-        undo.iter().map(|words| self.shared.display_kubectl.command_line(words)).collect()
-    }
-
-    /// Runs a kubectl command and returns its stdout.
-    ///
-    /// # Errors
-    /// Fails if kubectl cannot be started or exits with an error.
-    pub(crate) async fn run(&self, words: &[String]) -> Result<String, Failure> {
-        self.shared.kubectl.run(words).await
-    }
-
-    /// Spawns `kubectl drain`, and records its process ID so that it can be killed.
-    ///
-    /// # Errors
-    /// Fails if kubectl cannot be started.
-    pub(crate) fn spawn_drain(&self, words: &[String]) -> Result<Child, Failure> {
-        let child = self.shared.kubectl.spawn(words)?;
-        self.shared.state().child = child.id();
+    /// Spawns `kubectl drain`. A run that fails from now on ends with `fallback`.
+    pub(crate) fn spawn_drain(&self, words: &[String], fallback: Ending) -> Result<Child, Stop> {
+        self.journal()?.start_evictions();
+        let child = self.0.run.kubectl.spawn(words)?;
+        let mut state = lock(&self.0.state);
+        (state.child, state.fallback) = (child.id(), Some(fallback));
         Ok(child)
     }
 
     /// Records that `kubectl drain` has exited.
     pub(crate) fn record_drain_exit(&self) {
-        self.shared.state().child = None;
+        lock(&self.0.state).child = None;
     }
 
-    /// Kills any running drain, undoes the remediation, and uncordons unless the cordon should
-    /// stay.
-    ///
-    /// # Errors
-    /// Fails if a change could not be undone.
-    pub(crate) fn restore(&self) -> Result<(), Failure> {
-        self.shared.restore()
+    /// Kills any running drain, and closes the journal. Without an ending, it uses the fallback.
+    pub(crate) fn close(&self, ending: Option<Ending>) -> Leftovers {
+        self.0.close(ending)
     }
 }
 
 impl Drop for RestoreGuard {
     fn drop(&mut self) {
-        if self.shared.restore().is_err() {
-            self.shared.print_remaining_changes();
+        if !self.close(None).failures.is_empty() {
+            self.0.print_undo();
         }
         signals::clear_handler();
         drop(panic::take_hook());
     }
 }
 
-impl GuardInner {
-    fn state(&self) -> MutexGuard<'_, PendingRestore> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+fn send_heartbeats(shared: &Weak<Shared>) {
+    loop {
+        thread::sleep(Duration::from_millis(500));
+        let Some(shared) = shared.upgrade() else { return };
+        let mut journal = lock(&shared.journal);
+        journal.renew();
+        lock(&shared.state).lost = journal.check_tenure().err();
     }
+}
 
-    fn restore(&self) -> Result<(), Failure> {
+impl Shared {
+    fn close(&self, ending: Option<Ending>) -> Leftovers {
         self.kill_child();
-        let undone = self.undo();
-        let uncordoned = self.uncordon();
-        if undone.is_ok() {
-            self.give_back();
-        }
-        uncordoned.and(undone)
-    }
+        let Some(fallback) = lock(&self.state).fallback.take() else { return Leftovers::default() };
+        let ending = ending.unwrap_or(fallback);
 
-    fn give_back(&self) {
-        let borrowed = std::mem::take(&mut self.state().borrowed);
-        for object in borrowed.iter().filter(|object| !object.give_back(&self.kubectl)) {
-            log_progress(&format!(
-                "kubectl still owns a field of {}, so Helm 4 needs --force-conflicts to change it",
-                object.reference
-            ));
-        }
-    }
-
-    /// Runs the undo commands, with retries because a webhook that the drain evicted may still be
-    /// restarting.
-    fn undo(&self) -> Result<(), Failure> {
-        let mut result: Result<(), Failure> = Ok(());
+        let started = Instant::now();
+        let mut left = lock(&self.journal).close(ending);
         for pause in RETRY_DELAYS {
-            let undo = self.state().undo.clone();
-            if undo.is_empty() {
-                return Ok(());
+            if !left.is_temporary || started.elapsed() > RETRY_LIMIT {
+                break;
             }
-            if let Err(failure) = &result {
-                log_progress(&format!("{}; trying again in {pause} s", failure.message));
-                thread::sleep(Duration::from_secs(pause));
-            }
-            result = Ok(());
-            for words in undo {
-                let line = self.display_kubectl.command_line(&words);
-                let output = self
-                    .kubectl
-                    .output(&[&words[..], &[REQUEST_TIMEOUT_FLAG.to_owned()]].concat())?;
-                if output.status.success() {
-                    log_progress(&format!("put back: {line}"));
-                    self.state().undo.retain(|other| *other != words);
-                } else {
-                    let why = trimmed_output(&output.stderr);
-                    result = Err(Failure::unreadable(format!("{line}: {why}"), None));
-                }
-            }
-        }
-        result
-    }
-
-    fn uncordon(&self) -> Result<(), Failure> {
-        let nodes = self.state().cordoned.clone();
-        if nodes.is_empty() || self.cordon_policy == CordonPolicy::Keep {
-            return Ok(());
-        }
-        let words =
-            [&["uncordon".to_owned(), REQUEST_TIMEOUT_FLAG.to_owned()], nodes.as_slice()].concat();
-        let mut result: Result<(), Failure> = Ok(());
-        for pause in RETRY_DELAYS {
-            if let Err(failure) = &result {
-                log_progress(&format!("{}; trying again in {pause} s", failure.message));
-            }
+            let reason = left.failures.first().or(left.notes.first()).map_or("", String::as_str);
+            log_progress(&format!("{reason}; trying again in {pause} s"));
             thread::sleep(Duration::from_secs(pause));
-            result = self.kubectl.output(&words).and_then(|output| {
-                let cordoned = self.still_cordoned(&nodes)?;
-                self.state().cordoned.clone_from(&cordoned);
-                match cordoned.first() {
-                    Some(node) => Err(Failure::unreadable(
-                        explain_refusal("uncordoned", node, &trimmed_output(&output.stderr)),
-                        None,
-                    )),
-                    None => Ok(()),
-                }
-            });
-            match &result {
-                Ok(()) => {
-                    log_progress(&format!("uncordoned {}", nodes.join(", ")));
-                    break;
-                }
-                Err(failure) if is_permanent_denial(&failure.message) => break,
-                Err(_) => {}
-            }
+            left = lock(&self.journal).close(ending);
         }
-        result
-    }
-
-    /// Returns those of `nodes` that are currently cordoned.
-    fn still_cordoned(&self, nodes: &[String]) -> Result<Vec<String>, Failure> {
-        let columns = "-o=custom-columns=NAME:.metadata.name,CORDONED:.spec.unschedulable";
-        let words =
-            ["get", "nodes", "--no-headers", "--ignore-not-found", REQUEST_TIMEOUT_FLAG, columns];
-        let words = [&words.map(str::to_owned)[..], nodes].concat();
-        let output = self.kubectl.output(&words)?;
-        if !output.status.success() {
-            let why = trimmed_output(&output.stderr);
-            return Err(Failure::unreadable(
-                format!("cannot read whether {} is cordoned: {why}", nodes.join(", ")),
-                None,
-            ));
-        }
-        let lines = trimmed_output(&output.stdout);
-        let rows = lines.lines().map(|line| Vec::from_iter(line.split_whitespace()));
-        let cordoned = rows.filter(|row| row.last() == Some(&"true"));
-        Ok(cordoned.filter_map(|row| row.first().map(|name| (*name).to_owned())).collect())
+        left
     }
 
     /// Kills kubectl so that it sends no more evictions.
     fn kill_child(&self) {
-        let child = self.state().child.take();
+        let child = lock(&self.state).child.take();
         #[cfg(unix)]
         if let Some(id) = child.and_then(|id| rustix::process::Pid::from_raw(id.cast_signed())) {
             // Kill the whole group, to include credential plugins. It may have exited already.
@@ -320,95 +207,82 @@ impl GuardInner {
     /// immediately. Other repeated signals do not, because a closing terminal sends several.
     fn handle_signal(&self, signal: Signal) {
         let interrupts = {
-            let mut state = self.state();
+            let mut state = lock(&self.state);
             state.interrupts += usize::from(signal == Signal::Interrupt);
             state.interrupts
         };
         if signal == Signal::Interrupt && interrupts > 1 {
-            self.exit_without_restoring(signal.exit_code());
+            self.exit_without_closing(signal.exit_code());
         }
-        if self.stop.borrow().is_none() {
-            log_progress(match self.cordon_policy {
-                CordonPolicy::Uncordon => {
-                    "stopping: the node is uncordoned first (Ctrl-C again: it stays cordoned)"
-                }
-                CordonPolicy::Keep => "stopping (Ctrl-C again: without a report)",
-            });
-            self.stop.send_replace(Some(signal));
+        if self.signal.borrow().is_none() {
+            log_progress("stopping (Ctrl-C again: without the undo and the report)");
+            self.signal.send_replace(Some(signal));
         }
     }
 
-    /// Exits immediately, after printing the commands that undo the remaining changes.
-    fn exit_without_restoring(&self, exit: u8) -> ! {
+    fn exit_after_panic(&self) -> ! {
         self.kill_child();
-        self.print_remaining_changes();
+        // A heartbeat unlocks the journal soon, but the thread that panics never does.
+        for pause in RETRY_DELAYS {
+            if self.journal.try_lock().is_ok() {
+                self.close(None);
+                break;
+            }
+            thread::sleep(Duration::from_secs(pause));
+        }
+        self.exit_without_closing(PANIC_EXIT_CODE)
+    }
+
+    fn exit_without_closing(&self, exit: u8) -> ! {
+        self.kill_child();
+        self.print_undo();
         progress::clear_and_exit(exit)
     }
 
-    fn print_remaining_changes(&self) {
-        for words in &self.state().undo {
-            log_progress(&format!(
-                "not put back; to do it: {}",
-                self.display_kubectl.command_line(words)
-            ));
-        }
-        let nodes = self.state().cordoned.clone();
-        if !nodes.is_empty() {
-            let uncordon = std::iter::once("uncordon").chain(nodes.iter().map(String::as_str));
-            let uncordon = self.display_kubectl.command_line(uncordon);
-            log_progress(&format!("still cordoned: {}. To uncordon: {uncordon}", nodes.join(", ")));
-        }
+    fn print_undo(&self) {
+        let Run { nodes, commands, .. } = &self.run;
+        let undo = commands.command_to_undo_run(nodes);
+        log_progress(&format!(
+            "{} may still be cordoned. To undo what is left: {undo}",
+            nodes.join(", ")
+        ));
     }
 }
 
-/// Returns whether retrying is pointless, because RBAC, a policy or a webhook denied the request.
-fn is_permanent_denial(refusal: &str) -> bool {
-    ["is forbidden:", "denied the request"].iter().any(|words| refusal.contains(words))
-}
-
-/// Explains why a cordon or uncordon had no effect, quoting the API server if kubectl printed its
-/// error.
-fn explain_refusal(wanted: &str, node: &str, errors: &str) -> String {
-    let named = format!("node \"{node}\": ");
-    let words = errors.lines().find_map(|line| line.split_once(&named).map(|(_, words)| words));
-    match words.or(errors.lines().last()) {
-        Some(words) => format!("{node} is not {wanted}: {words}"),
-        None => {
-            format!("{node} is not {wanted}, though the API server agreed: something undoes it")
-        }
-    }
-}
-
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests {
-    use std::path::Path;
+    use std::collections::BTreeSet;
+    use std::os::unix::fs::PermissionsExt;
     use std::process::Command;
 
     use crate::cluster::connect::flags::ConnectionFlags;
+    use crate::commands::execution::journal::CordonRule;
 
     use super::*;
 
-    /// Environment variable that marks the panicking child process and names the fake kubectl's
-    /// directory.
-    const PANIC_CHILD_ENV_VAR: &str = "GPUSTACK_HA_TEST_PANICS_IN";
+    /// Environment variable that marks the panicking child process.
+    const PANIC_CHILD_ENV_VAR: &str = "GPUSTACK_HA_TEST_PANICS";
 
-    /// A fake kubectl that records which node is cordoned.
-    const FAKE_KUBECTL: &str = "#!/bin/sh\ncd \"$(dirname \"$0\")\"\ncase $1 in\n  cordon) echo \
-        \"$3 true\" > nodes ;;\n  uncordon) echo \"$3 <none>\" > nodes ;;\n  get) cat nodes \
-        ;;\nesac\n";
+    /// A fake kubectl whose only node is the last patch.
+    const FAKE_KUBECTL: &str = r#"#!/bin/sh
+for word in "$@"; do
+  case $word in -p=*) printf '%s\n' "${word#-p=}" >> "$0.log" ;; esac
+done
+tail -n 1 "$0.log" || echo {}
+"#;
 
     #[test]
-    #[cfg(unix)]
     fn a_panic_leaves_no_cordon() {
-        use std::os::unix::fs::PermissionsExt;
         if std::env::var_os(PANIC_CHILD_ENV_VAR).is_some() {
-            let kubectl = KubectlRunner::new(&ConnectionFlags::default(), None);
-            let guard = RestoreGuard::install(
-                kubectl,
-                kubectl::CommandBuilder::default(),
-                CordonPolicy::Uncordon,
-            );
-            guard.cordon(&["n1".to_owned()]).unwrap();
+            let run = Run {
+                id: "1".to_owned(),
+                nodes: vec!["n1".to_owned()],
+                kubectl: KubectlRunner::new(&ConnectionFlags::default(), None),
+                commands: CommandBuilder::default(),
+                clock: ServerClock::default(),
+            };
+            let guard = RestoreGuard::install(run, Ending::Revert);
+            guard.journal().unwrap().open("n1", None, BTreeSet::new(), CordonRule::Ensure).unwrap();
             panic!("as a defect does");
         }
         let folder = tempfile::tempdir().unwrap();
@@ -422,28 +296,21 @@ mod tests {
                 "commands::execution::restore::tests::a_panic_leaves_no_cordon",
                 "--nocapture",
             ])
-            .env(PANIC_CHILD_ENV_VAR, folder.path())
+            .env(PANIC_CHILD_ENV_VAR, "1")
             .env("PATH", path)
             .output()
             .unwrap();
+
         let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
         assert_eq!(output.status.code(), Some(PANIC_EXIT_CODE.into()), "{stderr}");
         assert!(
             stderr.contains("as a defect does") && stderr.contains("uncordoned n1"),
             "{stderr}"
         );
-        let nodes = |folder: &Path| std::fs::read_to_string(folder.join("nodes")).unwrap();
-        assert_eq!(nodes(folder.path()), "n1 <none>\n");
-    }
-
-    #[test]
-    fn refusal_quotes_the_api_server() {
-        let errors = "error: unable to cordon node \"n1\": nodes \"n1\" is forbidden: User \"eve\" \
-            cannot patch resource \"nodes\"\nerror: unable to cordon node \"n2\": no";
+        let patches = std::fs::read_to_string(kubectl.with_extension("log")).unwrap();
         assert!(
-            explain_refusal("cordoned", "n1", errors).ends_with("cannot patch resource \"nodes\"")
+            patches.contains(r#""unschedulable":null"#) && patches.contains(r#"record":null"#),
+            "{patches}"
         );
-        assert_eq!(explain_refusal("cordoned", "n2", errors), "n2 is not cordoned: no");
-        assert!(explain_refusal("uncordoned", "n1", "").contains("something undoes it"));
     }
 }

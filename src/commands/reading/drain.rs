@@ -101,20 +101,7 @@ pub(crate) struct DrainQuery<'a> {
 }
 
 /// Reads the objects for a drain. `choose` selects the nodes to drain from a snapshot that contains
-/// all nodes.
-///
-/// # Errors
-/// Fails if the connection or `choose` fails.
-pub(crate) async fn read(
-    connection: &ConnectionFlags,
-    query: &DrainQuery<'_>,
-    choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
-) -> Result<(Snapshot, Vec<String>), Failure> {
-    let (_, snapshot, nodes) = read_with_reader(connection, query, choose).await?;
-    Ok((snapshot, nodes))
-}
-
-/// Like `read`, but also returns the reader for further requests.
+/// all nodes. Also returns the reader, for further requests.
 ///
 /// # Errors
 /// Fails if the connection or `choose` fails.

@@ -244,7 +244,7 @@ impl<'a> Simulation<'a> {
         let replicas = find_autoscaler(cluster, key)?.spec.max_replicas.min(MAX_SIMULATED_REPLICAS);
         let scale = PlanCommand::new(
             &self.evaluator.options.kubectl,
-            PlanAction::Scale { targets: key.into(), replicas },
+            PlanAction::Scale { targets: key.into(), replicas, current: None },
         );
         let grown = what_if::apply_actions(cluster.clone(), [&scale], 0).ok()?;
         Some(lasting::pods_of(&grown, key).filter(|pod| pod.is_ready()).count())

@@ -26,6 +26,7 @@ use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::object_change::MAX_ADDED_REPLICAS;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction};
 use crate::fixes::admission::pods_added_by_scale_up;
@@ -59,9 +60,6 @@ const LONG_SEQUENCE_NODES: usize = 32;
 
 /// Maximum number of retries, such as of unsolved problems after another change succeeds.
 const MAX_RETRIES: usize = 12;
-
-/// Maximum number of replicas to add so that a PDB allows an eviction.
-const MAX_MISSING_REPLICAS: i64 = 5;
 
 /// Distance of a set of changes from the goal, compared lexicographically. Lower is better.
 type Score = (usize, (usize, usize, usize), usize);
@@ -377,7 +375,7 @@ impl<'a> Search<'a> {
             let status = covering.map(|budget| &budget.status);
             let missing = status.map(|status| status.desired_healthy - status.current_healthy + 1);
             let missing =
-                missing.max().filter(|missing| (2..=MAX_MISSING_REPLICAS).contains(missing));
+                missing.max().filter(|missing| (2..=MAX_ADDED_REPLICAS).contains(missing));
             options.extend(missing.map(|missing| Change::Scale(workload.clone(), missing)));
         }
         let name = |budget: &String| -> NamespacedName { (namespace.to_owned(), budget.clone()) };

@@ -24,7 +24,7 @@ pub const UPGRADE: &str = "helm upgrade gpustack-operator ./chart -n gpustack-sy
 pub const DOCUMENTED_VALUES: &str = include_str!("../../values/lint/clean-three-nodes.yaml");
 
 /// Simulates a reboot by changing the boot ID.
-const REBOOT: &str = r#"kubectl patch node "$NODE" --subresource=status --type=merge -p "{\"status\": {\"nodeInfo\": {\"bootID\": \"$(date +%s%N)\"}}}""#;
+pub const REBOOT: &str = r#"kubectl patch node "$NODE" --subresource=status --type=merge -p "{\"status\": {\"nodeInfo\": {\"bootID\": \"$(date +%s%N)\"}}}""#;
 
 /// More rounds of values than the chart has components.
 const MAX_ROUNDS: usize = 7;

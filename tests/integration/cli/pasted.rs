@@ -42,10 +42,10 @@ fn script_stops_and_reverts_if_an_earlier_node_fails_to_drain() {
     let arguments = ["cp-1", "cp-2", "--one-by-one", "-o", "sh", "--complete", "-f"];
     let script =
         stdout_of(&preflight(&[&arguments[..], &["examples/two-kueue-replicas.yaml"]].concat()));
-    let (succeeds, stdout) = run_failing(&script, "'drain cp-1'*");
-    assert!(!succeeds && !stdout.contains("Drained") && !stdout.contains("drain cp-2"), "{stdout}");
-    let (_, undone) = stdout.split_once("drain cp-1").unwrap();
-    assert!(undone.contains("uncordon cp-1") && undone.contains("kueue"), "{stdout}");
+    let (succeeds, stdout) = run_failing(&script, "*'evict cp-1'*");
+    assert!(!succeeds && !stdout.contains("Drained") && !stdout.contains("evict cp-2"), "{stdout}");
+    let (prepared, undone) = stdout.split_once("evict cp-1").unwrap();
+    assert!(prepared.contains("kueue") && undone.contains("undo cp-1 cp-2"), "{stdout}");
     let (succeeds, stdout) = run_failing(&script, "nothing");
     assert!(succeeds && stdout.contains("Drained and uncordoned"), "{stdout}");
 }
@@ -56,9 +56,9 @@ fn script_lists_its_assumptions_and_keeps_an_existing_cordon() {
     let script =
         stdout_of(&preflight(&[&arguments[..], &["examples/two-kueue-replicas.yaml"]].concat()));
     assert!(script.contains("\n# Assumed, and not done here: kubectl cordon cp-1\n"), "{script}");
-    let (succeeds, stdout) = run_failing(&script, "drain*");
+    let (succeeds, stdout) = run_failing(&script, "*evict*");
     assert!(
-        !succeeds && stdout.contains("--replicas=2") && !stdout.contains("uncordon"),
+        !succeeds && stdout.contains("--was-cordoned=cp-1") && !stdout.contains("uncordon"),
         "{stdout}"
     );
 }
@@ -102,19 +102,14 @@ fn a_pasted_block_stops_at_the_first_command_that_fails() {
 }
 
 #[test]
-fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
+fn a_script_undoes_a_failed_preparation_and_evicts_nothing() {
     let folder = TempDir::new().unwrap();
     let file = folder.path().join("cluster.yaml");
     fs::write(&file, SINGLE_REPLICA).unwrap();
     let script =
         stdout_of(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
-    let (succeeds, stdout) = run_failing(&script, "'rollout status'*");
-    assert!(!succeeds && stdout.contains("rollout undo deployment/web"), "{script}");
-    assert!(stdout.contains("uncordon n1") && !stdout.contains("drain n1"), "{stdout}");
-    for failing in ["'rollout restart'*", "drain*"] {
-        let (succeeds, stdout) = run_failing(&script, failing);
-        assert!(!succeeds && !stdout.contains("rollout undo"), "{stdout}");
-    }
+    let (succeeds, stdout) = run_failing(&script, "*restart*awaitRollout*");
+    assert!(!succeeds && stdout.contains("undo n1") && !stdout.contains("evict"), "{script}");
 }
 
 #[test]
@@ -129,7 +124,7 @@ fn the_undo_does_not_run_if_it_is_pasted_with_the_drain() {
     let page =
         stdout_of(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
     let start = page.find("kubectl cordon").unwrap();
-    let end = page.find("--replicas=2").unwrap() + "--replicas=2".len();
+    let end = page.find("--current-replicas=3").unwrap() + "--current-replicas=3".len();
     let (_, stdout) = run_failing(&page[start..end], "nothing");
     assert!(stdout.lines().last().unwrap().starts_with("drain cp-1"), "{stdout}");
     let undo = &page[page.find("kubectl uncordon").unwrap()..end];

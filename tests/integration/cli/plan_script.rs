@@ -56,8 +56,8 @@ case "$*" in
   *bootID*) printf x ;;
   *unschedulable*) cat cordoned ;;
   *taints*) cat tainted ;;
-  *uncordon*) [ -f refused ] || : > cordoned ;;
-  *'cordon '*) [ -f refused ] || for node in "$@"; do echo "$node"; done > cordoned ;;
+  *'phase uncordon'*) [ ! -f refused ] || exit 1; : > cordoned ;;
+  *'phase evict'*) [ ! -f refused ] || exit 1; echo "$5" > cordoned ;;
   *to-do-*) : > tainted ;;
   *to-do=*) for node in "$@"; do echo "$node"; done >> tainted ;;
   *metadata.uid*) cat uid ;;
@@ -93,7 +93,7 @@ fn script_preserves_arguments_with_spaces() {
         assert!(stdout.contains(&format!("work on {node}\n")), "{stdout}");
         let drain = calls
             .lines()
-            .find(|call| call.contains(&format!("[drain][{node}]")))
+            .find(|call| call.contains(&format!("[evict][{node}]")))
             .unwrap_or_else(|| panic!("{calls}"));
         assert!(drain.contains("[--pod-selector=app notin (a, b)]"), "{drain}");
         assert!(calls.contains(&format!("[uncordon][{node}]")), "{calls}");
@@ -116,10 +116,8 @@ case "$*" in
   *conditions*) printf '%s True' "$(cat boots)" ;;
   *bootID*) if [ -f refused ]; then rm refused; exit 1; fi; cat boots ;;
   *unschedulable*) cat cordoned ;;
-  'cordon '*) echo "$2" > cordoned ;;
-  'drain '* | 'uncordon '*)
-    echo "$1 $2 at $(wc -l < boots)" >> calls
-    [ "$1" = drain ] || : > cordoned ;;
+  *'phase evict'*) echo "$5" > cordoned; echo "drain $5 at $(wc -l < boots)" >> calls ;;
+  *'phase uncordon'*) : > cordoned; echo "uncordon $5 at $(wc -l < boots)" >> calls ;;
 esac
 "#;
 const SLEEP: &str = "#!/bin/sh\necho x >> boots\n";
@@ -183,7 +181,7 @@ fn new_plan_ignores_the_progress_of_an_earlier_plan() {
     fs::copy(second.path("plan.sh"), first.path("plan.sh")).unwrap();
     let output = first.run("true");
     assert!(output.status.success(), "{}", stderr_of(&output));
-    assert_eq!(first.read("calls").matches("[drain][a]").count(), 2, "{}", stdout_of(&output));
+    assert_eq!(first.read("calls").matches("[evict][a]").count(), 2, "{}", stdout_of(&output));
     let again = first.run("true");
     assert!(stdout_of(&again).contains("step 1 was done before"), "{}", stdout_of(&again));
 }
@@ -239,16 +237,13 @@ fn script_fails_if_a_node_is_skipped_or_stays_cordoned() {
     fs::write(script.path("uid"), "1-a").unwrap();
     let output = script.run("touch refused");
     assert_eq!(output.status.code(), Some(1), "{}", stdout_of(&output));
-    assert!(stdout_of(&output).contains("a cannot be uncordoned"), "{}", stdout_of(&output));
     assert!(
-        stdout_of(&output).contains("still cordoned: a; to give up: kubectl uncordon a"),
+        stdout_of(&output).contains("to give up: kubectl uncordon a"),
         "{}",
         stdout_of(&output)
     );
     fs::write(script.path("cordoned"), "").unwrap();
-    let output = script.run("true");
-    assert!(stdout_of(&output).contains("a cannot be cordoned"), "{}", stdout_of(&output));
-    assert_eq!(script.read("calls").matches("[drain][a]").count(), 1, "{}", stdout_of(&output));
+    assert!(!script.run("touch worked").status.success() && !script.path("worked").exists());
 }
 
 #[test]
@@ -270,9 +265,6 @@ case "$*" in
   *drain-preflight*)
     if [ -f asked ]; then echo 'SAFE     fine'; exit 0; fi
     touch asked; printf 'UNSAFE   web has no Ready pod.\n\nmore\n'; exit 1 ;;
-  *unschedulable*) cat cordoned ;;
-  uncordon*) : > cordoned ;;
-  cordon*) echo "$2" > cordoned ;;
   *metadata.uid*) echo 1-a ;;
   *conditions*) printf 'x True' ;;
   *bootID*) printf x ;;
@@ -305,9 +297,9 @@ fn a_step_restarts_a_single_replica_before_it_drains() {
     let script = single_replica("  *field-selector*) echo app/web-1=1; echo app/web-ui-2=2 ;;");
     assert!(script.run("true").status.success());
     let calls = script.read("calls");
-    let steps = ["[cordon]", "[restart][deployment/web][-n][app]", "[rollout][status]", "[drain]"];
+    let steps = ["[prepare]", "[--restart=app/web/]", "[at-risk]", "[evict]"];
     let positions = steps.map(|step| calls.find(step).unwrap_or_else(|| panic!("{step}: {calls}")));
-    assert!(positions.is_sorted() && calls.matches("[restart]").count() == 1, "{calls}");
+    assert!(positions.is_sorted() && calls.matches("[--restart=").count() == 1, "{calls}");
 }
 
 #[test]
@@ -315,20 +307,16 @@ fn a_step_does_not_restart_a_pod_that_has_left_the_node() {
     let script = single_replica("");
     assert!(script.run("true").status.success());
     let calls = script.read("calls");
-    assert!(!calls.contains("[restart]") && calls.contains("[drain]"), "{calls}");
+    assert!(!calls.contains("[--restart=") && calls.contains("[evict]"), "{calls}");
 }
 
 #[test]
 fn a_failed_restart_stops_the_script_before_the_drain() {
     let script =
-        single_replica("  *field-selector*) echo app/web-1=1 ;;\n  *'rollout status'*) exit 1 ;;");
+        single_replica("  *field-selector*) echo app/web-1=1 ;;\n  *'phase prepare'*) exit 1 ;;");
     let output = script.run("true");
-    assert!(!output.status.success() && !script.read("calls").contains("[drain]"));
-    assert!(
-        stdout_of(&output).contains("rollout undo deployment/web -n app"),
-        "{}",
-        stdout_of(&output)
-    );
+    assert!(!output.status.success() && !script.read("calls").contains("[evict]"));
+    assert!(script.read("calls").contains("[stop][n1]"));
 }
 
 #[test]
@@ -337,7 +325,7 @@ fn the_script_stops_before_a_step_that_is_worse_than_planned() {
     let output = script.run("true");
     let stdout = stdout_of(&output);
     assert!(stdout.contains("AT-RISK db") && stdout.contains("worse than planned"), "{stdout}");
-    assert!(!output.status.success() && !script.read("calls").contains("[cordon]"));
+    assert!(!output.status.success() && !script.read("calls").contains("[evict]"));
     let mut lenient = script.command(&["plan.sh"]);
     assert!(
         lenient.env("WORK", "true").env("STOP_ON", "unsafe").output().unwrap().status.success()
@@ -352,14 +340,18 @@ fn a_step_removes_its_extra_replicas_however_it_ends() {
     let cluster = super::pasted::SINGLE_REPLICA;
     let cluster = cluster.replacen("{replicas: 1}", "{replicas: 1, strategy: {type: Recreate}}", 1);
     let cluster = files.write("cluster.yaml", format!("{cluster}\n---\n{AUTOSCALER}"));
-    for (failing, succeeds) in [("nothing", true), ("*' drain '* | drain*", false)] {
+    for (failing, succeeds) in [("nothing", true), ("*'phase evict'*", false)] {
         let kubectl = STUB_KUBECTL
             .replace("  *conditions*)", &format!("  {failing}) exit 1 ;;\n  *conditions*)"));
         let programs = [("kubectl", kubectl.as_str()), NO_OP_SLEEP];
         let script = Script::for_cluster(&cluster, &["n1"], &programs);
         assert_eq!(script.run("true").status.success(), succeeds);
         let calls = script.read("calls");
-        let steps = [r#""minReplicas":2"#, "[drain]", r#""minReplicas":1"#];
+        let steps = [
+            r#""minReplicas","from":1,"to":2"#,
+            "[evict]",
+            if succeeds { "[undo]" } else { "[stop]" },
+        ];
         let positions = steps.map(|it| calls.find(it).unwrap_or_else(|| panic!("{it}: {calls}")));
         assert!(positions.is_sorted(), "{calls}");
     }

@@ -1,0 +1,141 @@
+//! The risks that the user has agreed to.
+
+use std::collections::BTreeSet;
+
+use crate::commands::execution::checks::CurrentPreflight;
+use crate::document::accepted::AcceptRule;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Verdict};
+use crate::document::plan::Plan;
+use crate::document::preflight::DrainPreflight;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::maintenance::records::rivals::serving_workload;
+
+/// The agreed findings, each with the worst verdict that it may cause.
+#[derive(Clone, Debug)]
+pub(crate) struct Agreement {
+    findings: Vec<(AcceptRule, Verdict)>,
+    /// The verdict up to which any finding is agreed.
+    floor: Verdict,
+    /// The workloads that were predicted to keep a Ready pod. A short outage may be only a note.
+    available: BTreeSet<WorkloadKey>,
+}
+
+impl Agreement {
+    pub(crate) fn new(
+        rules: impl IntoIterator<Item = AcceptRule>,
+        verdict: Verdict,
+        floor: Verdict,
+    ) -> Self {
+        Self {
+            findings: rules.into_iter().map(|rule| (rule, verdict)).collect(),
+            floor,
+            available: BTreeSet::new(),
+        }
+    }
+
+    /// Agrees to the preflight that the user has seen.
+    pub(crate) fn to_preflight(seen: &CurrentPreflight) -> Self {
+        Self { available: available_workloads(seen), ..Self::to_findings(&seen.document.findings) }
+    }
+
+    /// Agrees to what remains with a plan.
+    pub(super) fn to_plan(plan: &Plan, seen: &CurrentPreflight) -> Self {
+        let mut available = available_workloads(seen);
+        available.retain(|key| plan.downtime.iter().all(|down| down.name != key.name));
+        let remaining = plan.remaining_findings.iter().map(AcceptRule::announced);
+        Self { available, ..Self::new(remaining, plan.verdict, Verdict::Safe) }
+    }
+
+    /// Describes the worst part of a later preflight that was not agreed.
+    pub(super) fn find_breach(&self, document: &DrainPreflight) -> Option<String> {
+        if let Some(finding) = self.first_surprise(&document.findings) {
+            return Some(finding.message.clone());
+        }
+        let outage = document.losses.iter().find(|loss| {
+            let is_accepted = document
+                .findings
+                .iter()
+                .any(|finding| finding.accepted && loss.matches_finding(finding));
+            loss.is_down()
+                && !is_accepted
+                && self.available.iter().any(|key| loss.matches_workload(key))
+        })?;
+        Some(format!("{} may have no Ready pod", outage.name))
+    }
+
+    fn to_findings(findings: &[Finding]) -> Self {
+        let counted = findings.iter().filter(|finding| finding.affects_verdict());
+        let findings = counted
+            .map(|finding| (AcceptRule::announced(&finding.key()), finding.severity.verdict()));
+        Self { findings: findings.collect(), floor: Verdict::Safe, available: BTreeSet::new() }
+    }
+
+    /// Returns the worst finding that is new, or worse than agreed.
+    fn first_surprise<'a>(&self, findings: &'a [Finding]) -> Option<&'a Finding> {
+        // The run has cordoned its nodes itself.
+        let counted = findings.iter().filter(|finding| {
+            finding.affects_verdict() && finding.code != Code::NodeAlreadyCordoned
+        });
+        counted.filter(|finding| !self.covers(finding)).rev().max_by_key(|finding| finding.severity)
+    }
+
+    fn covers(&self, finding: &Finding) -> bool {
+        let verdict = finding.severity.verdict();
+        verdict <= self.floor
+            || self
+                .findings
+                .iter()
+                .any(|(rule, agreed)| verdict <= *agreed && rule.matches(finding))
+    }
+}
+
+/// Returns the workloads that keep a Ready pod, although the drain evicts all theirs from the nodes.
+fn available_workloads(seen: &CurrentPreflight) -> BTreeSet<WorkloadKey> {
+    let CurrentPreflight { document, snapshot, .. } = seen;
+    let mut available = seen.workloads();
+    available.retain(|key| {
+        !document.losses.iter().any(|loss| loss.is_down() && loss.matches_workload(key))
+    });
+    let blocked = document.evictions.iter().filter(|row| !row.action.removes_pod());
+    for key in blocked.filter_map(|row| serving_workload(snapshot, row.find_pod(snapshot)?)) {
+        available.remove(&key);
+    }
+    available
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::{new_finding, object_ref};
+    use crate::document::finding::{Certainty, Severity};
+
+    fn surprises(code: Code, kind: &str, name: &str, severity: Severity) -> bool {
+        let finding = |name, severity| {
+            new_finding(
+                code,
+                severity,
+                Certainty::Certain,
+                object_ref(kind, "app", name),
+                String::new(),
+            )
+        };
+        Agreement::to_findings(&[finding("web", Severity::AtRisk)])
+            .first_surprise(&[finding(name, severity)])
+            .is_some()
+    }
+
+    #[test]
+    fn a_finding_is_agreed_for_one_workload_and_up_to_its_severity() {
+        assert!(!surprises(Code::SingleReplica, "Deployment", "web", Severity::AtRisk));
+        assert!(!surprises(Code::SingleReplica, "Deployment", "shop", Severity::Info));
+        assert!(surprises(Code::SingleReplica, "Deployment", "shop", Severity::AtRisk));
+        assert!(surprises(Code::SingleReplica, "Deployment", "web", Severity::Unsafe));
+    }
+
+    #[test]
+    fn only_a_pod_that_is_replaced_may_have_another_name() {
+        assert!(!surprises(Code::ReplacementPending, "Pod", "web-2", Severity::AtRisk));
+        assert!(surprises(Code::UnmanagedPod, "Pod", "notebook", Severity::AtRisk));
+    }
+}

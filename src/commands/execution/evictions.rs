@@ -1,0 +1,81 @@
+//! Runs `kubectl drain` for one node at a time, and stops it if something unpredicted happens.
+
+use std::collections::BTreeSet;
+
+use crate::document::drain_report::RealDrainOutcome;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::kubernetes::workloads::WorkloadKey;
+
+use super::journal::Ending;
+use super::log_progress;
+use super::restore::RestoreGuard;
+use super::stop::Stop;
+use super::watch::{DrainMonitor, Stage};
+
+/// Drains the nodes, and adds each command to `commands`. A single `kubectl drain` would not wait
+/// for the replacements, and would continue with the next node after an error.
+pub(crate) async fn run(
+    guard: &RestoreGuard,
+    monitor: &mut DrainMonitor,
+    fallback: Ending,
+    commands: &mut Vec<String>,
+) -> Result<(), Stop> {
+    let request = monitor.current.request.clone();
+    let mut evicted = BTreeSet::new();
+    // The report needs a state even if the cluster goes away.
+    monitor.poll().await?;
+    for node in &request.nodes {
+        await_replacements(&evicted, guard, monitor).await?;
+        monitor.check(Stage::Evictions)?;
+
+        let words = [&["drain".to_owned(), node.clone()], request.flag_args.as_slice()].concat();
+        let mut child = guard.spawn_drain(&words, fallback)?;
+        commands.push(request.kubectl.command_line(&words));
+        monitor.start_wait();
+        let status = loop {
+            tokio::select! {
+                status = child.wait() => break status,
+                ticked = monitor.tick(guard, Stage::Evictions) => ticked?,
+            }
+            let remaining: Vec<String> =
+                monitor.last.iter().flat_map(|poll| poll.remaining_pods.clone()).collect();
+            monitor.check_progress(Stage::Evictions, &remaining)?;
+        };
+        guard.record_drain_exit();
+        if !status.is_ok_and(|status| status.success()) {
+            return Err(Stop::with_outcome(
+                RealDrainOutcome::Failed,
+                "kubectl drain ended with an error, see above",
+            ));
+        }
+        evicted.extend(monitor.current.workloads_on(node));
+    }
+    Ok(())
+}
+
+async fn await_replacements(
+    evicted: &BTreeSet<WorkloadKey>,
+    guard: &RestoreGuard,
+    monitor: &mut DrainMonitor,
+) -> Result<(), Stop> {
+    if evicted.is_empty() {
+        return Ok(());
+    }
+    monitor.start_wait();
+    let mut announced = Vec::new();
+    loop {
+        monitor.tick(guard, Stage::Evictions).await?;
+        let awaited = monitor.workloads.awaited(evicted);
+        if awaited.is_empty() {
+            return Ok(());
+        }
+        monitor.check_progress(Stage::Evictions, &awaited)?;
+        if awaited != announced {
+            log_progress(&format!(
+                "waiting for the replacements of {}",
+                abbreviated_list(&awaited, MAX_LISTED_NAMES)
+            ));
+            announced = awaited;
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Renders `drain-preflight -o sh`: a script that runs the best plan, and undoes it if a step fails.
+//! The plugin makes and records each change that it can undo.
+
+use std::collections::BTreeSet;
+
+use crate::document::accepted::AcceptRule;
+use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::finding::{Finding, FindingKey, Verdict};
+use crate::document::phrasing::describe_nodes;
+use crate::document::plan::{Plan, unchanged_drain_plan};
+use crate::document::preflight::{DrainCall, DrainPreflight};
+use crate::document::preparation::PreparationStep;
+use crate::text::escape;
+use crate::text::shell::{self, escape_command};
+
+use super::plan_script::{plugin_function, prepare_flag, quote_all, run_id, shell_quote};
+
+pub(super) fn script(doc: &DrainPreflight) -> Option<String> {
+    let plain = unchanged_drain_plan(doc);
+    let plan = doc.ways.first().or((doc.verdict == Verdict::Safe).then_some(&plain))?;
+    let call = plan.call.as_ref().unwrap_or(&doc.call);
+    let read_at = doc.header.observed_at.as_deref();
+
+    let mut lines = vec!["#!/bin/sh".to_owned()];
+    let nodes = describe_nodes(&doc.nodes);
+    lines.push(comment(&format!(
+        "Drains {nodes}, as predicted for the cluster at {}.",
+        read_at.unwrap_or("an unknown time")
+    )));
+    let given = doc.header.assumed.iter().filter(|assumed| assumed.is_given());
+    lines.extend(
+        given.map(|assumed| comment(&format!("Assumed, and not done here: {}", assumed.what))),
+    );
+    lines.extend(plan.downtime.iter().map(|down| comment(&format!("{down}."))));
+    lines.push("set -eu\n".to_owned());
+
+    let body = steps(doc, plan, call).join("\n");
+    lines.push(format!("RUN={}", run_id(read_at, &body)));
+    lines.push(plugin_function(&doc.header, call, &doc.cordoned).0);
+    lines.push(body);
+    lines.extend(closing_message(plan, &nodes));
+    Some(lines.join("\n") + "\n")
+}
+
+fn comment(text: &str) -> String {
+    format!("# {}", escape(text, false))
+}
+
+fn command_line(command: &impl ToString) -> String {
+    escape_command(&command.to_string(), false).into_owned()
+}
+
+fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
+    let (mut comments, mut preparation, mut direct) = (Vec::new(), Vec::new(), Vec::new());
+    for command in &plan.before {
+        match PreparationStep::from_action(&command.action) {
+            Some(steps) => {
+                comments.push(comment(&format!("  {command}")));
+                preparation.extend(steps.iter().map(prepare_flag));
+            }
+            None if command.is_manual() => comments.push(command_line(command)),
+            None => direct.push(command),
+        }
+    }
+
+    let nodes = quote_all(&doc.nodes);
+    let mut lines = vec!["put_back() {".to_owned(), format!("  ha undo {nodes} || true")];
+    lines.extend(
+        direct_undo(plan, &direct).map(|command| format!("  {} || true", command_line(command))),
+    );
+    lines.push(
+        "}\ntrap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT"
+            .to_owned(),
+    );
+    lines.push("trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n".to_owned());
+
+    let mut announced = Finding::codes_and_objects_affecting_verdict(&doc.findings);
+    announced.extend(plan.remaining_findings.iter().cloned());
+    let unprepared = expect_flags(&announced, doc.verdict.max(plan.verdict));
+    // A preflight cannot see the effect of a step that is left to an operator or a webhook.
+    let is_simulated = plan.call.is_some() && direct.is_empty();
+    let prepared = if is_simulated {
+        expect_flags(&plan.remaining_findings, plan.verdict)
+    } else {
+        unprepared.clone()
+    };
+
+    if !comments.is_empty() {
+        lines.push(comment("The preparation amounts to:"));
+        lines.extend(comments);
+    }
+    if !preparation.is_empty() || !direct.is_empty() {
+        // The check of each node follows. Draining them together would have other risks.
+        let start = if call.waits.is_empty() {
+            format!("ha prepare {nodes}{unprepared}")
+        } else {
+            format!("ha change {nodes} --tolerate=unsafe")
+        };
+        lines.push([vec![start], preparation].concat().join(" \\\n  "));
+        lines.extend(direct.iter().map(command_line));
+    }
+
+    if call.waits.is_empty() {
+        lines.push(comment(&plan.drain_command));
+        lines.push(format!("ha evict {nodes}{prepared}"));
+    } else {
+        lines.extend(one_by_one(&doc.nodes, call, &prepared));
+    }
+    lines.push(format!("\ntrap - EXIT INT TERM HUP\nha keep {nodes}"));
+    lines
+}
+
+/// Returns the undo of the commands that the script runs without the plugin.
+fn direct_undo<'a>(
+    plan: &'a Plan,
+    direct: &[&PlanCommand],
+) -> impl Iterator<Item = &'a PlanCommand> {
+    let edited: BTreeSet<_> =
+        direct.iter().flat_map(|command| command.action.edited_objects()).collect();
+    let has_direct = !direct.is_empty();
+    plan.after.iter().filter(move |command| {
+        has_direct && matches!(command.action, PlanAction::Run(_))
+            || command.action.edited_objects().iter().any(|object| edited.contains(object))
+    })
+}
+
+fn expect_flags(findings: &[FindingKey], verdict: Verdict) -> String {
+    if findings.is_empty() {
+        return String::new();
+    }
+    let rules = findings.iter().map(AcceptRule::announced);
+    let flags: BTreeSet<String> =
+        rules.map(|rule| format!(" \\\n  {}", shell_quote(&format!("--expect={rule}")))).collect();
+    format!(" --expect-verdict={}{}", verdict.as_str(), flags.into_iter().collect::<String>())
+}
+
+fn one_by_one(nodes: &[String], call: &DrainCall, expected: &str) -> Vec<String> {
+    let mut lines = vec![
+        comment("Without a terminal, nothing waits for the work."),
+        "[ -t 0 ] || read() { :; }".to_owned(),
+    ];
+    for (index, name) in nodes.iter().enumerate() {
+        let (node, prompt) =
+            (shell_quote(name), shell_quote(&format!("Work on {name}, then press Enter")));
+        lines.push(format!(
+            "\nha evict {node}{expected}\necho {prompt}\nread -r _\nha uncordon {node}"
+        ));
+        lines.extend(call.waits.get(index).into_iter().flatten().map(command_line));
+    }
+    lines
+}
+
+fn closing_message(plan: &Plan, nodes: &str) -> Option<String> {
+    if plan.after.is_empty() {
+        return None;
+    }
+    let mut lines = vec![if plan.drain_with_pauses.is_some() {
+        "Drained and uncordoned. To finish, run:".to_owned()
+    } else {
+        format!("Drained. After the work on {}, run:", escape(nodes, false))
+    }];
+    lines.extend(plan.after.iter().map(command_line));
+    lines.extend(plan.helm_conflict.iter().map(|text| comment(&format!("{text}."))));
+    Some(format!("printf '%s\\n' {}", shell::shell_quote(&lines.join("\n"))))
+}

@@ -1,0 +1,124 @@
+//! The scenarios for the scripts of `drain-plan` and `drain-preflight`.
+
+use serde_json::json;
+
+use crate::real_chart::journey::{Step, ensure};
+use crate::terminal::Interruption;
+
+use super::Scenario;
+use super::drains::WEB;
+use super::scene::{Scene, finish, until, until_printed};
+
+pub const SCENARIOS: &[Scenario] = &[
+    ("script-values", "web:aa", script_values),
+    ("script-interrupted", "web:aa", script_interrupted),
+    ("script-cordon", "web:ab", script_cordon),
+    ("script-killed", "web:aa", script_killed),
+    ("script-new-node", "web:aa", script_new_node),
+    ("script-without-steps", "db:a!", script_without_steps),
+    ("script-one-by-one", "web:ab!", script_one_by_one),
+    ("script-of-the-first-release", "web:aa", script_of_the_first_release),
+    ("guard-resume", "web:ab", guard_resume),
+];
+
+const RUN: &str = "sh plan.sh";
+
+fn save(scene: &Scene<'_>, arguments: &str) -> Step {
+    scene
+        .admin(&format!("kubectl gpustack-ha {arguments} --fail-on=never -o sh > plan.sh"))
+        .map(drop)
+}
+
+fn expect_finished(scene: &Scene<'_>, replicas: i64) -> Step {
+    scene.expect_spec(WEB, "replicas", replicas)?;
+    scene.expect_spec("a", "unschedulable", ())?;
+    scene.expect_no_trace()
+}
+
+fn script_values(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-plan a")?;
+    scene.admin("kubectl scale deployment/web --replicas=6")?;
+    until("six pods", || scene.ready("web") == 6)?;
+    let result = finish(scene.start(RUN));
+    expect_finished(scene, 6)?;
+    result.expect(0, "has changed since the plan")
+}
+
+fn script_interrupted(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-preflight a")?;
+    scene.kubelets.hold_stops(true);
+    let mut run = scene.start(RUN);
+    scene.until_evicted("web")?;
+    scene.admin("kubectl scale deployment/web --replicas=6")?;
+    run.interrupt(Interruption::CtrlC);
+    finish(run).expect(130, "putting back")?;
+    expect_finished(scene, 6)
+}
+
+fn script_cordon(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-plan a")?;
+    scene.admin("kubectl cordon a")?;
+    let result = finish(scene.start(RUN));
+    scene.expect_spec("a", "unschedulable", true)?;
+    result.expect(1, "another user has cordoned a")?;
+    ensure(!scene.folder.join("worked").exists(), "the work ran on a node under repair")?;
+
+    // A plan that knows of the cordon does the work, but the cordon is still not its own.
+    save(scene, "drain-plan a")?;
+    finish(scene.start(RUN)).expect(0, "a stays cordoned")?;
+    scene.expect_spec("a", "unschedulable", true)?;
+    scene.expect_no_trace()
+}
+
+fn script_killed(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-plan a")?;
+    finish(scene.start("env WORK='kill -9 $PPID' sh plan.sh")).expect(137, "")?;
+    scene.expect_spec(WEB, "replicas", 3)?;
+    finish(scene.start(RUN)).expect(0, "done")?;
+    expect_finished(scene, 2)
+}
+
+/// The work deletes the node with its record, and registers it again.
+fn script_new_node(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-plan a")?;
+    let mut node = scene.get("a");
+    node["metadata"] = json!({"name": "a"});
+    node["status"]["nodeInfo"]["bootID"] = json!("new");
+    scene.write("node.json", &node);
+
+    let run = scene.start("env WORK= sh plan.sh");
+    until_printed(&run, "press Enter")?;
+    scene.admin("kubectl delete node a && kubectl create --validate=false -f node.json")?;
+    run.press("\n");
+    finish(run).expect(0, "done")?;
+    expect_finished(scene, 2)
+}
+
+fn script_without_steps(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-plan a")?;
+    let result = finish(scene.start(RUN));
+    ensure(!result.output.contains("taint"), "it tries to untaint no node")?;
+    result.expect(1, "left out: a")
+}
+
+fn script_one_by_one(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-preflight a b --one-by-one")?;
+    let result = finish(scene.start("sh plan.sh < /dev/null"));
+    result.expect(0, "node/b drained")?;
+    let (_, undo) = result.output.split_once("To finish, run:").ok_or("no undo is printed")?;
+    scene.admin(undo)?;
+    scene.expect_spec("b", "unschedulable", ())?;
+    expect_finished(scene, 2)
+}
+
+fn script_of_the_first_release(scene: &Scene<'_>) -> Step {
+    finish(scene.start("sh released/plan.sh")).expect(0, "web scaled")?;
+    expect_finished(scene, 2)
+}
+
+fn guard_resume(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-plan a")?;
+    finish(scene.start("env WORK=false sh plan.sh")).expect(1, "still cordoned: a")?;
+    finish(scene.start(RUN)).expect(0, "done")?;
+    expect_finished(scene, 2)
+}
