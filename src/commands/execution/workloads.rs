@@ -93,6 +93,10 @@ impl WatchedWorkloads {
         }
 
         for (key, watched) in &mut self.0 {
+            // A preflight does not read a namespace whose pods have all left the nodes.
+            if current.pods.in_namespace(&key.namespace).is_err() {
+                continue;
+            }
             let pods = pods.remove(key).unwrap_or_default();
             let (ready, unready): (Vec<&Pod>, Vec<&Pod>) =
                 pods.iter().partition(|pod| health::is_serving(current, pod));
@@ -174,6 +178,21 @@ fn start_seconds(snapshot: &Snapshot, pod: &Pod) -> Option<u32> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::kinds::Kind;
+    use crate::kubernetes::testing::{snapshot, snapshot_without};
+
+    #[test]
+    fn unread_pods_are_no_outage() {
+        let web = (
+            WorkloadKey::new("Deployment", "app", "web"),
+            Watched { before: 1, ..Watched::default() },
+        );
+        let mut watched = WatchedWorkloads([web].into());
+        for (cluster, outages) in [(snapshot_without(&[Kind::Pod], ""), 0), (snapshot(""), 1)] {
+            watched.observe(&cluster, &cluster, &[]);
+            assert_eq!(watched.unannounced_outages().len(), outages);
+        }
+    }
 
     /// Returns whether the second of two nodes may be drained. Each had one pod.
     fn may_continue(lost: i64, ready: i64, is_starting: bool) -> bool {
