@@ -46,7 +46,7 @@ pub(crate) enum Ending {
     Revert,
 }
 
-/// What an ending has not undone.
+/// The changes and cordons that remain after a run has ended.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Leftovers {
     /// The changes that were left on purpose, and the cleanups that failed, one clause each.
