@@ -364,10 +364,9 @@ impl ObjectChange {
 impl fmt::Display for ObjectChange {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let object = &self.object;
-        let Some(FieldChange { field, from, to }) =
-            self.fields.first().filter(|_| !self.is_creation())
-        else {
-            return write!(formatter, "the new {object}");
+        let FieldChange { field, from, to } = match self.fields.first() {
+            Some(first) if !self.is_creation() => first,
+            _ => return write!(formatter, "the new {object}"),
         };
         match field {
             Field::RestartedAt => write!(formatter, "the restart of {object}"),

@@ -89,8 +89,12 @@ pub(super) fn plugin_function(
             .any(|flag| word == flag || word.starts_with(&format!("{flag}=")))
     });
     let live = header.source == "live";
-    let context = header.cluster.context.as_deref().filter(|_| live && !given);
-    flags.extend(context.map(|context| format!("--context={}", shell_quote(context))));
+    if live
+        && !given
+        && let Some(context) = &header.cluster.context
+    {
+        flags.push(format!("--context={}", shell_quote(context)));
+    }
     let kubectl = [&["kubectl".to_owned()], flags.as_slice()].concat().join(" ");
     let mut shown = shell_quote(&kubectl);
     if !live && !given {

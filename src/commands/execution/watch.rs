@@ -166,7 +166,13 @@ impl DrainMonitor {
 
     /// Fails if the current wait has made no progress for too long.
     pub(super) fn check_progress(&self, stage: Stage, awaited: &[String]) -> Result<(), Stop> {
-        let patience = self.patience(stage);
+        let seconds = |count: i64| Duration::from_secs(u64::try_from(count).unwrap_or(0));
+        let times = PodTimes {
+            start: seconds(self.workloads.start_seconds().into()),
+            grace: seconds(self.last.as_ref().map_or(0, |poll| poll.grace_seconds)),
+            requested_grace: seconds(self.current.request.flags.grace_period),
+        };
+        let patience = times.patience(stage, self.stuck_after);
         if self.progress.1.elapsed() <= patience {
             return Ok(());
         }
@@ -175,24 +181,6 @@ impl DrainMonitor {
             RealDrainOutcome::Stuck,
             format!("nothing has moved for {seconds} s; it waits for {names}"),
         ))
-    }
-
-    fn patience(&self, stage: Stage) -> Duration {
-        let seconds = |count: i64| Duration::from_secs(u64::try_from(count).unwrap_or(0));
-        let start = seconds(self.workloads.start_seconds().into());
-        match stage {
-            // An extra pod may have to wait for a new node.
-            Stage::Preparation => self.stuck_after.unwrap_or(start.max(Duration::from_mins(10))),
-            // A pod may use its whole grace period without visible progress.
-            Stage::Evictions => {
-                let grace = seconds(self.last.as_ref().map_or(0, |poll| poll.grace_seconds))
-                    + Duration::from_mins(1);
-                let default = start.max(grace).max(Duration::from_mins(5));
-                self.stuck_after
-                    .unwrap_or(default)
-                    .max(seconds(self.current.request.flags.grace_period))
-            }
-        }
     }
 
     /// Polls the cluster once.
@@ -303,6 +291,29 @@ impl DrainMonitor {
     }
 }
 
+/// The times that the awaited pods may take without visible progress.
+#[derive(Default)]
+struct PodTimes {
+    start: Duration,
+    grace: Duration,
+    /// The value of `--grace-period`.
+    requested_grace: Duration,
+}
+
+impl PodTimes {
+    /// Returns how long a wait may go without progress.
+    fn patience(&self, stage: Stage, stuck_after: Option<Duration>) -> Duration {
+        match stage {
+            // An extra pod may have to wait for a new node.
+            Stage::Preparation => stuck_after.unwrap_or(self.start.max(Duration::from_mins(10))),
+            Stage::Evictions => {
+                let longest = self.start.max(self.grace + Duration::from_mins(1));
+                stuck_after.unwrap_or(longest.max(Duration::from_mins(5))).max(self.requested_grace)
+            }
+        }
+    }
+}
+
 /// Returns whether a pod is serving the Service.
 fn is_serving(service: &Service, snapshot: &Snapshot) -> bool {
     let Some(route) = PodRoute::for_service(service).next() else { return true };
@@ -312,4 +323,31 @@ fn is_serving(service: &Service, snapshot: &Snapshot) -> bool {
 
 fn qualified_name(meta: &Meta) -> String {
     format!("{}/{}", meta.namespace, meta.name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn minutes(times: &PodTimes, stuck_after: Option<u64>) -> [u64; 2] {
+        [Stage::Preparation, Stage::Evictions]
+            .map(|stage| times.patience(stage, stuck_after.map(Duration::from_mins)).as_secs() / 60)
+    }
+
+    #[test]
+    fn slow_pods_extend_only_the_default_patience() {
+        let hour = Duration::from_hours(1);
+        assert_eq!(minutes(&PodTimes::default(), None), [10, 5]);
+        assert_eq!(minutes(&PodTimes { grace: hour, ..PodTimes::default() }, None), [10, 61]);
+
+        let slow_start = PodTimes { start: hour, ..PodTimes::default() };
+        assert_eq!(minutes(&slow_start, None), [60, 60]);
+        assert_eq!(minutes(&slow_start, Some(2)), [2, 2]);
+    }
+
+    #[test]
+    fn a_requested_grace_period_is_always_awaited() {
+        let times = PodTimes { requested_grace: Duration::from_mins(7), ..PodTimes::default() };
+        assert_eq!(minutes(&times, Some(2)), [2, 7]);
+    }
 }

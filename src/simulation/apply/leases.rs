@@ -40,8 +40,10 @@ pub(super) fn move_leases(old: &Snapshot, new: &mut Snapshot) {
     for lease in new.leases.loaded() {
         let (namespace, identity) = (&lease.metadata.namespace, &lease.spec.holder_identity);
         let name = identity.split_once('_').map_or(identity.as_str(), |(name, _)| name);
-        let gone =
-            old.pods.find(namespace, name).filter(|_| new.pods.find(namespace, name).is_none());
+        if new.pods.find(namespace, name).is_some() {
+            continue;
+        }
+        let gone = old.pods.find(namespace, name);
         let Some(workload) = gone.and_then(|pod| workloads::workload_key(old, pod)) else {
             continue;
         };
