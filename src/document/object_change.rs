@@ -337,6 +337,15 @@ impl ObjectChange {
         }
     }
 
+    /// Returns by how much it raises the replicas, or their maximum.
+    pub(crate) fn added_replicas(&self) -> i64 {
+        let counts = self
+            .fields
+            .iter()
+            .filter(|change| matches!(change.field, Field::Replicas | Field::MaxReplicas));
+        counts.filter_map(|change| change.to.as_i64()?.checked_sub(change.from.as_i64()?)).sum()
+    }
+
     /// Returns whether all its fields have their old values in an object.
     pub(crate) fn applies_to(&self, object: &Value) -> bool {
         self.fields.iter().all(|change| *change.field.read(object) == change.from)

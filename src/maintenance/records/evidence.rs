@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::cluster::objects::FIELD_MANAGER;
 use crate::document::object_change::{
-    FLUX_FIELD_MANAGER, Field, FieldChange, ObjectChange, PlanObject,
+    FLUX_FIELD_MANAGER, Field, FieldChange, MAX_ADDED_REPLICAS, ObjectChange, PlanObject,
 };
 
 use super::RecordedChange;
@@ -15,7 +15,7 @@ use super::RecordedChange;
 pub(crate) enum ChangeState {
     /// The fields have the recorded values, and this plugin set them.
     InEffect,
-    /// The fields have the recorded values, but no manager owns them.
+    /// The fields have the recorded values, but nothing shows that a plan set them.
     Unproven,
     /// Somebody else has set one of the fields.
     Overwritten,
@@ -82,13 +82,22 @@ pub(crate) fn review(
     read: impl Fn(&PlanObject) -> Option<Value>,
 ) -> Vec<ChangeState> {
     let (mut objects, mut states) = (BTreeMap::new(), Vec::new());
+    let mut added_replicas: BTreeMap<&PlanObject, i64> = BTreeMap::new();
     for RecordedChange { change, .. } in changes.iter().rev() {
         let Some(object) = objects.entry(&change.object).or_insert_with(|| read(&change.object))
         else {
             states.push(ChangeState::Unread);
             continue;
         };
-        let state = state(change, object);
+        let mut state = state(change, object);
+        if state == ChangeState::InEffect {
+            // A forged chain of small changes must not scale a workload down any further than one.
+            let added = added_replicas.entry(&change.object).or_default();
+            *added += change.added_replicas();
+            if change.added_replicas() > 0 && *added > MAX_ADDED_REPLICAS {
+                state = ChangeState::Unproven;
+            }
+        }
         if state == ChangeState::InEffect {
             for undo in change.fields.iter().map(FieldChange::reversed) {
                 json_patch::merge(object, &undo.merge_patch());
@@ -156,6 +165,16 @@ mod tests {
         );
         assert_eq!(review(&changes, |_| Some(deployment(3, &[FIELD_MANAGER]))), [InEffect, Over]);
         assert_eq!(review(&changes, |_| None), [Unread, Unread]);
+    }
+
+    #[test]
+    fn a_chain_of_changes_removes_no_more_replicas_than_a_plan_adds() {
+        let changes =
+            [(1, 6), (6, 11), (11, 12)].map(|(from, to)| change(Field::Replicas, from, to).into());
+        assert_eq!(
+            review(&changes, |_| Some(deployment(12, &[FIELD_MANAGER]))),
+            [Overwritten, Unproven, InEffect]
+        );
     }
 
     #[test]
