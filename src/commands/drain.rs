@@ -163,6 +163,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
     let job = Job {
         cordon: &|_| CordonRule::Ensure,
         agreement: Agreement::to_preflight(&current),
+        announced_outages: None,
         steps: plan.as_ref().map_or(&[], |plan| &plan.steps),
         plan: plan.as_ref(),
         after_failed_evictions: Some(Ending::Restore),

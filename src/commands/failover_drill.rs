@@ -320,7 +320,7 @@ impl Drill<'_> {
         let Self { reader, guard, lease, max_gap, probes, monitor, takeover } = self;
         let started = Instant::now();
         let drain = async {
-            evictions::run(guard, monitor, Ending::Revert, &mut Vec::new()).await?;
+            evictions::run(guard, monitor, Ending::Revert, None, &mut Vec::new()).await?;
             if takeover.borrow().to.is_none() {
                 log_progress("drained; waiting until another replica leads");
             }

@@ -200,6 +200,8 @@ struct InheritedState {
     is_unsafe_unprepared: bool,
     /// The findings that the plan has announced, as `--accept` takes them.
     expected: BTreeSet<String>,
+    /// The workloads whose outage the plan has announced.
+    down: BTreeSet<String>,
 }
 
 impl InheritedState {
@@ -236,6 +238,11 @@ impl InheritedState {
         {
             if survives_word_splitting(&rule) && self.expected.insert(rule.clone()) {
                 text.push_str(&format!("  EXPECTED=\"$EXPECTED {rule}\"\n"));
+            }
+        }
+        for name in step.down.iter().map(|down| &down.name) {
+            if survives_word_splitting(name) && self.down.insert(name.clone()) {
+                text.push_str(&format!("  DOWN=\"$DOWN {name}\"\n"));
             }
         }
         text

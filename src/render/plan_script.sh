@@ -5,6 +5,7 @@ LEFT_OUT=0
 MOVABLE=   # Deployments that a restart moves before a drain, as NAMESPACE/NAME/
 SCALABLE=  # Deployments that get more replicas for a drain, as NAMESPACE/NAME/FROM:TO
 EXPECTED=  # the findings that the plan has announced
+DOWN=      # the workloads whose outage the plan has announced
 SCALES=    # the function that adds the step's other extra replicas to a command, if it has any
 UNSAFE_UNPREPARED= # whether a step may be unsafe until its restarts and extra replicas are done
 
@@ -279,7 +280,7 @@ step() {
   fi
   if [ "${STOP_ON-}" = unsafe ]; then tolerated=at-risk; else tolerated=safe; fi
   # shellcheck disable=SC2046
-  run ha evict "$@" "--tolerate=$tolerated" $(flags expect "$EXPECTED")
+  run ha evict "$@" "--tolerate=$tolerated" $(flags expect "$EXPECTED") $(flags expect-down "$DOWN")
   saved=$(uid_and_record "$1")
   for node in "$@"; do work "$node"; done
   for NODE in "$@"; do

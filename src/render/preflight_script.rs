@@ -2,6 +2,7 @@
 //! The plugin makes and records each change that it can undo.
 
 use std::collections::BTreeSet;
+use std::fmt::Display;
 
 use crate::document::accepted::AcceptRule;
 use crate::document::action::{PlanAction, PlanCommand};
@@ -84,6 +85,8 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
     } else {
         unprepared.clone()
     };
+    let outages = outage_flags(doc, plan);
+    let prepared = prepared + &outages;
 
     if !comments.is_empty() {
         lines.push(comment("The preparation amounts to:"));
@@ -129,9 +132,21 @@ fn expect_flags(findings: &[FindingKey], verdict: Verdict) -> String {
         return String::new();
     }
     let rules = findings.iter().map(AcceptRule::announced);
-    let flags: BTreeSet<String> =
-        rules.map(|rule| format!(" \\\n  {}", shell_quote(&format!("--expect={rule}")))).collect();
+    let flags: BTreeSet<String> = rules.map(|rule| continued_flag("expect", &rule)).collect();
     format!(" --expect-verdict={}{}", verdict.as_str(), flags.into_iter().collect::<String>())
+}
+
+fn outage_flags(doc: &DrainPreflight, plan: &Plan) -> String {
+    let mut names: BTreeSet<&String> = plan.downtime.iter().map(|down| &down.name).collect();
+    if plan.call.is_none() {
+        names.extend(doc.losses.iter().filter(|loss| loss.is_down()).map(|loss| &loss.name));
+    }
+    names.into_iter().map(|name| continued_flag("expect-down", name)).collect()
+}
+
+/// Returns a flag on a continuation line.
+fn continued_flag(name: &str, value: &impl Display) -> String {
+    format!(" \\\n  {}", shell_quote(&format!("--{name}={value}")))
 }
 
 fn one_by_one(nodes: &[String], call: &DrainCall, expected: &str) -> Vec<String> {

@@ -22,6 +22,8 @@ pub(super) struct Job<'a> {
     pub cordon: &'a dyn Fn(&String) -> CordonRule,
     /// The risks that the drain may have before the steps.
     pub agreement: Agreement,
+    /// The workloads that the plan of a script takes down. `None` agrees to those of the last preflight.
+    pub announced_outages: Option<&'a [String]>,
     pub steps: &'a [PreparationStep],
     /// The plan that the steps belong to. A script checks their result in its next call instead.
     pub plan: Option<&'a ExecutablePlan>,
@@ -42,7 +44,13 @@ impl Job<'_> {
         let fallback = if result.is_ok() { self.after_failed_evictions } else { None };
         if let Some(fallback) = fallback {
             result = guard
-                .until_signal(evictions::run(&guard, &mut monitor, fallback, &mut report.commands))
+                .until_signal(evictions::run(
+                    &guard,
+                    &mut monitor,
+                    fallback,
+                    self.announced_outages,
+                    &mut report.commands,
+                ))
                 .await;
             report.unforeseen = monitor.unforeseen_services().to_vec();
         }

@@ -47,6 +47,10 @@ pub(super) struct ScriptFlags {
     #[arg(long, hide = true, requires = "phase", value_parser = parse_expected)]
     expect: Vec<AcceptRule>,
 
+    /// A workload whose outage the plan has announced
+    #[arg(long, hide = true, requires = "phase")]
+    expect_down: Vec<String>,
+
     /// The worst verdict of the announced findings
     #[arg(long, hide = true, requires = "phase", value_parser = parse_verdict)]
     expect_verdict: Option<Verdict>,
@@ -105,6 +109,7 @@ async fn run_job(args: &DrainArgs, question: Question, phase: Phase) -> Result<u
             flags.expect_verdict.unwrap_or(Verdict::AtRisk),
             flags.tolerate.unwrap_or(Verdict::Safe),
         ),
+        announced_outages: (flags.tolerate <= Some(Verdict::Safe)).then_some(&flags.expect_down),
         steps: &[
             flags.prepare.clone(),
             changes_then_waits(&flags.scale_up),

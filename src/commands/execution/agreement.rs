@@ -47,6 +47,22 @@ impl Agreement {
         Self { available, ..Self::new(remaining, plan.verdict, Verdict::Safe) }
     }
 
+    /// Agrees to every finding, but only to the outages of a preflight. If the user has not seen it,
+    /// an outage that is only a note also has to be one of the `announced` names.
+    pub(crate) fn to_outages(checked: &CurrentPreflight, announced: Option<&[String]>) -> Self {
+        let mut available = available_workloads(checked);
+        if let Some(names) = announced {
+            let unnamed = checked.workloads().into_iter().filter(|key| !names.contains(&key.name));
+            available.extend(unnamed.filter(|key| is_outage_only_a_note(&checked.document, key)));
+        }
+        Self { findings: Vec::new(), floor: Verdict::Unsafe, available }
+    }
+
+    /// Returns the workloads that have to keep a Ready pod.
+    pub(super) const fn available(&self) -> &BTreeSet<WorkloadKey> {
+        &self.available
+    }
+
     /// Describes the worst part of a later preflight that was not agreed.
     pub(super) fn find_breach(&self, document: &DrainPreflight) -> Option<String> {
         if let Some(finding) = self.first_surprise(&document.findings) {
@@ -88,6 +104,16 @@ impl Agreement {
                 .iter()
                 .any(|(rule, agreed)| verdict <= *agreed && rule.matches(finding))
     }
+}
+
+fn is_outage_only_a_note(document: &DrainPreflight, key: &WorkloadKey) -> bool {
+    let mut outages =
+        document.losses.iter().filter(|loss| loss.is_down() && loss.matches_workload(key));
+    outages.any(|loss| {
+        !document.findings.iter().any(|finding| {
+            (finding.affects_verdict() || finding.accepted) && loss.matches_finding(finding)
+        })
+    })
 }
 
 /// Returns the workloads that keep a Ready pod, although the drain evicts all theirs from the nodes.

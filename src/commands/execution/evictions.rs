@@ -6,6 +6,7 @@ use crate::document::drain_report::RealDrainOutcome;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::kubernetes::workloads::WorkloadKey;
 
+use super::agreement::Agreement;
 use super::journal::Ending;
 use super::log_progress;
 use super::restore::RestoreGuard;
@@ -13,19 +14,29 @@ use super::stop::Stop;
 use super::watch::{DrainMonitor, Stage};
 
 /// Drains the nodes, and adds each command to `commands`. A single `kubectl drain` would not wait
-/// for the replacements, and would continue with the next node after an error.
+/// for the replacements, and would continue with the next node after an error. A script passes the
+/// outages that its plan has `announced`.
 pub(crate) async fn run(
     guard: &RestoreGuard,
     monitor: &mut DrainMonitor,
     fallback: Ending,
+    announced: Option<&[String]>,
     commands: &mut Vec<String>,
 ) -> Result<(), Stop> {
     let request = monitor.current.request.clone();
     let mut evicted = BTreeSet::new();
     // The report needs a state even if the cluster goes away.
     monitor.poll().await?;
-    for node in &request.nodes {
-        await_replacements(&evicted, guard, monitor).await?;
+    let agreement = Agreement::to_outages(&monitor.current, announced);
+    for (index, node) in request.nodes.iter().enumerate() {
+        // The last preflight is current only for the first node.
+        if index > 0 || agreement.find_breach(&monitor.current.document).is_some() {
+            await_replacements(&evicted, &agreement, guard, monitor).await?;
+            let mut question = monitor.current.question.clone();
+            question.request.nodes = vec![node.clone()];
+            question.check_again(guard, &agreement).await?;
+            monitor.poll().await?;
+        }
         monitor.check(Stage::Evictions)?;
 
         let words = [&["drain".to_owned(), node.clone()], request.flag_args.as_slice()].concat();
@@ -55,17 +66,15 @@ pub(crate) async fn run(
 
 async fn await_replacements(
     evicted: &BTreeSet<WorkloadKey>,
+    agreement: &Agreement,
     guard: &RestoreGuard,
     monitor: &mut DrainMonitor,
 ) -> Result<(), Stop> {
-    if evicted.is_empty() {
-        return Ok(());
-    }
     monitor.start_wait();
     let mut announced = Vec::new();
     loop {
         monitor.tick(guard, Stage::Evictions).await?;
-        let awaited = monitor.workloads.awaited(evicted);
+        let awaited = monitor.workloads.awaited(evicted, agreement.available());
         if awaited.is_empty() {
             return Ok(());
         }

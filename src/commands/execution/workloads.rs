@@ -44,6 +44,11 @@ struct Observation {
 }
 
 impl Watched {
+    fn depends_on_starting_pod(&self) -> bool {
+        let Observation { ready, to_evict, start_seconds } = self.now;
+        to_evict > 0 && ready == to_evict && start_seconds.is_some()
+    }
+
     fn has_replacements(&self) -> bool {
         let Observation { ready, to_evict, start_seconds } = self.now;
         let at_end = self.before - self.lost;
@@ -135,12 +140,17 @@ impl WatchedWorkloads {
         self.0.values().filter_map(|watched| watched.now.start_seconds).max().unwrap_or(0)
     }
 
-    /// Returns those of `keys` that lack a replacement which is expected to become Ready.
-    pub(super) fn awaited(&self, keys: &BTreeSet<WorkloadKey>) -> Vec<String> {
-        let waiting = self
-            .0
-            .iter()
-            .filter(|(key, watched)| keys.contains(key) && !watched.has_replacements());
+    /// Returns the `evicted` workloads that lack an expected replacement, and the `available` ones that
+    /// depend on a starting pod.
+    pub(super) fn awaited(
+        &self,
+        evicted: &BTreeSet<WorkloadKey>,
+        available: &BTreeSet<WorkloadKey>,
+    ) -> Vec<String> {
+        let waiting = self.0.iter().filter(|(key, watched)| {
+            evicted.contains(key) && !watched.has_replacements()
+                || available.contains(key) && watched.depends_on_starting_pod()
+        });
         waiting.map(|(key, _)| key.name.clone()).collect()
     }
 
@@ -210,6 +220,16 @@ mod tests {
     fn a_replacement_that_was_predicted_to_fail_is_not_awaited() {
         assert!(may_continue(2, 1, true) && may_continue(1, 1, false));
         assert!(!may_continue(1, 1, true));
+    }
+
+    #[test]
+    fn a_starting_pod_is_awaited_only_if_no_other_stays() {
+        let is_awaited = |ready, start_seconds| {
+            let now = Observation { ready, to_evict: 1, start_seconds };
+            Watched { now, ..Watched::default() }.depends_on_starting_pod()
+        };
+        assert!(is_awaited(1, Some(1)));
+        assert!(!is_awaited(2, Some(1)) && !is_awaited(1, None));
     }
 
     #[test]

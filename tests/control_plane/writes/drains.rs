@@ -19,6 +19,7 @@ pub const SCENARIOS: &[Scenario] = &[
     ("two-drains", "web:ab", two_drains),
     ("two-drains-of-one-node", "web:aa", two_drains_of_one_node),
     ("two-nodes", "web:ab", two_nodes),
+    ("later-node", "web:ac shop:bc", later_node),
     ("undo-image", "solo:a", undo_image),
     ("undo-values", "web:ab! db:ab!", undo_values),
     ("surprise", "web:ab", surprise),
@@ -139,6 +140,17 @@ fn two_nodes(scene: &Scene<'_>) -> Step {
         .collect();
     finish(scene.plugin(&format!("drain c b --yes --accept={}", codes.join(","))))
         .expect(0, "web (0 of 2 Ready)")
+}
+
+fn later_node(scene: &Scene<'_>) -> Step {
+    let run = during_evictions(scene, "drain a b --yes", "web")?;
+    until("the replacement", || scene.ready("web") == 2)?;
+    scene.admin("kubectl cordon c && kubectl delete pod -l app=shop --field-selector=spec.nodeName=c --wait=false")?;
+    scene.kubelets.hold_stops(false);
+
+    let result = finish(run);
+    ensure(scene.ready("shop") == 1, "it evicts the last pod")?;
+    result.expect(1, "shop may have no Ready pod")
 }
 
 fn undo_image(scene: &Scene<'_>) -> Step {

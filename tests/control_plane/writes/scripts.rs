@@ -12,6 +12,7 @@ use super::scene::{Scene, finish, until, until_printed};
 pub const SCENARIOS: &[Scenario] = &[
     ("script-values", "web:aa", script_values),
     ("script-interrupted", "web:aa", script_interrupted),
+    ("script-new-outage", "web:ab", script_new_outage),
     ("script-cordon", "web:ab", script_cordon),
     ("script-killed", "web:aa", script_killed),
     ("script-new-node", "web:aa", script_new_node),
@@ -53,6 +54,21 @@ fn script_interrupted(scene: &Scene<'_>) -> Step {
     run.interrupt(Interruption::CtrlC);
     finish(run).expect(130, "putting back")?;
     expect_finished(scene, 6)
+}
+
+/// A pod that is starting makes the outage only possible, so it does not change the verdict.
+fn script_new_outage(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-preflight a")?;
+    scene.kubelets.hold_starts(true);
+    scene.admin("kubectl cordon a && kubectl drain b && kubectl uncordon a")?;
+
+    let run = scene.start(RUN);
+    until("its decision", || {
+        run.output().contains("waiting for the replacements") || scene.ready("web") == 0
+    })?;
+    ensure(scene.ready("web") == 1, "it evicts the last pod")?;
+    scene.kubelets.hold_starts(false);
+    finish(run).expect(0, "node/a drained")
 }
 
 fn script_cordon(scene: &Scene<'_>) -> Step {
