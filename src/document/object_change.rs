@@ -35,6 +35,9 @@ pub(crate) enum Resource {
     ReplicationController,
     /// An Argo Rollout.
     Rollout,
+    /// A database of CloudNativePG.
+    #[serde(rename = "clusters.postgresql.cnpg.io")]
+    Postgres,
     Hpa,
     Job,
     Pdb,
@@ -49,7 +52,7 @@ impl Resource {
             Self::StatefulSet => Kind::StatefulSet,
             Self::ReplicaSet => Kind::ReplicaSet,
             Self::ReplicationController => Kind::ReplicationController,
-            Self::Rollout => return None,
+            Self::Rollout | Self::Postgres => return None,
             Self::Hpa => Kind::HorizontalPodAutoscaler,
             Self::Job => Kind::Job,
             Self::Pdb => Kind::PodDisruptionBudget,
@@ -59,7 +62,16 @@ impl Resource {
 
     /// Returns its name with its group, because a custom resource may have the same name.
     pub(crate) fn qualified_name(self) -> String {
-        self.kind().map_or_else(|| "rollouts.argoproj.io".to_owned(), Kind::resource)
+        match (self.kind(), self) {
+            (Some(kind), _) => kind.resource(),
+            (None, Self::Postgres) => "clusters.postgresql.cnpg.io".to_owned(),
+            (None, _) => "rollouts.argoproj.io".to_owned(),
+        }
+    }
+
+    /// Returns the field that `kubectl scale` sets.
+    pub(crate) fn scale_field(self) -> Field {
+        if self == Self::Postgres { Field::Instances } else { Field::Replicas }
     }
 }
 
@@ -116,6 +128,7 @@ impl fmt::Display for PlanObject {
 #[serde(rename_all = "camelCase")]
 pub(crate) enum Field {
     Replicas,
+    Instances,
     MaxReplicas,
     MinReplicas,
     MinAvailable,
@@ -150,6 +163,7 @@ impl Field {
     pub(crate) const fn path(self) -> &'static [&'static str] {
         match self {
             Self::Replicas => &["spec", "replicas"],
+            Self::Instances => &["spec", "instances"],
             Self::MaxReplicas => &["spec", "maxReplicas"],
             Self::MinReplicas => &["spec", "minReplicas"],
             Self::MinAvailable => &["spec", "minAvailable"],
@@ -245,6 +259,7 @@ impl FieldChange {
                 Field::Replicas,
             )
             | (Hpa, Field::MaxReplicas) => (1..=MAX_ADDED_REPLICAS).contains(&added),
+            (Resource::Postgres, Field::Instances) => counts == Some((1, 2)),
             // The new minimum follows from the current replicas, which may be far above the old one.
             (Hpa, Field::MinReplicas) => added > 0,
             // A PDB gets stricter only so that a quorum of three or more loses one pod at a time.
@@ -385,6 +400,7 @@ impl fmt::Display for ObjectChange {
             Field::Suspend => write!(formatter, "the suspension of {object}"),
             Field::Tolerations => write!(formatter, "the narrowed tolerations of {object}"),
             Field::Replicas
+            | Field::Instances
             | Field::MaxReplicas
             | Field::MinReplicas
             | Field::MinAvailable

@@ -18,6 +18,27 @@ use crate::document::risk::Cure;
 /// screen.
 pub(crate) const MAX_LISTED_COMMANDS: usize = 8;
 
+/// The first part of a drain that evicts one workload last.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FirstDrain {
+    pub command: String,
+    /// Its flags, which include those of the main drain.
+    pub flags: Vec<String>,
+    pub findings: Vec<FindingKey>,
+    pub verdict: Verdict,
+}
+
+impl From<&DrainPreflight> for FirstDrain {
+    fn from(document: &DrainPreflight) -> Self {
+        Self {
+            command: document.drain_command.clone(),
+            flags: document.call.flags.clone(),
+            findings: Finding::codes_and_objects_affecting_verdict(&document.findings),
+            verdict: document.verdict,
+        }
+    }
+}
+
 /// Describes what a drain costs apart from downtime: lost work and data, and pods that need manual
 /// action.
 pub(crate) fn describe_non_outage_costs(doc: &DrainPreflight) -> Vec<String> {
@@ -160,7 +181,7 @@ impl Plan {
             failed_requests: None,
             is_unchanged_drain: false,
             restarted: Vec::new(),
-            is_split_drain: false,
+            first_drain: None,
             drain_with_pauses: None,
             call: None,
             drain_count: 1,
@@ -207,9 +228,9 @@ pub struct Plan {
     /// Names of the Deployments that the plan restarts.
     #[serde(skip)]
     pub restarted: Vec<String>,
-    /// Whether a drain of other pods comes before the main drain.
+    /// The drain of other pods that comes before the main drain.
     #[serde(skip)]
-    pub is_split_drain: bool,
+    pub first_drain: Option<FirstDrain>,
     /// The drain command with a pause for the work on each node, if it uncordons them itself.
     #[serde(skip)]
     pub drain_with_pauses: Option<String>,

@@ -29,12 +29,8 @@ impl PreparationStep {
             PlanAction::Restart { targets, .. } => for_each(targets, Self::Restart)?,
             PlanAction::Scale { targets, replicas, current: Some(current) } => {
                 for_each(targets, |object| {
-                    Self::Change(ObjectChange::of_field(
-                        object,
-                        Field::Replicas,
-                        *current,
-                        *replicas,
-                    ))
+                    let field = object.resource.scale_field();
+                    Self::Change(ObjectChange::of_field(object, field, *current, *replicas))
                 })?
             }
             PlanAction::SetFields { object, fields } => {

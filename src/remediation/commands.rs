@@ -101,7 +101,9 @@ pub(super) fn build_actions(
         changes.iter().filter_map(Change::restarted_workload),
     ));
     actions.before.extend(budgets.before);
-    actions.before.extend(evaluation.first_drain.clone().map(PlanAction::Drain));
+    actions.before.extend(
+        evaluation.first_drain.iter().map(|first| PlanAction::Drain(first.command.clone())),
+    );
     actions
 }
 

@@ -6,9 +6,8 @@ use std::collections::BTreeMap;
 use crate::catalog::operators;
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{self, PlanCommand};
+use crate::document::action::{PlanAction, PlanCommand, WorkloadTargets};
 use crate::document::finding::Certainty;
-use crate::document::kubectl::CommandBuilder;
 use crate::document::plan;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, PodAction};
@@ -35,32 +34,20 @@ pub(super) fn operator_plan(
         return None;
     }
     let kubectl = &request.kubectl;
-    let mut undo =
-        vec![PlanCommand::new(kubectl, action::PlanAction::Uncordon(request.nodes.clone()))];
-    undo.extend(plan_commands_from_args(
-        kubectl,
-        steps.values().filter_map(|step| scale_up_undo_command(&step.command)),
-    ));
+    let mut before: Vec<PlanAction> = steps.values().map(|step| to_action(&step.command)).collect();
+    before.dedup();
+    let mut undo = vec![PlanAction::Uncordon(request.nodes.clone())];
+    undo.extend(before.iter().filter_map(undo_scale_up));
     let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
     Some(Plan {
         downtime: problems.downtime,
         fewer_replicas: summary::degraded_workloads(&after, &[]),
         steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
         side_effects: plan::describe_non_outage_costs(&after),
-        before: plan_commands_from_args(kubectl, steps.into_values().map(|step| step.command)),
-        after: undo,
+        before: PlanCommand::from_actions(kubectl, before),
+        after: PlanCommand::from_actions(kubectl, undo),
         ..Plan::unchanged(command, outcome, Certainty::Possible, after.verdict)
     })
-}
-
-/// Converts argument lists into plan commands, dropping consecutive duplicates.
-fn plan_commands_from_args(
-    kubectl: &CommandBuilder,
-    argvs: impl Iterator<Item = Vec<String>>,
-) -> Vec<PlanCommand> {
-    let mut commands = PlanCommand::from_actions(kubectl, argvs.map(action::PlanAction::Run));
-    commands.dedup();
-    commands
 }
 
 type BudgetKey = (String, String);
@@ -101,14 +88,42 @@ fn is_mutating_command(command: &[String]) -> bool {
     }
 }
 
-/// Returns the command that reverts a scale-up by one replica.
-fn scale_up_undo_command(command: &[String]) -> Option<Vec<String>> {
-    const REPLICAS_FLAG: &str = "--replicas=";
-    let replicas = command.iter().find_map(|word| word.strip_prefix(REPLICAS_FLAG))?;
-    let before = format!("{REPLICAS_FLAG}{}", replicas.parse::<i64>().ok()? - 1);
-    let word = |word: &String| match word.starts_with(REPLICAS_FLAG) {
-        true => before.clone(),
-        false => word.clone(),
-    };
-    Some(command.iter().map(word).chain([format!("--current-replicas={replicas}")]).collect())
+/// Converts a command of the catalog. Each scale-up there adds one replica.
+fn to_action(command: &[String]) -> PlanAction {
+    if let [_, verb, reference, _, namespace, count] = command
+        && verb == "scale"
+        && let Some(Ok(replicas)) = count.strip_prefix("--replicas=").map(str::parse::<i64>)
+    {
+        let targets =
+            WorkloadTargets { namespace: namespace.clone(), references: vec![reference.clone()] };
+        return PlanAction::Scale { targets, replicas, current: Some(replicas - 1) };
+    }
+    PlanAction::Run(command.to_vec())
+}
+
+fn undo_scale_up(action: &PlanAction) -> Option<PlanAction> {
+    let PlanAction::Scale { targets, replicas, current } = action else { return None };
+    Some(PlanAction::Scale {
+        targets: targets.clone(),
+        replicas: (*current)?,
+        current: Some(*replicas),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(line: &str) -> PlanAction {
+        to_action(&shlex::split(line).unwrap())
+    }
+
+    #[test]
+    fn only_a_scale_up_has_a_condition_and_an_undo() {
+        let scale_up = parse("kubectl scale cluster/db -n app --replicas=2");
+        assert_eq!(scale_up.argv().unwrap()[4..], ["--replicas=2", "--current-replicas=1"]);
+        let undo = undo_scale_up(&scale_up).unwrap();
+        assert_eq!(undo.argv().unwrap()[4..], ["--replicas=1", "--current-replicas=2"]);
+        assert_eq!(undo_scale_up(&parse("kubectl-cnpg promote db db-2 -n app")), None);
+    }
 }

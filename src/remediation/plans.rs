@@ -294,7 +294,7 @@ fn add_server_dry_run(plan: &mut Plan, drain: &DrainRequest) {
     plan.certainty = Certainty::Possible;
     plan.cures.clear();
     // Consecutive drains would each need their own dry run.
-    if plan.is_split_drain || drain.drains_nodes_one_by_one() {
+    if plan.first_drain.is_some() || drain.drains_nodes_one_by_one() {
         return;
     }
     (plan.dry_run, plan.is_unchanged_drain) = (true, false);
@@ -447,7 +447,7 @@ pub(super) fn build_plan(
         side_effects,
         helm_conflict,
         failed_requests,
-        is_split_drain: evaluation.first_drain.is_some(),
+        first_drain: evaluation.first_drain.clone(),
         drain_with_pauses: document.drain_with_pauses.clone(),
         call: Some(document.call.clone()),
         drain_count: plan::count_drains(document),

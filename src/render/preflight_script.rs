@@ -60,6 +60,8 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
                 preparation.extend(steps.iter().map(prepare_flag));
             }
             None if command.is_manual() => comments.push(command_line(command)),
+            None if plan.first_drain.is_some()
+                && matches!(command.action, PlanAction::Drain(_)) => {}
             None => direct.push(command),
         }
     }
@@ -67,7 +69,8 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
     let nodes = quote_all(&doc.nodes);
     let mut lines = vec!["put_back() {".to_owned(), format!("  ha undo {nodes} || true")];
     lines.extend(
-        direct_undo(plan, &direct).map(|command| format!("  {} || true", command_line(command))),
+        direct_undo(&plan.after, &direct)
+            .map(|command| format!("  {} || true", command_line(command))),
     );
     lines.push(
         "}\ntrap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT"
@@ -78,8 +81,9 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
     let mut announced = Finding::codes_and_objects_affecting_verdict(&doc.findings);
     announced.extend(plan.remaining_findings.iter().cloned());
     let unprepared = expect_flags(&announced, doc.verdict.max(plan.verdict));
-    // A preflight cannot see the effect of a step that is left to an operator or a webhook.
-    let is_simulated = plan.call.is_some() && direct.is_empty();
+    // A preflight cannot see the effect of a step that is left to an operator or a webhook. After
+    // a first drain, its replacements may still be starting.
+    let is_simulated = plan.call.is_some() && direct.is_empty() && plan.first_drain.is_none();
     let prepared = if is_simulated {
         expect_flags(&plan.remaining_findings, plan.verdict)
     } else {
@@ -103,6 +107,13 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
         lines.extend(direct.iter().map(command_line));
     }
 
+    if let Some(first) = &plan.first_drain {
+        let mut selector = first.flags.clone();
+        selector.retain(|flag| !call.flags.contains(flag));
+        let expected = expect_flags(&first.findings, first.verdict);
+        lines.push(comment(&first.command));
+        lines.push(format!("ha evict {nodes} {}{expected}{outages}", quote_all(&selector)));
+    }
     if call.waits.is_empty() {
         lines.push(comment(&plan.drain_command));
         lines.push(format!("ha evict {nodes}{prepared}"));
@@ -115,15 +126,13 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
 
 /// Returns the undo of the commands that the script runs without the plugin.
 fn direct_undo<'a>(
-    plan: &'a Plan,
+    after: &'a [PlanCommand],
     direct: &[&PlanCommand],
 ) -> impl Iterator<Item = &'a PlanCommand> {
     let edited: BTreeSet<_> =
         direct.iter().flat_map(|command| command.action.edited_objects()).collect();
-    let has_direct = !direct.is_empty();
-    plan.after.iter().filter(move |command| {
-        has_direct && matches!(command.action, PlanAction::Run(_))
-            || command.action.edited_objects().iter().any(|object| edited.contains(object))
+    after.iter().filter(move |command| {
+        command.action.edited_objects().iter().any(|object| edited.contains(object))
     })
 }
 
@@ -177,4 +186,25 @@ fn closing_message(plan: &Plan, nodes: &str) -> Option<String> {
     lines.extend(plan.after.iter().map(command_line));
     lines.extend(plan.helm_conflict.iter().map(|text| comment(&format!("{text}."))));
     Some(format!("printf '%s\\n' {}", shell::shell_quote(&lines.join("\n"))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::kubectl::CommandBuilder;
+    use crate::kubernetes::workloads::WorkloadKey;
+
+    fn scale(name: &str, replicas: i64) -> PlanCommand {
+        let targets = (&WorkloadKey::new("Deployment", "app", name)).into();
+        PlanCommand::new(
+            &CommandBuilder::default(),
+            PlanAction::Scale { targets, replicas, current: None },
+        )
+    }
+
+    #[test]
+    fn the_script_undoes_only_what_the_plugin_has_not_recorded() {
+        let after = [scale("recorded", 2), scale("direct", 0)];
+        assert!(direct_undo(&after, &[&scale("direct", 1)]).eq([&after[1]]));
+    }
 }

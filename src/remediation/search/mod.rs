@@ -28,6 +28,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::object_change::MAX_ADDED_REPLICAS;
 use crate::document::outcome::BLOCKING_CODES;
+use crate::document::plan::FirstDrain;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction};
 use crate::fixes::admission::pods_added_by_scale_up;
 use crate::fixes::restart;
@@ -79,8 +80,8 @@ pub(super) struct Evaluation {
     pub document: DrainPreflight,
     /// The problems that remain.
     pub problems: Problems,
-    /// The command that first drains all other pods, if one workload is evicted last.
-    pub first_drain: Option<String>,
+    /// The drain of all other pods, if one workload is evicted last.
+    pub first_drain: Option<FirstDrain>,
     /// The PDBs after the changes.
     pub budgets: Vec<PodDisruptionBudget>,
     /// Ready replicas before the drain, for each workload that gains some.
@@ -509,7 +510,7 @@ impl<'a> Search<'a> {
             let problems = problem::collect_problems(&document, baseline.snapshot(), &others);
             let drained =
                 split_drain::cluster_after_drain(baseline.snapshot(), &document).map_err(reject)?;
-            first = Some((problems, document.drain_command.clone()));
+            first = Some((problems, FirstDrain::from(&document)));
             baseline = Baseline::new(arena.alloc(drained));
         }
         let document = match request.drains_nodes_one_by_one() {
@@ -525,9 +526,9 @@ impl<'a> Search<'a> {
             false => preflight::evaluate_drain(&baseline, self.installations, &request, options).0,
         };
         let mut problems = problem::collect_problems(&document, baseline.snapshot(), &request);
-        let first_drain = first.map(|(more, command)| {
+        let first_drain = first.map(|(more, drain)| {
             problems.merge(more);
-            command
+            drain
         });
         Ok(Evaluation {
             problems,

@@ -17,7 +17,7 @@ use crate::settling;
 use crate::terminal::{ExitResult, RunningCommand};
 
 /// The workloads of GPUStack's chart, on four other nodes.
-pub const GPUSTACK: &str = "gpustack";
+pub const GPUSTACK: &str = "states/ha-four-nodes.yaml";
 
 pub const RECORD: &str = "gpustack-ha/record";
 
@@ -33,6 +33,7 @@ pub struct Scene<'a> {
 }
 
 /// Runs `steps` on workloads such as `web:ab!`, which has pods on a and b, and a PDB that needs both.
+/// `workloads` may also be the path of a state.
 pub fn run(
     workloads: &str,
     components: &Path,
@@ -42,8 +43,8 @@ pub fn run(
         Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane"),
         tempfile::tempdir().expect("a folder"),
     );
-    let mut file = here.join("states/ha-four-nodes.yaml");
-    if workloads != GPUSTACK {
+    let mut file = here.join(workloads);
+    if !file.is_file() {
         file = folder.path().join("state.yaml");
         fs::write(&file, state(workloads)).expect("a file");
     }

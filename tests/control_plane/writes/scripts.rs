@@ -13,6 +13,8 @@ pub const SCENARIOS: &[Scenario] = &[
     ("script-values", "web:aa", script_values),
     ("script-interrupted", "web:aa", script_interrupted),
     ("script-new-outage", "web:ab", script_new_outage),
+    ("script-split", "states/finalizers-not-placeable.yaml", script_split),
+    ("script-other-kinds", "writes/other-kinds.yaml", script_other_kinds),
     ("script-cordon", "web:ab", script_cordon),
     ("script-killed", "web:aa", script_killed),
     ("script-new-node", "web:aa", script_new_node),
@@ -69,6 +71,47 @@ fn script_new_outage(scene: &Scene<'_>) -> Step {
     ensure(scene.ready("web") == 1, "it evicts the last pod")?;
     scene.kubelets.hold_starts(false);
     finish(run).expect(0, "node/a drained")
+}
+
+/// The first part of a split drain is watched like the second.
+fn script_split(scene: &Scene<'_>) -> Step {
+    save(scene, "drain-preflight n1")?;
+    scene.kubelets.hold_stops(true);
+    finish(scene.start("env STUCK_AFTER=3s sh plan.sh")).expect(1, "nothing has moved")?;
+    scene.expect_spec("n1", "unschedulable", ())?;
+
+    scene.kubelets.hold_stops(false);
+    finish(scene.start(RUN)).expect(0, "evicting pod queue-system/kueue")?;
+    scene.expect_no_trace()
+}
+
+/// Kills a script that has scaled a database, and adds the changes that no other scenario makes.
+fn script_other_kinds(scene: &Scene<'_>) -> Step {
+    let list_specs =
+        "kubectl get clusters,rollouts,jobs,deployments -o 'jsonpath={.items[*].spec}'";
+    let before = scene.admin(list_specs)?;
+    save(scene, "drain-preflight a")?;
+    finish(scene.start(r#"sh -c "$(sed 's/^ha evict/kill -9 $$;/' plan.sh)""#))
+        .expect(137, "applied instances=2")?;
+
+    let change = |resource, field| json!({"change": {"resource": resource, "namespace": "default", "name": "web", "fields": [field]}});
+    let job = change("job", json!({"field": "suspend", "from": false, "to": true}));
+    let rollout = change("rollout", json!({"field": "replicas", "from": 2, "to": 3}));
+    scene.kubelets.hold_starts(true);
+    let mut run = scene.plugin(&format!("drain a --yes --phase=prepare --run=2 --was-cordoned=a --tolerate=unsafe --prepare='{job}' --prepare='{rollout}' --restart=default/solo/"));
+    until_printed(&run, "waiting for deployment")?;
+    run.child.kill().expect("the plugin");
+    let result = finish(run);
+    ["the suspension", "replicas=3", "the restart"]
+        .iter()
+        .try_for_each(|change| result.expect(137, change))?;
+    let solo = scene.get("deployments/solo").to_string();
+    ensure(solo.contains("flux-client-side-apply"), "Flux would revert the restart")?;
+
+    scene.paste_undo()?;
+    let after = scene.admin(list_specs)?;
+    ensure(after == before, &format!("{before} has become {after}"))?;
+    scene.expect_no_trace()
 }
 
 fn script_cordon(scene: &Scene<'_>) -> Step {
