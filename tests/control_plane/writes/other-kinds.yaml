@@ -78,11 +78,11 @@ spec:
 # The printed role has no operator's resources.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: databases, namespace: default}
-rules: [{apiGroups: [postgresql.cnpg.io], resources: [clusters, clusters/scale], verbs: [get, patch]}]
+metadata: {name: operators, namespace: default}
+rules: [{apiGroups: [postgresql.cnpg.io, argoproj.io], resources: ['*'], verbs: [get, patch]}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: databases, namespace: default}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: databases}
+metadata: {name: operators, namespace: default}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: operators}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: sre}]

@@ -2,17 +2,17 @@
 
 use serde_json::json;
 
-use crate::real_chart::journey::{Step, ensure};
+use crate::real_chart::journey::{Step, ensure, ready_nodes};
 use crate::terminal::Interruption;
 
 use super::Scenario;
 use super::drains::WEB;
-use super::scene::{Scene, finish, until, until_printed};
+use super::scene::{GPUSTACK, Scene, finish, until, until_printed};
 
 pub const SCENARIOS: &[Scenario] = &[
     ("script-values", "web:aa", script_values),
     ("script-interrupted", "web:aa", script_interrupted),
-    ("script-new-outage", "web:ab", script_new_outage),
+    ("script-new-outage", GPUSTACK, script_new_outage),
     ("script-split", "states/finalizers-not-placeable.yaml", script_split),
     ("script-other-kinds", "writes/other-kinds.yaml", script_other_kinds),
     ("script-cordon", "web:ab", script_cordon),
@@ -58,19 +58,20 @@ fn script_interrupted(scene: &Scene<'_>) -> Step {
     expect_finished(scene, 6)
 }
 
-/// A pod that is starting makes the outage only possible, so it does not change the verdict.
+/// A short outage of a CSI controller is only a note, so it does not change the verdict.
 fn script_new_outage(scene: &Scene<'_>) -> Step {
-    save(scene, "drain-preflight a")?;
-    scene.kubelets.hold_starts(true);
-    scene.admin("kubectl cordon a && kubectl drain b && kubectl uncordon a")?;
+    let controller = "deployment/csi-nfs-controller -n gpustack-system";
+    scene.admin("for node in n1 n2 n3 n4; do kubectl gpustack-ha drain-preflight $node --fail-on=never -o sh > $node.sh; done")?;
+    scene.admin(&format!(
+        "kubectl scale {controller} --replicas=1 && kubectl delete pdb --all -A"
+    ))?;
+    let nodes = || ready_nodes(scene.api).remove("csi-nfs-controller").unwrap_or_default();
+    until("the scale-down", || nodes().len() == 1)?;
 
-    let run = scene.start(RUN);
-    until("its decision", || {
-        run.output().contains("waiting for the replacements") || scene.ready("web") == 0
-    })?;
-    ensure(scene.ready("web") == 1, "it evicts the last pod")?;
-    scene.kubelets.hold_starts(false);
-    finish(run).expect(0, "node/a drained")
+    let node = nodes().pop_first().ok_or("no pod is left")?;
+    finish(scene.start(&format!("sh {node}.sh")))
+        .expect(1, "csi-nfs-controller may have no Ready pod")?;
+    scene.expect_spec(&node, "unschedulable", ())
 }
 
 /// The first part of a split drain is watched like the second.
