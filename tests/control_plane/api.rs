@@ -35,6 +35,10 @@ pub struct ApiError {
 
 impl Api {
     pub fn new(kubeconfig: &Path) -> Self {
+        Self::with_read_timeout(kubeconfig, Duration::from_secs(20))
+    }
+
+    pub fn with_read_timeout(kubeconfig: &Path, timeout: Duration) -> Self {
         let runtime =
             tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         let client = runtime.block_on(async {
@@ -42,7 +46,8 @@ impl Api {
             let mut config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default())
                 .await
                 .expect("a client configuration");
-            config.read_timeout = Some(Duration::from_secs(20));
+            config.read_timeout = Some(timeout);
+            config.disable_compression = true;
             // The tests need to see errors, and the default retry would hide a 503.
             config.default_retry = false;
             Client::try_from(config).expect("a client")

@@ -10,6 +10,11 @@ use rustls::sign::CertifiedKey;
 
 use crate::kubelet::node_address;
 
+/// Generates a key on P-256, whose handshakes take a fraction of the time of the default curve.
+pub fn generate_key() -> KeyPair {
+    KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).expect("a key")
+}
+
 /// Issues a certificate for whatever name a client asks for.
 #[derive(Debug)]
 pub struct CertificateAuthority(CertifiedIssuer<'static, KeyPair>);
@@ -19,10 +24,7 @@ impl CertificateAuthority {
         let mut params = CertificateParams::default();
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         params.distinguished_name.push(DnType::CommonName, "control plane test");
-        Self(
-            CertifiedIssuer::self_signed(params, KeyPair::generate().expect("a key"))
-                .expect("a certificate"),
-        )
+        Self(CertifiedIssuer::self_signed(params, generate_key()).expect("a certificate"))
     }
 
     /// Returns the CA certificate.
@@ -35,7 +37,7 @@ impl CertificateAuthority {
         let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
         let mut params = CertificateParams::new(names).expect("valid names");
         params.distinguished_name.push(DnType::CommonName, "simulated process");
-        let key = KeyPair::generate().expect("a key");
+        let key = generate_key();
         (params.signed_by(&key, &self.0).expect("a certificate"), key)
     }
 

@@ -6,13 +6,15 @@ use std::process::{Child, Command, Output, Stdio};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use rcgen::KeyPair;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::api::Api;
-use crate::authority::CertificateAuthority;
+use crate::authority::{CertificateAuthority, generate_key};
 use crate::components;
+
+/// Saves the generation of an RSA key for a port that no test calls.
+const NO_SERVER: &str = "--secure-port=0";
 
 /// A running control plane. Its processes are killed on drop.
 pub struct Cluster {
@@ -39,7 +41,7 @@ impl Cluster {
             |name: &str, content: &str| fs::write(path(name), content).expect("a written file");
         let (certificate, key) =
             authority.issue(&["127.0.0.1", "localhost", "kubernetes.default.svc"]);
-        let accounts = KeyPair::generate().expect("a key");
+        let accounts = generate_key();
         write("ca.pem", &authority.pem());
         write("server.pem", &certificate.pem());
         write("server.key", &key.serialize_pem());
@@ -90,6 +92,7 @@ impl Cluster {
         let mut controllers = vec![
             file("kubeconfig", "kubeconfig"),
             "--leader-elect=false".into(),
+            NO_SERVER.into(),
             "--kube-api-qps=200".into(),
             "--kube-api-burst=400".into(),
             file("service-account-private-key-file", "accounts.key"),
@@ -116,16 +119,13 @@ impl Cluster {
             "leaderElection": {"leaderElect": false}, "podInitialBackoffSeconds": 1, "podMaxBackoffSeconds": 1});
         let file = self.file_path("scheduler.yaml");
         fs::write(&file, configuration.to_string()).expect("a written file");
-        self.spawn("kube-scheduler", &[format!("--config={}", file.display())]);
+        self.spawn("kube-scheduler", &[format!("--config={}", file.display()), NO_SERVER.into()]);
     }
 
     fn spawn(&mut self, program: &str, arguments: &[String]) {
         let log = File::create(self.folder.path().join(format!("{program}.log"))).expect("a log");
         let child = Command::new(self.programs.join(program))
             .args(arguments)
-            // The processes are short-lived. Collecting garbage less often saves a sixth of the
-            // suite's CPU time.
-            .env("GOGC", "400")
             .current_dir(self.folder.path())
             .stdin(Stdio::null())
             .stdout(log.try_clone().expect("a log"))

@@ -71,7 +71,7 @@ impl Election {
             let started = Instant::now();
             let lease = api.get(LEASE).expect("the lease");
             let holder = str_at(&lease, "/spec/holderIdentity");
-            let pods = api.list("/api/v1/namespaces/gpustack-system/pods");
+            let pods = api.list_cached("/api/v1/namespaces/gpustack-system/pods");
             let mut workers = pods.iter().filter(|pod| {
                 name(pod).starts_with("gpustack-operator-worker-") && settling::is_active(pod)
             });

@@ -21,6 +21,7 @@ use crate::cluster::Cluster;
 use crate::election::Election;
 use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
+use crate::sample;
 use crate::terminal::{ExitResult, Interruption, RunningCommand};
 
 /// The environment variable that passes the state file to the namespaced child process.
@@ -101,6 +102,20 @@ enum Phase {
     /// The node is drained, and the command waits for something else.
     Waiting,
     Restoring,
+}
+
+/// Returns each interruption in each phase. The sample has them all during the drain, and one in
+/// every other phase.
+fn combinations(phases: &[Phase]) -> Vec<(Interruption, Phase)> {
+    let mut pairs = Vec::new();
+    for (&phase, sampled) in phases.iter().zip(Interruption::ALL.into_iter().cycle()) {
+        if phase == Phase::Draining || sample::is_exhaustive() {
+            pairs.extend(Interruption::ALL.map(|interruption| (interruption, phase)));
+        } else {
+            pairs.push((sampled, phase));
+        }
+    }
+    pairs
 }
 
 impl<'a> InterruptTrial<'a> {
@@ -268,27 +283,27 @@ impl<'a> InterruptTrial<'a> {
     fn test_drain(&self) -> Vec<String> {
         let binary = Path::new(plugin_binary());
         let mut problems = Vec::new();
-        for interruption in Interruption::ALL {
-            for phase in [Phase::Reading, Phase::Prompting, Phase::Draining] {
-                if phase == Phase::Prompting && interruption == Interruption::Pipe {
-                    continue;
-                }
-                // Omit `--yes`, so that a command that reads the cluster quickly waits at the
-                // prompt.
-                let prompts = phase != Phase::Draining && interruption != Interruption::Pipe;
-                let args = ["drain", self.node, "--yes"];
-                let args = if prompts { &args[..2] } else { &args[..] };
-                let command = self.command(binary, args);
-                let reached: &dyn Fn(&RunningCommand) -> bool = match phase {
-                    Phase::Reading => &|_| self.has_started(),
-                    Phase::Prompting => &|run| run.output().contains("(y/N)"),
-                    _ => &|_| self.kubectl_was_called(" drain n4 "),
-                };
-                // With a closed pipe, the drain still runs.
-                let cordoned = phase == Phase::Draining || interruption == Interruption::Pipe;
-                let what = format!("drain, {phase:?}");
-                problems.extend(self.interrupt(&what, command, interruption, reached, cordoned));
+        for (interruption, phase) in
+            combinations(&[Phase::Reading, Phase::Prompting, Phase::Draining])
+        {
+            if phase == Phase::Prompting && interruption == Interruption::Pipe {
+                continue;
             }
+            // Omit `--yes`, so that a command that reads the cluster quickly waits at the
+            // prompt.
+            let prompts = phase != Phase::Draining && interruption != Interruption::Pipe;
+            let args = ["drain", self.node, "--yes"];
+            let args = if prompts { &args[..2] } else { &args[..] };
+            let command = self.command(binary, args);
+            let reached: &dyn Fn(&RunningCommand) -> bool = match phase {
+                Phase::Reading => &|_| self.has_started(),
+                Phase::Prompting => &|run| run.output().contains("(y/N)"),
+                _ => &|_| self.kubectl_was_called(" drain n4 "),
+            };
+            // With a closed pipe, the drain still runs.
+            let cordoned = phase == Phase::Draining || interruption == Interruption::Pipe;
+            let what = format!("drain, {phase:?}");
+            problems.extend(self.interrupt(&what, command, interruption, reached, cordoned));
         }
         problems
     }
@@ -296,35 +311,33 @@ impl<'a> InterruptTrial<'a> {
     fn test_drill(&self) -> Vec<String> {
         let binary = Path::new(plugin_binary());
         let mut problems = Vec::new();
-        for interruption in Interruption::ALL {
-            for phase in [
-                Phase::Reading,
-                Phase::Prompting,
-                Phase::Draining,
-                Phase::Waiting,
-                Phase::Restoring,
-            ] {
-                let prompts = phase == Phase::Prompting;
-                if prompts && interruption == Interruption::Pipe {
-                    continue;
-                }
-                let args = ["failover-drill", "--max-gap=1s", "--yes"];
-                let args = if prompts { &args[..2] } else { &args[..] };
-                let command = self.command(binary, args);
-                if matches!(phase, Phase::Waiting | Phase::Restoring) {
-                    self.create_marker("go");
-                    self.create_marker("slow");
-                }
-                let reached: &dyn Fn(&RunningCommand) -> bool = match phase {
-                    Phase::Reading => &|_| self.has_started(),
-                    Phase::Prompting => &|run| run.output().contains("(y/N)"),
-                    Phase::Draining => &|_| self.kubectl_was_called(" drain "),
-                    Phase::Waiting => &|run| run.output().contains("waiting until another"),
-                    Phase::Restoring => &|_| self.kubectl_was_called(UNCORDON),
-                };
-                let what = format!("drill, {phase:?}");
-                problems.extend(self.interrupt(&what, command, interruption, reached, false));
+        for (interruption, phase) in combinations(&[
+            Phase::Reading,
+            Phase::Prompting,
+            Phase::Draining,
+            Phase::Waiting,
+            Phase::Restoring,
+        ]) {
+            let prompts = phase == Phase::Prompting;
+            if prompts && interruption == Interruption::Pipe {
+                continue;
             }
+            let args = ["failover-drill", "--max-gap=1s", "--yes"];
+            let args = if prompts { &args[..2] } else { &args[..] };
+            let command = self.command(binary, args);
+            if matches!(phase, Phase::Waiting | Phase::Restoring) {
+                self.create_marker("go");
+                self.create_marker("slow");
+            }
+            let reached: &dyn Fn(&RunningCommand) -> bool = match phase {
+                Phase::Reading => &|_| self.has_started(),
+                Phase::Prompting => &|run| run.output().contains("(y/N)"),
+                Phase::Draining => &|_| self.kubectl_was_called(" drain "),
+                Phase::Waiting => &|run| run.output().contains("waiting until another"),
+                Phase::Restoring => &|_| self.kubectl_was_called(UNCORDON),
+            };
+            let what = format!("drill, {phase:?}");
+            problems.extend(self.interrupt(&what, command, interruption, reached, false));
         }
         problems.extend(self.test_second_interrupt(binary));
         problems
@@ -354,32 +367,32 @@ impl<'a> InterruptTrial<'a> {
         let planned = self.command(binary, &["drain-plan", self.node, "-o", "sh"]).output();
         let script = planned.expect("the binary").stdout;
         let mut problems = Vec::new();
-        for interruption in Interruption::ALL {
-            for phase in [Phase::Reading, Phase::Draining, Phase::Waiting, Phase::Restoring] {
-                let mut command = self.command(Path::new("sh"), &["plan.sh"]);
-                fs::write(self.folder.join("plan.sh"), &script).expect("a script");
-                if interruption == Interruption::Pipe || phase == Phase::Restoring {
-                    command.env("WORK", "true");
-                }
-                if matches!(phase, Phase::Waiting | Phase::Restoring) {
-                    self.create_marker("go");
-                    self.create_marker("slow");
-                }
-                let reached: &dyn Fn(&RunningCommand) -> bool = match (phase, interruption) {
-                    (Phase::Reading, _) => &|_| self.kubectl_was_called("drain-preflight"),
-                    (Phase::Draining, _) => &|_| self.kubectl_was_called(" drain n5 "),
-                    (Phase::Waiting, Interruption::Pipe) => {
-                        &|run| run.output().contains("waiting for a")
-                    }
-                    (Phase::Waiting, _) => &|run| run.output().contains("press Enter"),
-                    _ => &|_| self.kubectl_was_called(UNCORDON),
-                };
-                // An uncordon that is interrupted may or may not complete.
-                let cordoned = interruption != Interruption::Pipe
-                    && matches!(phase, Phase::Draining | Phase::Waiting);
-                let what = format!("script, {phase:?}");
-                problems.extend(self.interrupt(&what, command, interruption, reached, cordoned));
+        for (interruption, phase) in
+            combinations(&[Phase::Reading, Phase::Draining, Phase::Waiting, Phase::Restoring])
+        {
+            let mut command = self.command(Path::new("sh"), &["plan.sh"]);
+            fs::write(self.folder.join("plan.sh"), &script).expect("a script");
+            if interruption == Interruption::Pipe || phase == Phase::Restoring {
+                command.env("WORK", "true");
             }
+            if matches!(phase, Phase::Waiting | Phase::Restoring) {
+                self.create_marker("go");
+                self.create_marker("slow");
+            }
+            let reached: &dyn Fn(&RunningCommand) -> bool = match (phase, interruption) {
+                (Phase::Reading, _) => &|_| self.kubectl_was_called("drain-preflight"),
+                (Phase::Draining, _) => &|_| self.kubectl_was_called(" drain n5 "),
+                (Phase::Waiting, Interruption::Pipe) => {
+                    &|run| run.output().contains("waiting for a")
+                }
+                (Phase::Waiting, _) => &|run| run.output().contains("press Enter"),
+                _ => &|_| self.kubectl_was_called(UNCORDON),
+            };
+            // An uncordon that is interrupted may or may not complete.
+            let cordoned = interruption != Interruption::Pipe
+                && matches!(phase, Phase::Draining | Phase::Waiting);
+            let what = format!("script, {phase:?}");
+            problems.extend(self.interrupt(&what, command, interruption, reached, cordoned));
         }
         problems
     }

@@ -5,6 +5,8 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
+use wait4::{ResUse, Wait4};
+
 use crate::outcome::Outcome;
 use crate::switches;
 
@@ -30,6 +32,9 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
         .args(["env", "--default-signal"])
         .arg(program);
     command.envs(environment.iter().copied()).env("TMPDIR", scratch.path());
+    // The Go programs are short-lived, and far outnumber the cores. Garbage collection and threads
+    // that look for work would take much of their CPU time.
+    command.envs([("GOGC", "400"), ("GOMAXPROCS", "1")]);
     for proxy in [
         "HTTP_PROXY",
         "HTTPS_PROXY",
@@ -53,13 +58,24 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
     let is_long = switches::REAL_TIMES.is_on()
         || has(crate::real_nodes::IMAGE_ENV_VAR)
         || has(crate::real_chart::HELM_ENV_VAR)
+        || has(crate::real_chart::INCIDENTS_ENV_VAR)
         || has(crate::real_chart::VALUES_ENV_VAR);
     let deadline = if is_long { DEADLINE * 4 } else { DEADLINE };
     let is_upgrade = has(crate::upgrades::HELM_ENV_VAR);
     let deadline = if is_upgrade { deadline + crate::upgrades::extra_time() } else { deadline };
     let start = Instant::now();
     let status = loop {
-        if let Some(status) = child.try_wait().map_err(|error| error.to_string())? {
+        if let Some(ResUse { status, rusage }) =
+            child.try_wait4().map_err(|error| error.to_string())?
+        {
+            let (variable, value) = environment[0];
+            let (name, cpu) =
+                (value.file_stem().unwrap_or_default().display(), rusage.utime + rusage.stime);
+            println!(
+                "{variable}={name} took {} s, with {} s of CPU",
+                start.elapsed().as_secs(),
+                cpu.as_secs()
+            );
             break Some(status);
         }
         if start.elapsed() > deadline {

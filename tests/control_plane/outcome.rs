@@ -62,6 +62,8 @@ impl Problems {
 pub fn failure(output: &str) -> Failed {
     let start = ["HARNESS: ", "WRONG: "].iter().filter_map(|mark| output.find(mark)).min();
     let problems = &output[start.unwrap_or(output.len())..];
+    // The report of the failures comes last, so a run that is cut off would have none.
+    problems.lines().take(5).for_each(|line| println!("{line:.500}"));
     Failed::from(format!("{problems}\n{output}"))
 }
 

@@ -10,6 +10,7 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use base64::prelude::{BASE64_STANDARD, Engine};
+use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustls::{ServerConfig, ServerConnection, StreamOwned};
 use serde_json::{Value, json};
 
@@ -34,9 +35,7 @@ impl Sockets {
             let (pods, stop) = (Arc::clone(&pods), Arc::clone(&stop));
             move || {
                 while !stop.load(Ordering::Relaxed) {
-                    for pod in pods.lock().expect("sockets").values_mut() {
-                        pod.accept(&config);
-                    }
+                    accept_pending(&mut pods.lock().expect("sockets"), &config);
                     std::thread::sleep(Duration::from_millis(10));
                 }
             }
@@ -68,6 +67,16 @@ impl Drop for Sockets {
         if let Some(thread) = self.thread.take() {
             let _ = thread.join();
         }
+    }
+}
+
+/// Accepts all waiting connections. One `poll` costs far less than an `accept` on each listener.
+fn accept_pending(pods: &mut BTreeMap<String, PodSockets>, config: &Arc<ServerConfig>) {
+    let listeners = pods.values().flat_map(|pod| pod.listeners.values());
+    let mut polled: Vec<PollFd<'_>> =
+        listeners.map(|listener| PollFd::new(listener, PollFlags::IN)).collect();
+    if poll(&mut polled, Some(&Timespec::default())) != Ok(0) {
+        pods.values_mut().for_each(|pod| pod.accept(config));
     }
 }
 
@@ -194,7 +203,9 @@ fn reply(path: &str, request: &Value) -> Value {
         }
         _ => match path.trim_matches('/').split('/').collect::<Vec<_>>()[..] {
             ["apis", group, version] => {
-                json!({"apiVersion": "v1", "kind": "APIResourceList", "groupVersion": format!("{group}/{version}"), "resources": []})
+                // client-go does not cache an empty list, so Helm would repeat the discovery for each object.
+                let resource = json!({"name": "placeholders", "singularName": "placeholder", "kind": "Placeholder", "namespaced": false, "verbs": ["get"]});
+                json!({"apiVersion": "v1", "kind": "APIResourceList", "groupVersion": format!("{group}/{version}"), "resources": [resource]})
             }
             _ => json!({}),
         },

@@ -10,6 +10,9 @@ use serde_json::Value;
 
 use crate::api::{Api, str_at};
 
+/// The time without an event after which a watch lists again. Kueue's CRDs have several megabytes.
+const IDLE_TIMEOUT: Duration = Duration::from_hours(1);
+
 /// A cached list, which a background thread updates until the process exits.
 pub struct WatchCache(Arc<Mutex<Option<CachedList>>>);
 
@@ -26,7 +29,9 @@ impl WatchCache {
         std::thread::spawn({
             let (kubeconfig, path, cache) =
                 (kubeconfig.to_owned(), path.to_owned(), Arc::clone(&cache));
-            move || list_and_watch(&Api::new(&kubeconfig), &path, &cache)
+            move || {
+                list_and_watch(&Api::with_read_timeout(&kubeconfig, IDLE_TIMEOUT), &path, &cache)
+            }
         });
         let start = Instant::now();
         while cache.lock().expect("a mirror").is_none() {

@@ -237,7 +237,7 @@ impl<'a> User<'a> {
             .current_dir(&self.folder)
             .env("PATH", format!("{}/bin:{path}", self.folder.display()))
             .envs([("HOME", self.folder.as_path()), ("KUBECONFIG", self.kubeconfig)])
-            .envs([("COLUMNS", "80"), ("GOGC", "400"), ("WORK", REBOOT)])
+            .envs([("COLUMNS", "80"), ("WORK", REBOOT)])
             .stdin(Stdio::null())
             .output()
             .expect("a shell");

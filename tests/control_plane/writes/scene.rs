@@ -153,12 +153,7 @@ impl Scene<'_> {
         let mut command = Command::new("sh");
         command.args(["-c", line]).current_dir(&self.folder);
         command.envs([("HOME", self.folder.as_path()), ("KUBECONFIG", kubeconfig)]);
-        command.envs([
-            ("PATH", path.as_str()),
-            ("GOGC", "400"),
-            ("NO_COLOR", "1"),
-            ("COLUMNS", "80"),
-        ]);
+        command.envs([("PATH", path.as_str()), ("NO_COLOR", "1"), ("COLUMNS", "80")]);
         command.env(
             "WORK",
             format!("touch worked; KUBECONFIG={} {REBOOT}", self.admin_config.display()),
