@@ -1,4 +1,4 @@
-//! Results of server-side dry runs of a drain's evictions and pod creations.
+//! Results of server-side dry runs of evictions and pod creations.
 //!
 //! They are stored in the snapshot, and are empty unless dry runs were requested. A temporary
 //! rejection, by an exhausted PDB or by a quota that the old pod still uses, does not count as a
@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::objects::{Pod, PodSpec};
+use super::objects::{Pod, PodSpec, PodTemplate, WorkloadKind};
 
 /// A rejection by an admission policy, webhook or plugin.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +54,8 @@ type PodKey = (String, String);
 pub struct DryRunResults {
     evictions: BTreeMap<PodKey, Result<(), Denial>>,
     replacements: BTreeMap<PodKey, CreationResult>,
+    /// The template of a rollout or a hook with its result, by kind, namespace and name.
+    new_pods: BTreeMap<(WorkloadKind, String, String), (PodTemplate, CreationResult)>,
     pub skipped: BTreeSet<SkippedDryRun>,
 }
 
@@ -70,6 +72,28 @@ impl DryRunResults {
     /// Records the result of creating the pod's replacement.
     pub(crate) fn record_replacement(&mut self, pod: &Pod, result: CreationResult) {
         self.replacements.insert(pod_key(pod), result);
+    }
+
+    pub(crate) fn record_new_pod(
+        &mut self,
+        workload: (WorkloadKind, String, String),
+        template: PodTemplate,
+        result: CreationResult,
+    ) {
+        self.new_pods.insert(workload, (template, result));
+    }
+
+    /// Returns the result of creating a pod of a workload, if that had this template.
+    pub(crate) fn new_pod(
+        &self,
+        kind: &WorkloadKind,
+        namespace: &str,
+        name: &str,
+        template: &PodTemplate,
+    ) -> Option<&CreationResult> {
+        let (tried, result) =
+            self.new_pods.get(&(kind.clone(), namespace.to_owned(), name.to_owned()))?;
+        tried.is_same_but_for_restart(template).then_some(result)
     }
 
     /// Returns whether admission allows the pod's eviction, or `None` if there is no result.

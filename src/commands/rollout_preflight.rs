@@ -1,6 +1,6 @@
 //! `rollout-preflight`: predicts whether rollouts finish, and what goes down during them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use clap::Args;
 
@@ -15,6 +15,7 @@ use crate::document::finding::Verdict;
 use crate::document::header::Header;
 use crate::document::rollout::RolloutPreflight;
 use crate::gpustack::install::Installations;
+use crate::kubernetes::new_pod;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::proposed;
 use crate::what_if::{self, Invocation};
@@ -24,10 +25,10 @@ use crate::commands::common::flags::DryRunFlag;
 use crate::commands::common::flags::{
     self, DowntimeFlags, FailOn, OutputFlags, SourceFlags, WithFlags,
 };
-use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand, sends_dry_runs};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::common::with;
-use crate::commands::reading::all_kinds;
+use crate::commands::reading::{all_kinds, new_pods};
 use std::time::Duration;
 
 const KINDS: [Kind; 3] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
@@ -120,6 +121,17 @@ pub(super) fn resolve_workloads(
     })
 }
 
+impl RolloutPreflightArgs {
+    /// Returns the scope in which every workload is restarted on its own.
+    fn scope_of_each(&self, namespace: &str) -> Option<Scope> {
+        match (self.workloads.is_empty(), self.all, self.with.with.is_empty()) {
+            (true, true, _) => Some(Scope::Cluster),
+            (true, false, true) => Some(Scope::Namespace(namespace.to_owned())),
+            _ => None,
+        }
+    }
+}
+
 impl ReadOnlyCommand for RolloutPreflightArgs {
     type Document = RolloutPreflight;
 
@@ -173,7 +185,23 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        all_kinds::read(connection).await
+        let (reader, mut snapshot) = all_kinds::read_and_keep_reader(connection).await?;
+        if sends_dry_runs(self) && new_pod::has_server_rules(&snapshot) {
+            let invocation =
+                with::invocation(&snapshot, connection).with_default_command_namespace();
+            let mut change = Change::none(&snapshot);
+            change.restart(self.restarted_workloads(&snapshot, invocation.namespace()));
+            new_pods::dry_run(&reader, &mut snapshot, &change, &BTreeMap::new()).await;
+        }
+        Ok(snapshot)
+    }
+
+    fn restarted_workloads(&self, snapshot: &Snapshot, namespace: &str) -> Vec<WorkloadKey> {
+        match self.scope_of_each(namespace) {
+            Some(scope) => rollout::workloads_in(snapshot, &scope, &mut BTreeSet::new()),
+            None => resolve_workloads(snapshot, &self.workloads, namespace, self.all)
+                .unwrap_or_default(),
+        }
     }
 
     fn assess(
@@ -202,14 +230,8 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
                 invocation.stage(snapshot, changes).map_err(|why| Failure::usage(why, None))?
             }
         };
-        for key in resolve_workloads(&change.snapshot, &self.workloads, namespace, self.all)? {
-            change.restart(&key);
-        }
-        let each = match (self.workloads.is_empty(), self.all, self.with.with.is_empty()) {
-            (true, true, _) => Some(Scope::Cluster),
-            (true, false, true) => Some(Scope::Namespace(namespace.to_owned())),
-            _ => None,
-        };
+        change.restart(resolve_workloads(&change.snapshot, &self.workloads, namespace, self.all)?);
+        let each = self.scope_of_each(namespace);
         let options = Options {
             each: each.clone(),
             max_downtime: self.downtime.max_downtime,

@@ -1,10 +1,9 @@
 //! Checks that a controller can create the pods that a change adds.
 
-use crate::cluster::dry_run_results::CreationResult;
 use crate::cluster::objects::{Pod, WorkloadKind};
-use crate::kubernetes::pod_admission::last_attempt;
-use crate::kubernetes::workloads::{self, Owner, WorkloadKey, find_autoscaler};
-use crate::simulation::apply::{admission, pods, quotas};
+use crate::kubernetes::new_pod::Cause;
+use crate::kubernetes::workloads::{self, WorkloadKey, find_autoscaler};
+use crate::simulation::apply::{admission, pods};
 use crate::simulation::eviction::baseline::Baseline;
 
 use super::{Blocker, FixContext, owner, scale};
@@ -44,7 +43,7 @@ pub(crate) fn pods_added_by_scale_up(
     }
     let model = baseline.pod(set.pods.iter().find(|pod| pod.ready).unwrap_or(&set.pods[0]).index);
     let count = usize::try_from(more).unwrap_or(0);
-    check_pods_admitted(baseline, key, model, count)?;
+    check_pods_admitted(baseline, (key, Cause::ScaleUp), model, count)?;
     Ok(pods::new_pods(snapshot, key, &pods::pending_copy(snapshot, model), count))
 }
 
@@ -54,7 +53,7 @@ pub(crate) fn pods_added_by_scale_up(
 /// Fails if the pods would be rejected, or bound to the same node.
 pub(super) fn check_pods_admitted(
     baseline: &Baseline<'_>,
-    key: &WorkloadKey,
+    (key, cause): (&WorkloadKey, Cause),
     model: &Pod,
     count: usize,
 ) -> Result<(), String> {
@@ -68,19 +67,5 @@ pub(super) fn check_pods_admitted(
     if owner.is_terminating() {
         return Err("it is being deleted".to_owned());
     }
-    for member in baseline.workload_pods(key).iter().flat_map(|set| &set.pods) {
-        if let Some(CreationResult::Denied(denied)) =
-            snapshot.dry_runs.replacement(baseline.pod(member.index))
-        {
-            return Err(admission::rejection_message(&denied.message));
-        }
-    }
-    if let Owner::ReplicaSet { set, .. } = owner
-        && last_attempt::obstacle(snapshot, set).is_some()
-    {
-        return Err("its last new pod was rejected".to_owned());
-    }
-    let next = pods::pending_copy(snapshot, model);
-    quotas::check_room(snapshot, key, &next, count)?;
-    admission::check_pod_creation(snapshot, &next)
+    admission::check_new_pods(snapshot, (key, cause), &pods::pending_copy(snapshot, model), count)
 }

@@ -6,6 +6,7 @@
 //! nothing to revert.
 
 use crate::catalog::operators;
+use crate::kubernetes::new_pod::Cause;
 use crate::kubernetes::workloads;
 
 use crate::cluster::snapshot::Snapshot;
@@ -52,10 +53,7 @@ pub(crate) fn check_restart_moves_pod(
     {
         return Err("it tolerates a cordon, so a new pod may start on the same node".to_owned());
     }
-    check_pods_admitted(baseline, key, old, 1)?;
-    if let Some(deployment) = snapshot.deployments.find(&key.namespace, &key.name) {
-        admission::check_update(snapshot, ("apps", "deployments"), &deployment.metadata)?;
-    }
+    check_pods_admitted(baseline, (key, Cause::Revision), old, 1)?;
     admission::check_deletion(snapshot, old)
 }
 

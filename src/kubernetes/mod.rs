@@ -9,6 +9,8 @@
 //! 5. [`scheduling`] and [`preemption`] find a node for it.
 //! 6. [`runnability`] and [`readiness`] decide whether it starts there and becomes Ready.
 //!
+//! [`new_pod`] combines steps 4 and 6 for every event.
+//!
 //! [`admission`], [`api_extensions`] and [`endpoints`] model the API server's calls to webhooks and
 //! aggregated APIs, which fail when a drain removes their backends. [`pdb_analysis`] decides
 //! whether a PDB can ever allow an eviction, and [`surge`] resolves the limits of a rolling update.
@@ -33,6 +35,7 @@ pub(crate) mod host_ports;
 pub(crate) mod inference_pools;
 mod label_index;
 pub mod leases;
+pub(crate) mod new_pod;
 pub(crate) mod node_lifecycle;
 pub(crate) mod node_plugins;
 pub(crate) mod pdb_analysis;

@@ -3,8 +3,8 @@
 use crate::cluster::objects::{Container, PodSpec, PortRef, Probe};
 
 /// Returns why the kubelet never reports a pod with this spec as Ready.
-pub(crate) fn never_ready(spec: &PodSpec) -> Option<String> {
-    spec.containers.iter().find_map(|container| {
+pub(super) fn never_ready(spec: &PodSpec) -> Option<String> {
+    spec.all_containers().find_map(|container| {
         let name = &container.name;
         if let Some(port) = missing_probe_port(container) {
             return Some(format!("a probe of container {name} names port {port}, which it lacks"));
@@ -55,8 +55,8 @@ pub(crate) fn shortened_start(
     new: &PodSpec,
     warm_up: u32,
 ) -> Option<(&'static str, u32)> {
-    new.containers.iter().find_map(|container| {
-        let before = old.containers.iter().find(|old| old.name == container.name)?;
+    new.all_containers().find_map(|container| {
+        let before = old.all_containers().find(|old| old.name == container.name)?;
         let (probe, limit) = start_limit(container)?;
         // Only a container with one of these probes can have delayed the pod.
         let was_awaited = before.readiness_probe.is_some() || before.startup_probe.is_some();

@@ -65,7 +65,7 @@ pub(crate) fn gate_controllers<'a>(
 /// `CreateContainerConfigError`, for example because a Secret or ConfigMap is missing. The error
 /// occurs on every node, and the running pods started before it arose
 /// (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, startContainer).
-pub(crate) fn container_config_error<'p>(
+pub(super) fn container_config_error<'p>(
     mut template_pods: impl Iterator<Item = &'p Pod>,
 ) -> Option<NeverReady> {
     const CONFIG_ERROR_REASON: &str = "CreateContainerConfigError";

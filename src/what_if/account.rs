@@ -489,7 +489,15 @@ impl Account {
             key.name.push_str(str_or_empty(&hook["metadata"]["generateName"]));
             match hooks::pod_template(hook).map(from_json) {
                 Some(Ok(template)) => {
-                    self.effects.hooks.push(Hook { key, template, runs_first, missing, cluster });
+                    let labels = from_json(&hook["metadata"]["labels"]).unwrap_or_default();
+                    self.effects.hooks.push(Hook {
+                        key,
+                        labels,
+                        template,
+                        runs_first,
+                        missing,
+                        cluster,
+                    });
                 }
                 _ => {
                     let what = format!("whether hook {} runs", key.name);

@@ -156,6 +156,7 @@ impl<'a> Staging<'a> {
         self.account
             .compared
             .extend(admitted.iter().filter_map(|edit| comparison::compare_edit(&before, edit)));
+        admitted.iter_mut().for_each(ObjectEdit::update_digest);
         self.store(&admitted)?;
         self.account.add_deletions(&Manifests::default(), &deleted, (&before, &self.snapshot));
         Ok(())
@@ -212,10 +213,12 @@ impl<'a> Staging<'a> {
                 (None, _) => rollouts.push(Rollout::update(None, workload)),
                 (_, Some(update)) => rollouts.push(Rollout { workload, deleted_by, ..update }),
                 (Some(previous), None) => {
-                    not_created.extend(scaled.err().map(|why| (key.clone(), why)));
+                    let mut failure = scaled.err();
                     if workload.replicas() > previous.replicas() {
+                        failure = failure.or_else(|| self.check_manifest_admitted(&workload).err());
                         rollouts.push(Rollout::scale_up(workload));
                     }
+                    not_created.extend(failure.map(|why| (key.clone(), why)));
                     unchanged.push(key);
                 }
             }
@@ -246,6 +249,19 @@ impl<'a> Staging<'a> {
             rejected: self.rejected,
             not_created,
         })
+    }
+
+    /// Checks the webhooks of a manifest's update, which `kubectl scale` does not call.
+    fn check_manifest_admitted(&self, workload: &Workload) -> Result<(), String> {
+        let key = workload.key();
+        match Kind::from_type_meta("apps/v1", &key.kind) {
+            Some(kind) if self.replaced.contains(&key) => apply::admission::check_update(
+                self.original,
+                ("apps", kind.info().plural),
+                workload.metadata(),
+            ),
+            _ => Ok(()),
+        }
     }
 
     fn assess_fields(&mut self, rollouts: &[Rollout]) -> FieldReport {

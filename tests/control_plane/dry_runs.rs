@@ -220,7 +220,7 @@ impl DryRunTrial<'_> {
 
 /// Reports any write by the plugin that is not a dry run. Also reports if the audit log has no dry
 /// runs at all.
-fn check_no_real_writes(cluster: &Cluster) -> Vec<String> {
+pub fn check_no_real_writes(cluster: &Cluster) -> Vec<String> {
     let log = fs::read_to_string(cluster.file_path("audit.log")).expect("the audit log");
     let events = log.lines().map(|line| serde_json::from_str::<Value>(line).expect("an event"));
     let ours: Vec<Value> = events
@@ -232,7 +232,7 @@ fn check_no_real_writes(cluster: &Cluster) -> Vec<String> {
     };
     let mut problems: Vec<String> = ours
         .iter()
-        .filter(|event| !str_at(event, "/requestURI").ends_with("?dryRun=All"))
+        .filter(|event| !str_at(event, "/requestURI").contains("?dryRun=All"))
         .map(|event| format!("{} {}", event["verb"], event["requestURI"]))
         .collect();
     if !tried("eviction") || !tried("") {

@@ -48,6 +48,7 @@ mod sample;
 mod selftest;
 mod settling;
 mod sockets;
+mod starts;
 mod state;
 #[path = "../support/switches.rs"]
 mod switches;
@@ -114,6 +115,7 @@ fn main() {
         (gitops::HELM_ENV_VAR, gitops::run_trial),
         (gitops::FLUX_ENV_VAR, gitops::run_flux_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
+        (starts::STARTS_ENV_VAR, starts::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
@@ -152,7 +154,7 @@ fn main() {
         .chain(gitops::trials())
         .chain(next_apply::trials())
         .chain(node_failure::trials())
-        .chain([durations::trial()])
+        .chain([durations::trial(), starts::trial()])
         .chain(rbac::trials())
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
         .chain([what_if::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])

@@ -15,6 +15,8 @@ use crate::real_chart::journey::Step;
 use crate::tools::{self, HELM4};
 use crate::{harness, sample, switches};
 
+pub use self::scene::workload;
+
 /// The variable that names the scenario, or the seed of `kills`, in the trial's own process.
 pub const WRITES_ENV_VAR: &str = "CONTROL_PLANE_WRITES";
 

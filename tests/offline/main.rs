@@ -15,6 +15,7 @@ mod loads;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/observed.rs"]
 mod observed;
+mod obstacles;
 #[path = "../support/printed_values.rs"]
 mod printed_values;
 mod recordings;
@@ -61,6 +62,7 @@ fn main() {
     let mut trials = recordings::trials(extent);
     trials.extend(captures::trials());
     trials.extend(grading::trials());
+    trials.extend(obstacles::trials());
     trials.extend(snapshots::trials());
     trials.extend(withheld::trials(extent));
     trials.extend(seeded_trials(extent));

@@ -34,12 +34,19 @@ impl Change {
         Self { snapshot: snapshot.clone(), ..Self::default() }
     }
 
-    /// Adds a restart of a workload, unless the change replaces its pods anyway.
-    pub(crate) fn restart(&mut self, key: &WorkloadKey) {
-        self.unchanged.retain(|it| it != key);
-        match self.rollouts.iter_mut().find(|it| it.key() == *key) {
-            Some(rollout) => rollout.replaces = Replaces::All,
-            None => self.rollouts.extend(Rollout::restart(&self.snapshot, key)),
+    /// Adds a restart of each workload, unless the change replaces its pods anyway.
+    pub(crate) fn restart(&mut self, keys: Vec<WorkloadKey>) {
+        let mut left: BTreeSet<WorkloadKey> = keys.iter().cloned().collect();
+        self.unchanged.retain(|key| !left.contains(key));
+        for rollout in &mut self.rollouts {
+            if left.remove(&rollout.key()) {
+                rollout.replaces = Replaces::All;
+            }
+        }
+        for key in keys {
+            if left.remove(&key) {
+                self.rollouts.extend(Rollout::restart(&self.snapshot, &key));
+            }
         }
     }
 }
@@ -181,6 +188,7 @@ pub(crate) enum LoweringCause {
 #[derive(Debug)]
 pub(crate) struct Hook {
     pub key: WorkloadKey,
+    pub labels: StringMap,
     pub template: PodTemplate,
     /// Whether it runs before the ordinary objects are applied.
     pub runs_first: bool,

@@ -14,6 +14,7 @@ use crate::fixes::lasting::shared_port_step;
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext};
 use crate::gpustack::values;
+use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::scheduling::BrokenSpread;
 use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -146,7 +147,8 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         }
         Stall::Quota(_) => "raise the quota, or let the new pods ask for less".to_owned(),
         Stall::Refused(_) => "change the pod template, or what rejects it".to_owned(),
-        Stall::Webhook(name) => {
+        Stall::Webhook(name, Stage::Workload | Stage::Revision) => { format!("give webhook {name} a ready endpoint, or exempt this namespace from it") }
+Stall::Webhook(name, _) => {
             format!("give webhook {name} a ready endpoint, or exempt these pods from it")
         }
         Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),

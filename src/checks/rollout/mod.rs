@@ -205,7 +205,11 @@ pub(crate) fn all_workloads(
     (keys, results::finalize_findings(Vec::new(), &gaps, &about, request))
 }
 
-fn workloads_in(snapshot: &Snapshot, scope: &Scope, gaps: &mut BTreeSet<Gap>) -> Vec<WorkloadKey> {
+pub(crate) fn workloads_in(
+    snapshot: &Snapshot,
+    scope: &Scope,
+    gaps: &mut BTreeSet<Gap>,
+) -> Vec<WorkloadKey> {
     let mut keys = Vec::new();
     for (kind, coverage) in workload_coverage(snapshot, scope) {
         if let Err(missing) = coverage {

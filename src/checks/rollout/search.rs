@@ -32,7 +32,7 @@ fn candidate_patches(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
             vec![Patch::Recreate]
         }
         // `Recreate` says that two pods must not overlap. Only a deadlock is worse than that.
-        (Strategy::Recreate | Strategy::Rolling { .. }, Stall::Webhook(_)) => {
+        (Strategy::Recreate | Strategy::Rolling { .. }, Stall::Webhook(..)) => {
             vec![Patch::SurgeFirst]
         }
         (Strategy::Rolling { surge: 0, unavailable }, Stall::DeadNode { .. }) => {

@@ -317,7 +317,10 @@ impl Assessment<'_> {
     }
 
     /// Reports a hook whose pod cannot run. It is simulated as a new workload of one replica.
-    pub(super) fn add_hook(&mut self, Hook { key, template, runs_first, missing, cluster }: &Hook) {
+    pub(super) fn add_hook(
+        &mut self,
+        Hook { key, labels, template, runs_first, missing, cluster }: &Hook,
+    ) {
         if let Err(unread) = cluster.nodes.all() {
             let what = format!("where the pod of hook {} fits", key.name);
             self.gaps.insert(Gap::unread(what, &unread).decisive());
@@ -326,9 +329,11 @@ impl Assessment<'_> {
         let mut deployment = Deployment::default();
         deployment.metadata.namespace = key.namespace.clone().into();
         deployment.metadata.name = format!("{}-hook", key.name);
+        deployment.metadata.labels = labels.clone().into();
         deployment.spec.template = template.clone();
         let rollout = Rollout {
             missing: missing.clone(),
+            hook: Some(key.clone()),
             ..Rollout::update(None, Workload::Deployment(deployment))
         };
         let simulator = Simulator::new(Placement::new(cluster));

@@ -275,6 +275,11 @@ impl<'de> Deserialize<'de> for PullPolicy {
 }
 
 impl PodSpec {
+    /// Returns the init containers, which include the sidecars, and then the others.
+    pub(crate) fn all_containers(&self) -> impl Iterator<Item = &Container> {
+        self.init_containers.iter().chain(&self.containers)
+    }
+
     /// Returns the names of the PVCs that the pod uses.
     pub(crate) fn claim_names(&self) -> impl Iterator<Item = &str> {
         let sources = self.volumes.iter().flat_map(|volume| &volume.persistent_volume_claim);

@@ -144,6 +144,14 @@ impl Serialize for TemplateDigest {
     }
 }
 
+impl PodTemplate {
+    pub(crate) fn is_same_but_for_restart(&self, other: &Self) -> bool {
+        self.spec == other.spec
+            && self.metadata.labels == other.metadata.labels
+            && self.metadata.digest == other.metadata.digest
+    }
+}
+
 impl Listings {
     /// Marks the digests that an older snapshot lacked as unknown.
     pub(crate) fn forget_computed_digests(&mut self) {

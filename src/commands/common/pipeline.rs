@@ -20,6 +20,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::gpustack::install::{self, Installations};
 use crate::inference;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::render::changes::DocumentWithDiff;
 use crate::render::page::{Page, Report};
 
@@ -135,6 +136,11 @@ pub trait ReadOnlyCommand {
         &self,
         connection: &ConnectionFlags,
     ) -> impl Future<Output = Result<Snapshot, Failure>>;
+
+    /// Returns the workloads whose restart the command assesses, so that their pods get a dry run.
+    fn restarted_workloads(&self, _snapshot: &Snapshot, _namespace: &str) -> Vec<WorkloadKey> {
+        Vec::new()
+    }
 
     /// Writes the files that the user asked for, and adds them to the result.
     fn write_files(
@@ -349,8 +355,17 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
         (true, true) => command.read_cluster(connection).await?,
         // Which objects matter after the changes is not known in advance, so read everything.
         (true, false) => {
-            with::read_cluster(connection, with, sends_dry_runs(command), C::APPLIES_CHANGES)
-                .await?
+            let restarted = |snapshot: &Snapshot, namespace: &str| {
+                command.restarted_workloads(snapshot, namespace)
+            };
+            with::read_cluster(
+                connection,
+                with,
+                sends_dry_runs(command),
+                C::APPLIES_CHANGES,
+                restarted,
+            )
+            .await?
         }
         (false, _) => reading::from_incomplete_files(source, &what_if::named_objects(with))?,
     };

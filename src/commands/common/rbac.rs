@@ -125,7 +125,8 @@ pub(crate) fn print_dry_run_note() -> Result<u8, Failure> {
     exit_code_after_write(writeln!(
         io::stdout().lock(),
         "# Optional: get, create and patch for the kinds in --with let the API server validate the\n\
-         # change in dry runs. They also allow real writes. Helm needs to read its release Secrets."
+         # change in dry runs. They also allow real writes. Helm needs to read its release Secrets.\n\
+         # Create for pods lets it try those that Pod Security or a policy may refuse."
     ))
 }
 

@@ -13,7 +13,10 @@ use crate::cluster::snapshot::{Assumption, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
 use crate::commands::reading::all_kinds;
+use crate::commands::reading::new_pods;
 use crate::document::finding::Verdict;
+use crate::kubernetes::new_pod;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::what_if::{self, Invocation};
 use std::sync::Arc;
 
@@ -61,6 +64,7 @@ pub(super) async fn read_cluster(
     changes: &[String],
     asks_server: bool,
     namespace_applies_to_commands: bool,
+    restarted: impl Fn(&Snapshot, &str) -> Vec<WorkloadKey>,
 ) -> Result<Snapshot, Failure> {
     let (reader, mut snapshot) = read_with_dry_runs(connection, changes).await?;
     if asks_server {
@@ -69,6 +73,15 @@ pub(super) async fn read_cluster(
             invocation = invocation.with_default_command_namespace();
         }
         snapshot.change_lookups = invocation.ask_server(&reader, &snapshot, changes).await.into();
+
+        // The assessment reports a change that cannot be staged.
+        if new_pod::has_server_rules(&snapshot)
+            && let Ok(mut change) = invocation.stage(&snapshot, changes)
+        {
+            change.restart(restarted(&change.snapshot, invocation.namespace()));
+            let manifests = invocation.changed_objects(&snapshot, changes);
+            new_pods::dry_run(&reader, &mut snapshot, &change, &manifests).await;
+        }
     }
     Ok(snapshot)
 }

@@ -21,7 +21,7 @@ use crate::kubernetes::workloads::stateful_set::Revision;
 use crate::kubernetes::workloads::{self, Owner, stateful_set};
 
 /// Maximum number of concurrent requests.
-const MAX_CONCURRENT_REQUESTS: usize = 6;
+pub(super) const MAX_CONCURRENT_REQUESTS: usize = 6;
 
 /// Returns the verb and resource of each permission that the dry runs need.
 pub(crate) fn permissions(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
@@ -66,24 +66,24 @@ pub(crate) async fn dry_run_drain(
     for (pod, outcome) in
         send_dry_runs(reader, creations, "replacements", &mut results.skipped).await
     {
-        let replacement = match outcome {
-            DryRunOutcome::Admitted(stored) => {
-                match serde_json::from_str::<PodSpec>(&stored["spec"].to_string()) {
-                    Ok(spec) => CreationResult::Admitted(Arc::new(spec)),
-                    Err(_) => continue,
-                }
-            }
-            DryRunOutcome::TemporarilyBlocked => CreationResult::QuotaFull,
-            DryRunOutcome::Denied(denied) => CreationResult::Denied(denied),
-            DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => {
-                continue;
-            }
-        };
+        let Some(replacement) = creation_result(outcome) else { continue };
         for other in pods_by_replacement.get(&replacement_key(pod)).into_iter().flatten() {
             results.record_replacement(other, replacement.clone());
         }
     }
     snapshot.dry_runs = Arc::new(results);
+}
+
+pub(super) fn creation_result(outcome: DryRunOutcome) -> Option<CreationResult> {
+    match outcome {
+        DryRunOutcome::Admitted(stored) => {
+            let spec: PodSpec = serde_json::from_str(&stored["spec"].to_string()).ok()?;
+            Some(CreationResult::Admitted(Arc::new(spec)))
+        }
+        DryRunOutcome::TemporarilyBlocked => Some(CreationResult::QuotaFull),
+        DryRunOutcome::Denied(denied) => Some(CreationResult::Denied(denied)),
+        DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => None,
+    }
 }
 
 /// Builds the dry run of the request with which the drain removes the pod.
@@ -193,7 +193,7 @@ fn controller_kind(owner: &OwnerReference) -> Kind {
 /// Builds the pod that a controller would create (`pkg/controller/controller_utils.go`,
 /// GetPodFromTemplate; `pkg/controller/statefulset/stateful_set_utils.go`, newStatefulSetPod). The
 /// name is always generated, because a StatefulSet's old pod still holds the real one.
-fn replacement_manifest(set: &Value, owner: &OwnerReference, pod: &str) -> Value {
+pub(super) fn replacement_manifest(set: &Value, owner: &OwnerReference, pod: &str) -> Value {
     let template = &set["spec"]["template"];
     let mut metadata = json!({
         "generateName": format!("{}-", owner.name),

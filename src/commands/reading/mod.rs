@@ -9,6 +9,7 @@ pub(crate) mod admission;
 pub(crate) mod all_kinds;
 pub(crate) mod control_plane;
 pub(crate) mod drain;
+pub(crate) mod new_pods;
 pub(crate) mod views;
 
 use std::collections::BTreeSet;

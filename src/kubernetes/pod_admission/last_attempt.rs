@@ -30,7 +30,10 @@ pub(crate) fn creation_error(set: &ReplicaSet) -> Option<&str> {
 
 /// Returns the error that rejected the ReplicaSet's last pod, unless the simulation re-evaluates
 /// its cause.
-pub(crate) fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<AdmissionObstacle> {
+pub(in crate::kubernetes) fn obstacle(
+    snapshot: &Snapshot,
+    set: &ReplicaSet,
+) -> Option<AdmissionObstacle> {
     // The condition carries only the API server's message, without a status code.
     let (message, meta) = (creation_error(set)?, &set.metadata);
     // The controller backs off for minutes, so the cause may already be fixed.

@@ -13,8 +13,8 @@ pub(super) mod default_tolerations;
 pub(crate) mod injected;
 pub(crate) mod last_attempt;
 mod limit_range;
-pub(crate) mod pod_security;
-mod policies;
+pub(super) mod pod_security;
+pub(super) mod policies;
 mod priority;
 pub(crate) mod quota;
 mod resources;
@@ -25,8 +25,9 @@ pub(crate) use self::policies::{denying_policies, served_policy_kinds};
 pub(crate) use self::priority::default_class_read_error;
 pub(crate) use self::service_account::{lacks_accounts, uses_custom_account};
 
-use crate::cluster::objects::{PodSpec, StringMap};
+use crate::cluster::objects::PodSpec;
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::document::gap::{Gap, GapClass};
 
 /// A reason why creating a pod fails, or may fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,6 +50,20 @@ pub(crate) enum AdmissionObstacle {
     },
 }
 
+impl AdmissionObstacle {
+    /// Returns the open question, or fails with the message of a refusal.
+    pub(crate) fn into_gap(self, class: GapClass) -> Result<Gap, String> {
+        match self {
+            Self::Refused(why) => Err(why),
+            Self::Unread { what, missing } => Ok(Gap::unread(what, &missing).with_class(class)),
+            Self::Undecided { what, why, dry_run_tells } => Ok(Gap {
+                resolved_by_dry_run: dry_run_tells,
+                ..Gap::undecided(what, why).with_class(class)
+            }),
+        }
+    }
+}
+
 /// Returns the spec that the API server stores for a template. Applies requests defaulted from
 /// limits (`pkg/apis/core/v1/defaults.go`, SetDefaults_Pod), LimitRange defaults, priority,
 /// RuntimeClass settings and the default tolerations. Objects that were not read have no effect.
@@ -68,11 +83,10 @@ pub(crate) fn apply_mutations(snapshot: &Snapshot, namespace: &str, template: &P
 }
 
 /// Returns what rejects, or may reject, a new pod until someone changes the cluster. `spec` must
-/// come from [`apply_mutations`].
-pub(crate) fn obstacles(
+/// come from [`apply_mutations`]. Pod Security and policies need more evidence, and are separate.
+pub(super) fn obstacles(
     snapshot: &Snapshot,
     namespace: &str,
-    labels: &StringMap,
     spec: &PodSpec,
 ) -> Vec<AdmissionObstacle> {
     let mut obstacles: Vec<AdmissionObstacle> =
@@ -82,8 +96,6 @@ pub(crate) fn obstacles(
     obstacles.extend(priority::unread_default_class_quota(snapshot, namespace, spec));
     obstacles.extend(runtime_class::obstacles(snapshot, spec));
     obstacles.extend(limit_range::obstacles(snapshot, namespace, spec));
-    obstacles.extend(pod_security::obstacle(snapshot, namespace, spec));
-    obstacles.extend(policies::obstacles(snapshot, namespace, labels));
     obstacles
 }
 
@@ -109,7 +121,7 @@ fn terminating_namespace_obstacle(
 mod tests {
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::cluster::objects::PodTemplate;
+    use crate::cluster::objects::{PodTemplate, StringMap};
     use crate::kubernetes::testing::{snapshot, snapshot_without};
 
     pub(super) fn spec(yaml: &str) -> PodSpec {
@@ -122,8 +134,10 @@ mod tests {
     /// name.
     pub(super) fn obstacle_messages(snapshot: &Snapshot, template: &str) -> Vec<String> {
         let spec = apply_mutations(snapshot, "app", &spec(template));
-        obstacles(snapshot, "app", &StringMap::from([("app".to_owned(), "web".to_owned())]), &spec)
+        let labels = StringMap::from([("app".to_owned(), "web".to_owned())]);
+        obstacles(snapshot, "app", &spec)
             .into_iter()
+            .chain(policies::obstacles(snapshot, "app", &labels, None))
             .map(|obstacle| match obstacle {
                 AdmissionObstacle::Refused(why) => why,
                 AdmissionObstacle::Unread { missing, .. } => missing.kind.info().plural.to_owned(),

@@ -53,43 +53,41 @@ fn violation<'a>(
     Some((level, violation))
 }
 
-/// Returns why Pod Security refuses a new pod, unless a pod of the namespace hints at an exemption.
-pub(crate) fn refusal(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<String> {
-    let (level, what) = violation(snapshot, namespace, spec)?;
-    let mut pods = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| pod.node().is_some());
-    let may_be_exempt = pods.any(|pod| violation(snapshot, namespace, &pod.spec).is_some());
-    (!may_be_exempt).then(|| format!("Pod Security enforces {level}, and the pod has {what}"))
-}
-
-pub(crate) fn is_violated_by(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> bool {
-    violation(snapshot, namespace, spec).is_some()
+pub(crate) fn is_enforced(snapshot: &Snapshot, namespace: &str) -> bool {
+    let level = snapshot
+        .namespaces
+        .find("", namespace)
+        .and_then(|object| object.metadata.labels.get_str(ENFORCE_LABEL));
+    level.is_some_and(|level| level != "privileged")
 }
 
 /// Returns an obstacle if the spec violates the namespace's enforced level.
-pub(super) fn obstacle(
+pub(crate) fn obstacle(
     snapshot: &Snapshot,
     namespace: &str,
     spec: &PodSpec,
 ) -> Option<AdmissionObstacle> {
-    let (level, violation) = violation(snapshot, namespace, spec)?;
+    let (level, what) = violation(snapshot, namespace, spec)?;
+    let mut pods = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| pod.node().is_some());
+    if !pods.any(|pod| violation(snapshot, namespace, &pod.spec).is_some()) {
+        return Some(AdmissionObstacle::Refused(format!(
+            "Pod Security enforces {level}, and the pod has {what}"
+        )));
+    }
     Some(AdmissionObstacle::Undecided {
         what: format!("whether Pod Security admits new pods of namespace {namespace}"),
         why: format!(
-            "the namespace enforces {level}, against which its template has {violation}, unless \
+            "the namespace enforces {level}, against which its template has {what}, unless \
                 it is exempt"
         ),
         dry_run_tells: true,
     })
 }
 
-fn all_containers(spec: &PodSpec) -> impl Iterator<Item = &Container> {
-    spec.init_containers.iter().chain(&spec.containers)
-}
-
 /// Returns the security contexts of the pod and its containers.
 fn security_contexts(spec: &PodSpec) -> impl Iterator<Item = &SecurityContext> {
     std::iter::once(&*spec.security_context)
-        .chain(all_containers(spec).map(|container| &*container.security_context))
+        .chain(spec.all_containers().map(|container| &*container.security_context))
 }
 
 fn is_confined(profile: &SecurityProfile) -> bool {
@@ -104,10 +102,10 @@ fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
         ("a hostPath volume", spec.volumes.iter().any(|volume| volume.host_path.is_some())),
         (
             "a host port",
-            all_containers(spec)
+            spec.all_containers()
                 .any(|container| container.ports.iter().any(|port| port.host_port != 0)),
         ),
-        ("a probe of a host", all_containers(spec).any(has_probe_with_host)),
+        ("a probe of a host", spec.all_containers().any(has_probe_with_host)),
         ("privileged", any(&|context| context.privileged)),
         (
             "capabilities",
@@ -174,7 +172,7 @@ fn has_probe_with_host(container: &Container) -> bool {
 fn restricted_violation(spec: &PodSpec) -> Option<&'static str> {
     let pod = &spec.security_context;
     let all = |holds: &dyn Fn(&SecurityContext) -> bool| {
-        all_containers(spec).all(|container| holds(&container.security_context))
+        spec.all_containers().all(|container| holds(&container.security_context))
     };
     let rules: [(&'static str, bool); 6] = [
         (
@@ -236,14 +234,9 @@ mod tests {
             "apiVersion: v1\nkind: Namespace\nmetadata: {{name: d, labels: \
                 {{pod-security.kubernetes.io/enforce: {level}}}}}"
         ));
-        match obstacle(&snapshot, "d", &serde_yaml::from_str(spec).unwrap()) {
-            None => "fine".to_owned(),
-            Some(AdmissionObstacle::Undecided { why, .. }) => {
-                let (_, rest) = why.split_once("template has ").unwrap();
-                rest.trim_end_matches(", unless it is exempt").to_owned()
-            }
-            Some(other) => panic!("{other:?}"),
-        }
+        violation(&snapshot, "d", &serde_yaml::from_str(spec).unwrap())
+            .map_or("fine", |(_, what)| what)
+            .to_owned()
     }
 
     #[test]

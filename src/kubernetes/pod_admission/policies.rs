@@ -4,9 +4,11 @@
 //! CEL is not evaluated, so a bound policy that matches new pods and can deny them makes the result
 //! undecided. A mutating policy denies a request by failing.
 
+use jiff::Timestamp;
+
 use super::AdmissionObstacle;
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{MatchResources, StringMap, Webhook, WebhookRule};
+use crate::cluster::objects::{MatchResources, Meta, StringMap, Webhook, WebhookRule};
 use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
 use crate::kubernetes::versions::{MUTATING_POLICIES, VALIDATING_POLICIES};
@@ -19,11 +21,13 @@ pub(crate) fn served_policy_kinds(snapshot: &Snapshot) -> Vec<Kind> {
     kinds.filter(|(since, _)| since.is_enabled(snapshot)).flat_map(|(_, kinds)| kinds).collect()
 }
 
-/// Returns the policies that may deny a new pod with these labels.
-pub(super) fn obstacles(
+/// Returns the policies that may deny a new pod with these labels, except those that were in
+/// force when a pod was `admitted`.
+pub(crate) fn obstacles(
     snapshot: &Snapshot,
     namespace: &str,
     labels: &StringMap,
+    admitted: Option<Timestamp>,
 ) -> Vec<AdmissionObstacle> {
     let request = AdmissionRequest {
         operation: Operation::Create,
@@ -34,7 +38,7 @@ pub(super) fn obstacles(
         namespace: Some(namespace),
         labels,
     };
-    denying_policies(snapshot, &request, &format!("new pods of namespace {namespace}"))
+    policies_since(snapshot, &request, &format!("new pods of namespace {namespace}"), admitted)
 }
 
 /// Returns the policies that may deny a request. `requested` describes the request in messages.
@@ -43,8 +47,24 @@ pub(crate) fn denying_policies(
     request: &AdmissionRequest<'_>,
     requested: &str,
 ) -> Vec<AdmissionObstacle> {
+    policies_since(snapshot, request, requested, None)
+}
+
+/// Returns whether a policy and its binding both existed before a time.
+fn was_in_force(objects: [&Meta; 2], time: Option<Timestamp>) -> bool {
+    objects
+        .iter()
+        .all(|meta| meta.creation_timestamp.get().is_some_and(|created| Some(created) < time))
+}
+
+fn policies_since(
+    snapshot: &Snapshot,
+    request: &AdmissionRequest<'_>,
+    requested: &str,
+    since: Option<Timestamp>,
+) -> Vec<AdmissionObstacle> {
     let what = |name: &str| format!("whether {name} admits {requested}");
-    let mut obstacles = mutating_obstacles(snapshot, request, &what);
+    let mut obstacles = mutating_obstacles(snapshot, request, &what, since);
     // Check for policies first: without a server version, the version check scans all nodes.
     if matches!(snapshot.admission_policies.all(), Ok([]))
         || !VALIDATING_POLICIES.is_enabled(snapshot)
@@ -69,6 +89,7 @@ pub(crate) fn denying_policies(
         let denies = bindings
             .iter()
             .filter(|binding| binding.spec.policy_name == *name)
+            .filter(|binding| !was_in_force([&policy.metadata, &binding.metadata], since))
             .filter(|binding| binding.spec.validation_actions.iter().any(|action| action == "Deny"))
             .filter(|binding| {
                 let narrowed = binding.spec.match_resources.as_ref();
@@ -92,6 +113,7 @@ fn mutating_obstacles(
     snapshot: &Snapshot,
     request: &AdmissionRequest<'_>,
     what: &dyn Fn(&str) -> String,
+    since: Option<Timestamp>,
 ) -> Vec<AdmissionObstacle> {
     let lists = (snapshot.mutating_policies.all(), snapshot.mutating_policy_bindings.all());
     if let (Err(missing), _) | (_, Err(missing)) = lists
@@ -103,7 +125,7 @@ fn mutating_obstacles(
     let policies = snapshot.mutating_policies.loaded().iter();
     let denying = policies.filter(|policy| {
         policy.spec.failure_policy.as_deref() != Some("Ignore")
-            && has_mutating_binding(snapshot, request, &policy.metadata.name)
+            && has_mutating_binding(snapshot, request, &policy.metadata, since)
             && may_match(snapshot, &policy.spec.match_constraints, request, false)
     });
     denying
@@ -115,12 +137,18 @@ fn mutating_obstacles(
         .collect()
 }
 
-/// Returns whether a binding may apply the named mutating policy to the request.
-fn has_mutating_binding(snapshot: &Snapshot, request: &AdmissionRequest<'_>, name: &str) -> bool {
+/// Returns whether a binding may apply a mutating policy to the request.
+fn has_mutating_binding(
+    snapshot: &Snapshot,
+    request: &AdmissionRequest<'_>,
+    policy: &Meta,
+    since: Option<Timestamp>,
+) -> bool {
     let mut bindings = snapshot.mutating_policy_bindings.loaded().iter();
     bindings.any(|binding| {
         let narrowed = binding.spec.match_resources.as_ref();
-        binding.spec.policy_name == name
+        binding.spec.policy_name == policy.name
+            && !was_in_force([policy, &binding.metadata], since)
             && narrowed.is_none_or(|resources| may_match(snapshot, resources, request, true))
     })
 }

@@ -7,27 +7,31 @@
 
 use super::StartupObstacle;
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{Node, PodSpec};
+use crate::cluster::objects::{Pod, PodSpec};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::scheduling::{IncomingPod, NodeSet, Placement, pod_csi_drivers};
 
-/// Returns the nodes that lack a required driver. A driver is only known to need registration if it
-/// is registered on the old pod's node.
+/// Returns the nodes that lack a required driver.
 pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
-    ran_on: &Node,
+    peer: Option<(&Pod, NodeId)>,
 ) -> Vec<StartupObstacle> {
-    let Some(old_node) = placement.node_id(&ran_on.metadata.name) else {
-        return Vec::new();
-    };
-    let mut needed = pod_csi_drivers(placement.snapshot(), incoming);
-    let inline = incoming.spec.volumes.iter().filter_map(|volume| volume.csi.as_ref());
+    let snapshot = placement.snapshot();
+    let obstacles = needed_drivers(snapshot, incoming).into_iter().filter_map(|driver| {
+        let user = peer.filter(|(pod, _)| {
+            needed_drivers(snapshot, &IncomingPod::from_pod(pod)).contains(&driver)
+        });
+        nodes_without_driver(placement, user.map(|(_, node)| node), driver)
+    });
+    obstacles.collect()
+}
+
+fn needed_drivers<'a>(snapshot: &'a Snapshot, pod: &IncomingPod<'a>) -> Vec<&'a str> {
+    let mut needed = pod_csi_drivers(snapshot, pod);
+    let inline = pod.spec.volumes.iter().filter_map(|volume| volume.csi.as_ref());
     needed.extend(inline.map(|volume| volume.driver.as_str()));
-    needed
-        .into_iter()
-        .filter_map(|driver| nodes_without_driver(placement, old_node, driver))
-        .collect()
+    needed.into_iter().collect()
 }
 
 /// Returns the driver of a pod's inline volume and the unread list, if it is unknown which nodes have
@@ -40,14 +44,15 @@ pub(crate) fn unread_inline_driver<'s>(
     Some((&volume.driver, snapshot.csi_nodes.all().err()?))
 }
 
-/// Returns the nodes without a driver, provided that it is registered on `old_node`.
+/// Returns the nodes without a driver. It is only known to need registration if some node has it,
+/// and so has the node on which it is `in_use`.
 fn nodes_without_driver(
     placement: &Placement<'_>,
-    old_node: NodeId,
+    in_use: Option<NodeId>,
     driver: &str,
 ) -> Option<StartupObstacle> {
     let registered = placement.nodes_with_driver(driver);
-    if !registered.contains(old_node) {
+    if registered.is_empty() || in_use.is_some_and(|node| !registered.contains(node)) {
         return None;
     }
     let obstacle = StartupObstacle {

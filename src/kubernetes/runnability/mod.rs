@@ -13,11 +13,12 @@ mod not_ready;
 mod runtime_handlers;
 mod taint_eviction;
 
-use crate::cluster::objects::Node;
+use crate::cluster::objects::WorkloadKind;
 
-use super::scheduling::{IncomingPod, NodeSet, Placement};
+use super::new_pod::{Cause, NewPod};
+use super::scheduling::{NodeSet, Placement};
 
-pub(crate) use drivers::unread_inline_driver;
+pub(super) use drivers::unread_inline_driver;
 
 /// A set of nodes that pass scheduling, but on which the pod does not run or does not last.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,21 +32,27 @@ pub struct StartupObstacle {
     pub why: String,
 }
 
-/// Returns the obstacles to running the pod, certain ones first. `ran_on` is the node of the pod
-/// that it replaces.
-pub(crate) fn obstacles(
-    placement: &Placement<'_>,
-    incoming: &IncomingPod<'_>,
-    ran_on: &Node,
-) -> Vec<StartupObstacle> {
-    let mut obstacles = taint_eviction::obstacles(placement, incoming);
-    obstacles.extend(not_ready::obstacles(placement));
-    obstacles.extend(node_deletion::obstacles(placement));
+/// Returns the obstacles to running the pod, certain ones first.
+pub(super) fn obstacles(placement: &Placement<'_>, new: &NewPod<'_, '_>) -> Vec<StartupObstacle> {
+    let incoming = &new.pod;
+    let peer = new.peers.iter().find_map(|pod| Some((*pod, placement.node_id(pod.node()?)?)));
+    let ran_on = peer.map(|(_, node)| placement.node(node).node());
+    // The rollout of a DaemonSet keeps each pod on its node.
+    let may_move = new.cause == Cause::Replacement || new.workload.kind != WorkloadKind::DaemonSet;
+
+    let mut obstacles = Vec::new();
+    if may_move {
+        obstacles.extend(taint_eviction::obstacles(placement, incoming));
+        obstacles.extend(not_ready::obstacles(placement));
+        obstacles.extend(node_deletion::obstacles(placement));
+    }
     obstacles.extend(kubelet_admission::obstacles(placement, incoming));
-    obstacles.extend(images::obstacles(placement, incoming, ran_on));
-    obstacles.extend(runtime_handlers::obstacles(placement, incoming, ran_on));
-    obstacles.extend(drivers::obstacles(placement, incoming, ran_on));
-    obstacles.extend(attachers::obstacles(placement, incoming, ran_on));
+    obstacles.extend(runtime_handlers::obstacles(placement, incoming, peer));
+    obstacles.extend(drivers::obstacles(placement, incoming, peer));
+    if may_move && let Some(ran_on) = ran_on {
+        obstacles.extend(images::obstacles(placement, incoming, ran_on));
+        obstacles.extend(attachers::obstacles(placement, incoming, ran_on));
+    }
     obstacles.sort_by_key(|obstacle| !obstacle.certain);
     obstacles
 }

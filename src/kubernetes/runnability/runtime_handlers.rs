@@ -5,26 +5,31 @@
 //! class's node selector.
 
 use super::StartupObstacle;
-use crate::cluster::objects::Node;
-use crate::kubernetes::scheduling::{IncomingPod, Placement};
+use crate::cluster::ids::NodeId;
+use crate::cluster::objects::{Node, Pod};
+use crate::kubernetes::scheduling::{IncomingPod, NodeSet, Placement};
 
 /// Returns the nodes that list their runtime handlers and do not include the pod's.
 pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
-    ran_on: &Node,
+    peer: Option<(&Pod, NodeId)>,
 ) -> Option<StartupObstacle> {
     let name = incoming.spec.runtime_class_name.as_deref().filter(|name| !name.is_empty())?;
     let handler = &placement.snapshot().runtime_classes.find("", name)?.handler;
-    // If the old pod's node does not list the handler either, the lists prove nothing.
-    if handler.is_empty() || lacks_handler(ran_on, handler) {
+    let nodes: NodeSet = placement
+        .ids()
+        .filter(|node| lacks_handler(placement.node(*node).node(), handler))
+        .collect();
+    // The lists prove nothing if none has the handler, or if a pod of this class runs without it.
+    let is_refuted = peer.is_some_and(|(pod, node)| {
+        pod.spec.runtime_class_name.as_deref() == Some(name) && nodes.contains(node)
+    });
+    if handler.is_empty() || nodes.len() == placement.node_count() || is_refuted {
         return None;
     }
     Some(StartupObstacle {
-        nodes: placement
-            .ids()
-            .filter(|node| lacks_handler(placement.node(*node).node(), handler))
-            .collect(),
+        nodes,
         certain: true,
         only_as_last_resort: false,
         why: format!(

@@ -1,15 +1,18 @@
 //! Checks whether the API server would admit a change. An unavailable webhook that fails closed
 //! rejects it.
 
+use crate::catalog::operators;
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::tenants::{self, FinalizerRelease, KUEUE_FINALIZER};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::endpoints::{self, Route};
+use crate::kubernetes::new_pod::{self, Cause, NewPod, Stage};
 use crate::kubernetes::node_plugins::{self, PluginOutage};
-use crate::kubernetes::pod_admission::{self, AdmissionObstacle};
+use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
+use crate::kubernetes::workloads::{self, WorkloadKey};
 
 /// Simulates an update of a `v1` object, given its API group and resource.
 ///
@@ -22,6 +25,7 @@ pub(crate) fn check_update(
 ) -> Result<(), String> {
     check_request(
         snapshot,
+        Stage::Workload,
         &AdmissionRequest {
             operation: Operation::Update,
             group,
@@ -34,21 +38,51 @@ pub(crate) fn check_update(
     )
 }
 
-/// Simulates the creation of another pod like `pod`.
+/// Checks that a workload gets `count` more pods like `pod`, in the cluster as it is.
 ///
 /// # Errors
-/// Names what rejects the pod.
-pub(crate) fn check_pod_creation(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
-    let meta = &pod.metadata;
-    for obstacle in pod_admission::obstacles(snapshot, &meta.namespace, &meta.labels, &pod.spec) {
-        if let AdmissionObstacle::Refused(why) = obstacle {
-            return Err(rejection_message(&why));
-        }
+/// Names what rejects one of the requests.
+pub(crate) fn check_new_pods(
+    snapshot: &Snapshot,
+    (workload, cause): (&WorkloadKey, Cause),
+    pod: &Pod,
+    count: usize,
+) -> Result<(), String> {
+    let mut peers = workloads::pods_of(snapshot, workload);
+    peers.retain(|peer| peer.metadata.controller() == pod.metadata.controller());
+    let dry_run = peers.iter().find_map(|peer| snapshot.dry_runs.replacement(peer)).or_else(|| {
+        let WorkloadKey { kind, namespace, name } = workload;
+        snapshot.dry_runs.new_pod(
+            kind,
+            namespace,
+            name,
+            workloads::pod_template(snapshot, workload)?,
+        )
+    });
+    let meta = operators::workload_metadata(snapshot, workload).unwrap_or(&pod.metadata);
+    let new = NewPod {
+        cause,
+        workload,
+        workload_labels: &meta.labels,
+        pod: IncomingPod::from_pod(pod),
+        peers: &peers,
+        is_like_peers: true,
+        keeps_template: true,
+        dry_run,
+    };
+
+    let admission = new_pod::admit(snapshot, &new);
+    if let Some(why) = &admission.refusal {
+        return Err(format!("the API server rejects its new pods ({why})"));
     }
-    check_request(
-        snapshot,
-        &AdmissionRequest::for_pod(Operation::Create, "", &meta.namespace, &meta.labels),
-    )
+    // A replacement takes the quota of the pod that it replaces.
+    if cause != Cause::Replacement
+        && let Some(why) = admission.exceeded_quota(count)
+    {
+        return Err(why);
+    }
+    let mut needed = admission.requests.iter().filter(|(stage, _)| *stage <= Stage::Status);
+    needed.try_for_each(|(stage, request)| check_request(snapshot, *stage, request))
 }
 
 /// What keeps a deleted pod Terminating.
@@ -85,7 +119,7 @@ pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<Term
             TRACKING_FINALIZER | KUEUE_FINALIZER if !needs_worker(pod) => {
                 let update =
                     AdmissionRequest::for_pod(Operation::Update, "", &meta.namespace, &meta.labels);
-                check_request(snapshot, &update).err()
+                check_request(snapshot, Stage::Deletion, &update).err()
             }
             _ => return Some(TerminationBlocker::UnknownFinalizer(name.clone())),
         };
@@ -121,16 +155,17 @@ pub(crate) fn check_deletion(snapshot: &Snapshot, pod: &Pod) -> Result<(), Strin
     let meta = &pod.metadata;
     check_request(
         snapshot,
+        Stage::Deletion,
         &AdmissionRequest::for_pod(Operation::Delete, "", &meta.namespace, &meta.labels),
     )?;
     check_termination(snapshot, pod)
 }
 
-pub(crate) fn rejection_message(why: &str) -> String {
-    format!("the API server rejects its new pods ({why})")
-}
-
-fn check_request(snapshot: &Snapshot, request: &AdmissionRequest<'_>) -> Result<(), String> {
+fn check_request(
+    snapshot: &Snapshot,
+    stage: Stage,
+    request: &AdmissionRequest<'_>,
+) -> Result<(), String> {
     let (webhooks, _) = admission::all_webhooks(snapshot);
     let mut required = webhooks.into_iter().filter(|configured| {
         admission::fails_closed(configured.webhook)
@@ -159,8 +194,9 @@ fn check_request(snapshot: &Snapshot, request: &AdmissionRequest<'_>) -> Result<
     });
     without_endpoint.map_or(Ok(()), |configured| {
         Err(format!(
-            "webhook {} has to admit its pods, and has no ready endpoint",
-            configured.webhook.name
+            "webhook {} has to admit {}, and has no ready endpoint",
+            configured.webhook.name,
+            stage.subject()
         ))
     })
 }

@@ -4,6 +4,7 @@
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Node};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::new_pod::Cause;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::baseline::Baseline;
@@ -113,5 +114,5 @@ fn create_missing_pods(
         created.push(pod);
     }
     drop(baseline);
-    pods::add_if_admitted(new, created)
+    pods::add_if_admitted(new, (&key, Cause::Replacement), created)
 }

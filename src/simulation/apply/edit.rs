@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::RESTARTED_AT;
 use crate::cluster::objects::{Meta, PodTemplate, from_json};
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::kubernetes::workloads::WorkloadKey;
@@ -57,6 +58,28 @@ impl ObjectEdit {
         template.is_some_and(|template| {
             read_template_fields(template).is_some_and(|read| !has_fields_of(&read, template))
         })
+    }
+
+    /// Changes the template's digest if a kubectl command does more to its unread fields than a restart.
+    pub(crate) fn update_digest(&mut self) {
+        let mut rest = self.clone();
+        if let Some(Value::Object(meta)) =
+            rest.object.as_mut().and_then(|object| object.pointer_mut("/spec/template/metadata"))
+            && meta
+                .get("annotations")
+                .and_then(Value::as_object)
+                .is_some_and(|all| all.keys().all(|key| key == RESTARTED_AT))
+        {
+            meta.remove("annotations");
+        }
+        if rest.sets_unread_template_field()
+            && let Some(Value::String(digest)) = self
+                .object
+                .as_mut()
+                .and_then(|object| object.pointer_mut("/spec/template/metadata/digest"))
+        {
+            digest.push('+');
+        }
     }
 }
 

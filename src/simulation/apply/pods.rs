@@ -8,6 +8,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{OwnerReference, Pod, PodStatus, PodTemplate, ReplicaSet};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::new_pod::Cause;
 use crate::kubernetes::pod_admission;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
 use crate::simulation::eviction::model::next_spec;
@@ -42,10 +43,12 @@ pub(super) fn scale(
             Some(pod) => pending_copy(new, pod),
             None => first_pod(new, key, template),
         };
-        if wanted > before.len() {
-            quotas::check_room(new, key, &model, missing)?;
-        }
-        create(new, key, &model, missing)?;
+        let cause = match workloads::pod_template(old, key) {
+            None => Cause::Creation,
+            Some(_) if wanted > before.len() => Cause::ScaleUp,
+            Some(_) => Cause::Replacement,
+        };
+        add_if_admitted(new, (key, cause), new_pods(new, key, &model, missing))?;
     }
     resize_replica_sets(new, slice::from_ref(key));
     Ok(())
@@ -71,7 +74,11 @@ fn replace_during_rollout(
         ));
     }
     for lost in before.iter().filter(|pod| !current.iter().any(|it| it.key() == pod.key())) {
-        create(new, key, &pending_copy(new, lost), 1)?;
+        add_if_admitted(
+            new,
+            (key, Cause::Replacement),
+            new_pods(new, key, &pending_copy(new, lost), 1),
+        )?;
     }
     Ok(())
 }
@@ -153,16 +160,6 @@ fn set_size(sets: &mut Listing<ReplicaSet>, key: &WorkloadKey, replicas: i64) {
     }
 }
 
-/// Creates up to `count` Pending copies of `model`.
-fn create(
-    snapshot: &mut Snapshot,
-    key: &WorkloadKey,
-    model: &Pod,
-    count: usize,
-) -> Result<(), String> {
-    add_if_admitted(snapshot, new_pods(snapshot, key, model, count))
-}
-
 /// Returns up to `count` copies of `model` with unused names. A StatefulSet skips an ordinal whose
 /// name another pod still holds.
 pub(crate) fn new_pods(
@@ -194,9 +191,13 @@ pub(crate) fn new_pods(
 }
 
 /// Adds pods of one template, if admission allows them.
-pub(super) fn add_if_admitted(snapshot: &mut Snapshot, pods: Vec<Pod>) -> Result<(), String> {
+pub(super) fn add_if_admitted(
+    snapshot: &mut Snapshot,
+    origin: (&WorkloadKey, Cause),
+    pods: Vec<Pod>,
+) -> Result<(), String> {
     if let Some(pod) = pods.first() {
-        admission::check_pod_creation(snapshot, pod)?;
+        admission::check_new_pods(snapshot, origin, pod, pods.len())?;
     }
     replace(snapshot, &[], pods);
     Ok(())

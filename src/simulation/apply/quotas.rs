@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::objects::{Pod, QuantityText, ResourceQuota};
+use crate::cluster::objects::{QuantityText, ResourceQuota};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
+use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::quantity::Quantity;
-use crate::kubernetes::workloads::WorkloadKey;
 
 /// Charges the quotas of `new` for the pods that were created or deleted since `old`.
 pub(super) fn update_usage(old: &Snapshot, new: &mut Snapshot) {
@@ -64,34 +63,4 @@ fn pod_usage(snapshot: &Snapshot, quota: &ResourceQuota) -> BTreeMap<String, Qua
         }
     }
     zero.limits_needed(&QuotaUsage::zero(), &total).into_iter().collect()
-}
-
-/// Checks that the quotas admit `more` pods like `model`.
-///
-/// # Errors
-/// Returns the message of the quota that rejects one.
-pub(crate) fn check_room(
-    snapshot: &Snapshot,
-    key: &WorkloadKey,
-    model: &Pod,
-    more: usize,
-) -> Result<(), String> {
-    let charge = QuotaUsage::for_pod(&model.spec, false).map_err(|error| error.to_string())?;
-    let mut added = QuotaUsage::zero();
-    for _ in 0..more {
-        for resource_quota in quota::pod_quotas(snapshot, &key.namespace).unwrap_or_default() {
-            let quota = Quota::new(resource_quota)?;
-            if quota.matches_scopes(&model.spec) != Some(false)
-                && let Some(why) = quota
-                    .missing_resources(&model.spec)
-                    .into_iter()
-                    .chain(quota.rejection_message(&added, &charge))
-                    .next()
-            {
-                return Err(why);
-            }
-        }
-        added.add(&charge);
-    }
-    Ok(())
 }

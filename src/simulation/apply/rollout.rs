@@ -8,7 +8,7 @@ use std::{fmt, slice};
 
 use crate::cluster::objects::{Pod, PodTemplate, from_json};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::gap::Gap;
+use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -105,9 +105,13 @@ pub(crate) fn run(
     let keys = Vec::from_iter(rollouts.iter().map(Rollout::key));
     let simulator = Simulator::new(Placement::new(snapshot));
     let (results, gaps) = simulator.run_once(rollouts, seed);
+    let open: Vec<Gap> = gaps.iter().filter(|gap| is_open_admission(gap)).cloned().collect();
     let mut failed = undecided_rollouts(&simulator, rollouts, gaps, seed);
     let old_pods: Vec<Pod> = keys.iter().flat_map(|key| simulator.pods_of(key)).cloned().collect();
     drop(simulator);
+    if !rollouts.iter().all(Rollout::keeps_template) {
+        snapshot.unchecked_changes.extend(open.into_iter().map(Gap::into_what_and_why));
+    }
     let mut new_pods = Vec::new();
     for (key, (result, pods)) in keys.iter().zip(results) {
         let cause = failure_cause(result, pods.len());
@@ -158,8 +162,14 @@ fn undecided_rollouts(
     if failed.is_empty() { vec![shared] } else { failed }
 }
 
+/// Returns whether Pod Security or a policy may refuse the pods. A plan may try such a restart, because
+/// it stops at its wait.
+fn is_open_admission(gap: &Gap) -> bool {
+    gap.decisive && gap.class == Some(GapClass::Replacements)
+}
+
 fn undecided(rollout: &Rollout, gaps: BTreeSet<Gap>) -> Option<FailedRollout> {
-    let gap = gaps.into_iter().find(|gap| gap.decisive)?;
+    let gap = gaps.into_iter().find(|gap| gap.decisive && !is_open_admission(gap))?;
     Some(FailedRollout { workload: rollout.key(), cause: FailureCause::Undecided(gap) })
 }
 

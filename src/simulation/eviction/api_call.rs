@@ -25,23 +25,11 @@ impl ApiCall {
         obstacles: Vec<AdmissionObstacle>,
         class: GapClass,
     ) -> Vec<Gap> {
-        let mut gaps = Vec::new();
-        for obstacle in obstacles {
-            gaps.push(match obstacle {
-                // A certain rejection makes the other unknowns irrelevant.
-                AdmissionObstacle::Refused(why) => {
-                    self.rejection = Some(why);
-                    return Vec::new();
-                }
-                AdmissionObstacle::Unread { what, missing } => {
-                    Gap::unread(what, &missing).with_class(class)
-                }
-                AdmissionObstacle::Undecided { what, why, dry_run_tells } => Gap {
-                    resolved_by_dry_run: dry_run_tells,
-                    ..Gap::undecided(what, why).with_class(class)
-                },
-            });
-        }
+        let gaps: Result<Vec<Gap>, String> =
+            obstacles.into_iter().map(|obstacle| obstacle.into_gap(class)).collect();
+        // A certain rejection makes the other unknowns irrelevant.
+        self.rejection = gaps.as_ref().err().cloned();
+        let gaps = gaps.unwrap_or_default();
         self.gap = gaps.first().cloned();
         gaps
     }

@@ -81,6 +81,12 @@ impl Controller {
 impl GroupRun<'_> {
     /// Runs one sync of a rollout's controller. Returns whether it changed anything.
     pub(super) fn reconcile(&mut self, index: usize) -> bool {
+        // Another rollout may bring the webhook back.
+        if self.held_back[index].is_some() && self.revision_blocker(index).is_some() {
+            return false;
+        }
+        self.held_back[index] = None;
+
         let rollout = &self.model.rollouts[index];
         if let Some(layout) = &rollout.plan.groups {
             return self.update_groups(index, layout);

@@ -20,6 +20,7 @@ use crate::kubernetes::api_extensions::{self, Extension};
 use crate::kubernetes::cache::address_of;
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports::{self, BoundPort};
+use crate::kubernetes::new_pod::{Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement, PreparedPod};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
@@ -373,36 +374,44 @@ impl<'a> GroupModel<'a> {
             refusal: None,
             never_ready: None,
             doubt: None,
-            starts: plan.parts().iter().map(|part| self.start_conditions(part)).collect(),
+            starts: plan
+                .parts()
+                .iter()
+                .map(|part| StartConditions {
+                    obstacles: Vec::new(),
+                    ports: host_ports::bound_ports(&part.template.spec),
+                })
+                .collect(),
             webhooks: Vec::new(),
         };
         if !self.simulator.room_only {
-            for part in plan.parts() {
-                rollout.refusal = rollout.refusal.or_else(|| self.refusal(part));
-                rollout.never_ready =
-                    rollout.never_ready.or_else(|| never_ready(self.snapshot(), part));
-                rollout.doubt = rollout.doubt.or_else(|| readiness_doubt(self.snapshot(), part));
-                rollout.webhooks.extend(self.interceptions(&part.template));
-                self.add_unmodeled(plan, part);
-                self.add_unread_webhooks(part);
+            (0..plan.parts().len()).for_each(|part| self.add_prospects(&mut rollout, part));
+            if waits_for_deletion {
+                self.add_unread_storage(plan);
             }
-            self.add_unread_storage(plan, waits_for_deletion);
         }
         self.rollouts.push(rollout);
     }
 
-    fn start_conditions(&self, plan: &Plan<'_>) -> StartConditions {
-        let placement = &self.simulator.placement;
-        let is_daemon_set = matches!(plan.rollout.workload, Workload::DaemonSet(_));
-        let mut obstacles = Vec::new();
-        if !self.simulator.room_only
-            && !is_daemon_set
-            && let Some(node) = plan.old.iter().find_map(|pod| placement.node_id(pod.node()?))
-        {
-            let incoming = IncomingPod::from_pod(&plan.template);
-            obstacles = runnability::obstacles(placement, &incoming, placement.node(node).node());
+    /// Adds what can stop the pods of one of [`Plan::parts`].
+    fn add_prospects(&self, rollout: &mut RolloutModel<'a>, index: usize) {
+        let (plan, part) = (rollout.plan, &rollout.plan.parts()[index]);
+        let Prospects { mut admission, obstacles, unread_obstacle, never_ready } =
+            self.assess_part(plan, part);
+        if part.replicas > 0 {
+            self.gaps.borrow_mut().extend(admission.gaps.into_iter().chain(unread_obstacle));
+        } else if part.old.is_empty() {
+            admission.requests.retain(|(stage, _)| *stage < Stage::Creation);
         }
-        StartConditions { obstacles, ports: host_ports::bound_ports(&plan.template.spec) }
+
+        let never_ready =
+            never_ready.map(|cause| cause.reason).or_else(|| part.rollout.missing.clone());
+        rollout.refusal = rollout.refusal.take().or(admission.refusal);
+        rollout.never_ready = rollout.never_ready.take().or(never_ready);
+        rollout.doubt = rollout.doubt.take().or_else(|| readiness_doubt(self.snapshot(), part));
+        rollout.starts[index].obstacles = obstacles;
+        rollout.webhooks.extend(self.interceptions(&admission.requests));
+        self.add_unmodeled(plan, part);
     }
 
     /// Returns the conditions for the start of a pod of one of the rollouts.
@@ -446,21 +455,9 @@ impl<'a> GroupModel<'a> {
         }
     }
 
-    /// Records the unread objects that tell whether the CSI drivers let pods start and stop.
-    fn add_unread_storage(&self, plan: &Plan<'_>, waits_for_deletion: bool) {
+    /// Records the unread objects that tell whether the CSI drivers let pods stop.
+    fn add_unread_storage(&self, plan: &Plan<'_>) {
         let snapshot = self.snapshot();
-        // A DaemonSet's pod stays on its node.
-        if !matches!(plan.rollout.workload, Workload::DaemonSet(_))
-            && !plan.new.is_empty()
-            && let Some((driver, missing)) =
-                runnability::unread_inline_driver(snapshot, &plan.template.spec)
-        {
-            let what = format!("which nodes have the driver {driver}");
-            self.add_gap(Gap::unread(what, &missing).decisive());
-        }
-        if !waits_for_deletion {
-            return;
-        }
         for pod in &plan.old {
             if let Some(missing) = node_plugins::list_hiding_outage(snapshot, pod) {
                 let what = format!("whether {} needs a CSI plugin that is down", pod.metadata.name);
@@ -547,20 +544,6 @@ impl<'a> GroupModel<'a> {
     fn is_unaffected(&self, backend: usize) -> bool {
         self.simulator.backends[backend].endpoints > 0 && self.rollouts_behind(backend).is_empty()
     }
-}
-
-fn never_ready(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<String> {
-    let siblings = plan.old.iter().copied().filter(|_| plan.rollout.keeps_spec());
-    readiness::gate_controller_down(snapshot, &plan.template.spec)
-        .or_else(|| readiness::container_config_error(siblings))
-        .map(|it| it.reason)
-        .or_else(|| plan.rollout.missing.clone())
-        .or_else(|| {
-            // A Ready pod shows that the same fault does no harm, for example through a mutation.
-            let why = probes::never_ready(&plan.template.spec)?;
-            let is_refuted = |pod: &Pod| pod.is_ready() && probes::never_ready(&pod.spec).is_some();
-            (!plan.existing_pods().any(is_refuted)).then_some(why)
-        })
 }
 
 fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoubt> {

@@ -79,6 +79,8 @@ pub(crate) struct Rollout {
     pub missing: Option<String>,
     /// The same, if a hook or an edit by hand may supply it.
     pub may_miss: Option<String>,
+    /// The Job or the Pod that a new workload of one replica stands for.
+    pub hook: Option<WorkloadKey>,
 }
 
 /// An update strategy, with percentages resolved to pods.
@@ -222,6 +224,7 @@ impl Rollout {
             deleted_by,
             missing,
             may_miss,
+            hook: None,
         }
     }
 
@@ -245,6 +248,14 @@ impl Rollout {
         }
         let spec = &self.workload.template().spec;
         self.previous.as_ref().is_some_and(|previous| previous.template().spec == *spec)
+    }
+
+    /// Returns whether the template stays the same, apart from the time of a restart.
+    pub(crate) fn keeps_template(&self) -> bool {
+        let new = self.workload.template();
+        self.previous
+            .as_ref()
+            .is_some_and(|previous| previous.template().is_same_but_for_restart(new))
     }
 
     fn strategy(&self, snapshot: &Snapshot, replicas: usize) -> Strategy {

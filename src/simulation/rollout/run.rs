@@ -6,10 +6,10 @@ use fastrand::Rng;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, Pod};
+use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::pod_admission::quota::QuotaUsage;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
-use super::admission::PodRequest;
 use super::controllers::Controller;
 use super::model::{self, GroupModel, PodModel, RolloutModel};
 use super::plan::{REVISION_HASH, Workload};
@@ -98,6 +98,8 @@ pub(super) struct GroupRun<'a> {
     /// The pods that wait for something.
     transient: BTreeSet<usize>,
     pub controllers: Vec<Controller>,
+    /// For each rollout, the webhook that has kept it from starting so far.
+    pub held_back: Vec<Option<Stall>>,
     pub endpoints: Vec<Endpoints>,
     /// The change of each quota's usage.
     pub usage: Vec<QuotaUsage>,
@@ -175,6 +177,7 @@ impl<'a> GroupRun<'a> {
             notices_brief_readiness: matches!(seed % SEEDS_PER_CYCLE, 2 | 3 | 5 | 6),
             vacated: vec![Vec::new(); model.rollouts.len()],
             timelines: model.rollouts.iter().map(first_step).collect(),
+            held_back: Vec::new(),
             generation: 0,
             contended: false,
             clock: 0,
@@ -182,6 +185,7 @@ impl<'a> GroupRun<'a> {
             pods,
         };
         for index in 0..model.rollouts.len() {
+            run.held_back.push(run.revision_blocker(index));
             if let Some(step) = run.count_groups(index) {
                 run.timelines[index] = vec![step];
             }
@@ -343,7 +347,7 @@ impl<'a> GroupRun<'a> {
     /// Deletes a pod, as its controller does. Returns false if a webhook prevents that.
     pub(super) fn delete(&mut self, index: usize) -> bool {
         let pod = &self.model.pods[index];
-        if self.unavailable_webhook(index, PodRequest::Delete).is_some() {
+        if self.webhook_blocker(index, Stage::Deletion).is_some() {
             return false;
         }
         match self.pods[index].node {
@@ -408,17 +412,17 @@ impl<'a> GroupRun<'a> {
         }
     }
 
-    /// Returns a webhook that rejects a request about a pod because it has no endpoint.
-    pub(super) fn unavailable_webhook(&self, pod: usize, request: PodRequest) -> Option<&'a str> {
-        let webhooks = &self.model.rollouts[self.model.pods[pod].rollout?].webhooks;
-        let mut called = webhooks.iter().filter(|it| it.request == request);
+    /// Returns a webhook that rejects a request of a rollout because it has no endpoint.
+    pub(super) fn unavailable_webhook(&self, rollout: usize, stage: Stage) -> Option<Stall> {
+        let mut called =
+            self.model.rollouts[rollout].webhooks.iter().filter(|call| call.stage == stage);
         let unavailable = called.find(|it| {
             let Endpoints { ready, terminating, .. } = self.endpoints[it.backend];
             // The API server may still hold a connection to a pod that is shutting down.
             let lingers = terminating > 0 && self.luck == Luck::Best;
             ready == 0 && !lingers && (it.certain || self.luck == Luck::Worst)
         });
-        unavailable.map(|it| it.webhook)
+        unavailable.map(|call| Stall::Webhook(call.webhook.to_owned(), stage))
     }
 
     pub(super) fn result(&self, index: usize) -> RunResult {

@@ -4,13 +4,13 @@ use std::cmp::Reverse;
 
 use crate::cluster::ids::NodeId;
 use crate::document::gap::Gap;
+use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{
     self, Decision, Decisions, IncomingPod, NodeSet, Occupant, ScoringInputs,
 };
 use std::collections::BTreeMap;
 
-use super::admission::PodRequest;
 use super::run::{GroupRun, Luck, Phase};
 
 /// Largest number of nodes on which preemption is tried.
@@ -74,7 +74,7 @@ impl<'a> GroupRun<'a> {
     }
 
     fn find_node(&mut self, index: usize, scores: &mut ScoreCache) -> Option<NodeId> {
-        if self.unavailable_webhook(index, PodRequest::Bind).is_some() {
+        if self.webhook_blocker(index, Stage::Binding).is_some() {
             return None;
         }
         let nodes = self.feasible_nodes(index);

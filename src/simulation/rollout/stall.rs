@@ -6,12 +6,12 @@ use std::fmt;
 use crate::cluster::ids::NodeId;
 use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::host_ports::{self, BoundPort};
+use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::node_plugins::PluginOutage;
 use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
 use crate::simulation::apply::admission::TerminationBlocker;
 
-use super::admission::PodRequest;
 use super::model::{ReadinessDoubt, RolloutModel};
 use super::plan::Strategy;
 use super::run::{GroupRun, Luck, Phase};
@@ -43,7 +43,7 @@ pub(crate) enum Stall {
     /// Other admission plugins reject every new pod with this message.
     Refused(String),
     /// The webhook with this name has no endpoint.
-    Webhook(String),
+    Webhook(String, Stage),
     /// A new pod has a node, but does not become Ready for this reason.
     NotRunning(String),
     /// A probe restarts a new container before it is up, which this describes.
@@ -100,8 +100,12 @@ impl fmt::Display for Stall {
                 )
             }
             Self::Quota(why) | Self::Refused(why) => write!(out, "a new pod is rejected ({why})"),
-            Self::Webhook(name) => {
-                write!(out, "webhook {name} has to admit its pods, and has no ready endpoint")
+            Self::Webhook(name, stage) => {
+                write!(
+                    out,
+                    "webhook {name} has to admit {}, and has no ready endpoint",
+                    stage.subject()
+                )
             }
             Self::NotRunning(why) => write!(out, "a new pod does not become Ready ({why})"),
             Self::ShortProbe(why) => write!(out, "{why}"),
@@ -160,6 +164,9 @@ impl GroupRun<'_> {
     /// Returns why a rollout has not finished at the end of the run.
     pub(super) fn stall(&self, index: usize) -> Option<Stall> {
         let rollout = &self.model.rollouts[index];
+        if let Some(stall) = &self.held_back[index] {
+            return Some(stall.clone());
+        }
         if self.has_finished(index) {
             return None;
         }
@@ -180,7 +187,7 @@ impl GroupRun<'_> {
             _ => None,
         });
         let undeletable =
-            self.outdated(index).find_map(|it| self.webhook_blocker(it, PodRequest::Delete));
+            self.outdated(index).find_map(|it| self.webhook_blocker(it, Stage::Deletion));
         let terminating = old_in(Phase::Terminating).map(|pod| {
             let node = self.model.pods[pod].pod.node_name.to_string();
             self.termination_stall(pod).unwrap_or(Stall::DeadNode { pod: name(pod), node })
@@ -223,23 +230,43 @@ impl GroupRun<'_> {
         }
     }
 
-    fn webhook_blocker(&self, pod: usize, request: PodRequest) -> Option<Stall> {
-        self.unavailable_webhook(pod, request).map(|name| Stall::Webhook(name.to_owned()))
+    pub(super) fn webhook_blocker(&self, pod: usize, stage: Stage) -> Option<Stall> {
+        self.unavailable_webhook(self.model.pods[pod].rollout?, stage)
+    }
+
+    /// Returns the webhook that keeps a controller from touching any pod.
+    pub(super) fn revision_blocker(&self, rollout: usize) -> Option<Stall> {
+        let stages: &[Stage] = match self.model.rollouts[rollout].plan.strategy {
+            // The pods of a scale-up are created before the run.
+            Strategy::ScaleUp => &[],
+            Strategy::Recreate | Strategy::Paused => &[Stage::Workload],
+            Strategy::Rolling { .. } | Strategy::Ordered { .. } | Strategy::OnDelete => {
+                &[Stage::Workload, Stage::Revision]
+            }
+        };
+        stages.iter().find_map(|stage| self.unavailable_webhook(rollout, *stage))
     }
 
     /// Returns why the API server rejects a pod now.
     pub(super) fn creation_blocker(&self, index: usize) -> Option<Stall> {
         let pod = &self.model.pods[index];
+        // The new ReplicaSet comes only after the old pods have stopped
+        // (`pkg/controller/deployment/recreate.go`, rolloutRecreate).
+        if self.model.rollouts[pod.rollout?].plan.strategy == Strategy::Recreate
+            && let Some(stall) = self.webhook_blocker(index, Stage::Revision)
+        {
+            return Some(stall);
+        }
         let exceeded = |quota: &usize| {
             self.model.quotas[*quota].0.rejection_message(&self.usage[*quota], &pod.charge)
         };
         (self.model.rollouts[pod.rollout?].refusal.clone().map(Stall::Refused))
-            .or_else(|| self.webhook_blocker(index, PodRequest::Create))
+            .or_else(|| self.webhook_blocker(index, Stage::Creation))
             .or_else(|| pod.quotas.iter().find_map(exceeded).map(Stall::Quota))
     }
 
     fn scheduling_blocker(&self, rollout: usize, index: usize) -> Stall {
-        if let Some(stall) = self.webhook_blocker(index, PodRequest::Bind) {
+        if let Some(stall) = self.webhook_blocker(index, Stage::Binding) {
             return stall;
         }
         let pod = &self.model.pods[index];
@@ -321,11 +348,13 @@ impl GroupRun<'_> {
             it.nodes.contains(node)
                 && (it.certain || !it.only_as_last_resort && self.luck == Luck::Worst)
         });
+        let is_new =
+            pod.updated || rollout.plan.strategy == Strategy::ScaleUp && pod.pod.node().is_none();
         let why = (obstacle.map(|it| format!("on {name}, {}", it.why)))
             .or_else(|| {
                 self.placement.is_unreachable(name).then(|| format!("{name} does not respond"))
             })
-            .or_else(|| rollout.never_ready.clone().filter(|_| pod.updated));
+            .or_else(|| if is_new { rollout.never_ready.clone() } else { None });
         if let Some(why) = why {
             return Some(Stall::NotRunning(why));
         }
@@ -333,7 +362,7 @@ impl GroupRun<'_> {
         (self.doubted_readiness(rollout).filter(|_| pod.updated))
             .or_else(|| self.volume_blocker(index, node))
             .or_else(|| (!holders.is_empty()).then_some(Stall::HostPort { crashes: true, holders }))
-            .or_else(|| self.webhook_blocker(index, PodRequest::ReportStatus))
+            .or_else(|| self.webhook_blocker(index, Stage::Status))
     }
 
     /// Checks for a Multi-Attach error (`pkg/controller/volume/attachdetach/reconciler`).

@@ -19,9 +19,10 @@ use crate::cluster::change_lookups::{
 use crate::cluster::live::ApiReader;
 use crate::cluster::live::apply::{ApiResources, Endpoint, Write};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::edit::str_or_empty;
 
-use super::manifest::Manifests;
+use super::manifest::{Manifests, key_of};
 use super::{Effect, Invocation, Step, definitions, patch, validation};
 
 pub(super) use request::HELM_CONTROLLER;
@@ -43,6 +44,30 @@ fn concurrently<F: Future>(futures: impl Iterator<Item = F>) -> impl Stream<Item
 }
 
 impl Invocation {
+    /// Returns the objects that the manifests of the changes create or change, as the server would store them.
+    pub(crate) fn changed_objects(
+        &self,
+        snapshot: &Snapshot,
+        changes: &[String],
+    ) -> BTreeMap<WorkloadKey, Value> {
+        let mut objects = BTreeMap::new();
+        for step in changes.iter().flat_map(|change| Step::split(change)) {
+            let Ok(Effect::Apply(manifests)) = self.effect(snapshot, &step) else { continue };
+            for manifest in manifests.written() {
+                let object = match snapshot.change_lookups.answers.get(&ObjectId::of(manifest)) {
+                    Some(answer) if !changes_object(answer) => continue,
+                    Some(ServerAnswer::NotValidated(
+                        NotValidated::ChangedEarlier | NotValidated::Secret,
+                    )) => continue,
+                    Some(ServerAnswer::Stored { object, .. }) => object,
+                    _ => manifest,
+                };
+                objects.insert(key_of(manifest), object.clone());
+            }
+        }
+        objects
+    }
+
     /// Returns the snapshot's lookups with the API server's answers. A change that cannot be read is
     /// left out, because its simulation reports that.
     pub(crate) async fn ask_server(

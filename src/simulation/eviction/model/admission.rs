@@ -1,14 +1,13 @@
 //! Finds the webhooks, policies and quotas that may reject an eviction, a cordon or a new pod.
 
 use crate::catalog::operators::{self, EvictionWebhook, Operator};
-use crate::cluster::dry_run_results::{CreationResult, Denial};
+use crate::cluster::dry_run_results::Denial;
 use crate::cluster::objects::{Pod, StringMap, Webhook};
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
-use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
-use crate::kubernetes::pod_admission::{self, AdmissionObstacle};
-use crate::kubernetes::scheduling::IncomingPod;
-use crate::kubernetes::workloads::Owner;
+use crate::kubernetes::new_pod::{Admission, Stage};
+use crate::kubernetes::pod_admission;
+use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
 use super::{
@@ -149,57 +148,20 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
 
     /// Builds the requests that start a replacement of this controller.
     fn start_requests(&mut self, index: ControllerId) -> StartRequests {
-        let controller = &self.owners.controllers[index];
-        let Some(template) =
-            controller.template.filter(|_| controller.replacement_timing.is_some())
-        else {
+        if self.owners.controllers[index].replacement_timing.is_none() {
             return StartRequests::default();
-        };
-        let no_labels = StringMap::new();
-        let (namespace, labels) = (template.namespace, template.labels);
-        let mut creation =
-            self.api_call([AdmissionRequest::for_pod(Operation::Create, "", namespace, labels)]);
-        let binding = self.api_call([AdmissionRequest::for_pod(
-            Operation::Create,
-            "binding",
-            namespace,
-            &no_labels,
-        )]);
-        let status = self.api_call([AdmissionRequest::for_pod(
-            Operation::Update,
-            "status",
-            namespace,
-            labels,
-        )]);
-        let endpoints = self.api_call([AdmissionRequest {
-            group: "discovery.k8s.io",
-            resource: "endpointslices",
-            ..AdmissionRequest::for_pod(Operation::Update, "", namespace, &no_labels)
-        }]);
-        let mut obstacles =
-            pod_admission::obstacles(self.scope.snapshot, namespace, labels, template.spec);
-        let (charge, quotas) = self.apply_quotas(index, template);
-        // Use the ReplicaSet's last creation failure only if the snapshot shows no rejection, which
-        // would be the better explanation.
-        if let Owner::ReplicaSet { set, .. } = controller.owner
-            && !obstacles
-                .iter()
-                .chain(&quotas)
-                .any(|it| matches!(it, AdmissionObstacle::Refused(_)))
-        {
-            obstacles.extend(pod_admission::last_attempt::obstacle(self.scope.snapshot, set));
         }
-        let replaced = controller.members.first().map(|pod| &self.scope.candidates[*pod]);
-        match replaced.and_then(|replaced| self.scope.snapshot.dry_runs.replacement(replaced.pod)) {
-            Some(CreationResult::Denied(denied)) => {
-                obstacles = vec![AdmissionObstacle::Refused(denied.message.clone())];
-            }
-            // The dry run has already passed all admission checks.
-            Some(CreationResult::Admitted(_) | CreationResult::QuotaFull) => obstacles.clear(),
-            None => obstacles.extend(quotas),
-        }
-        self.gaps.extend(creation.add_obstacles(obstacles, GapClass::Replacements));
-        StartRequests { creation, binding, status, endpoints, quota_usage: charge }
+        let Admission { requests, refusal, gaps, quotas, charge } = &self.owners.admissions[index];
+        let [mut creation, binding, status, endpoints] =
+            [Stage::Creation, Stage::Binding, Stage::Status, Stage::Endpoints].map(|wanted| {
+                let of_stage = requests.iter().filter(|(stage, _)| *stage == wanted);
+                self.api_call(of_stage.map(|(_, request)| *request))
+            });
+
+        (creation.rejection, creation.gap) = (refusal.clone(), gaps.first().cloned());
+        self.gaps.extend(gaps.iter().cloned());
+        quotas.iter().for_each(|quota| self.apply_quota(index, quota));
+        StartRequests { creation, binding, status, endpoints, quota_usage: charge.clone() }
     }
 
     /// Builds the requests that remove a candidate, which `budgets` select.
@@ -403,71 +365,19 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         }
     }
 
-    /// Registers a controller's replacements with the quotas of their namespace. Returns the usage
-    /// of one replacement, and the reasons why a quota rejects it permanently or might.
-    fn apply_quotas(
-        &mut self,
-        index: ControllerId,
-        template: IncomingPod<'a>,
-    ) -> (QuotaUsage, Vec<AdmissionObstacle>) {
-        let namespace = template.namespace;
-        let quotas = match quota::pod_quotas(self.scope.snapshot, namespace) {
-            Ok(quotas) => quotas,
-            Err(missing) => {
-                let what = format!("whether a quota of namespace {namespace} rejects replacements");
-                return (QuotaUsage::zero(), vec![AdmissionObstacle::Unread { what, missing }]);
-            }
-        };
-        if quotas.is_empty() {
-            return (QuotaUsage::zero(), Vec::new());
+    /// Registers a controller's replacements with a quota.
+    fn apply_quota(&mut self, index: ControllerId, quota: &Quota<'a>) {
+        let mut applied = self.quotas.iter_mut();
+        match applied.find(|known| {
+            (known.quota.namespace(), known.quota.name()) == (quota.namespace(), quota.name())
+        }) {
+            Some(known) => known.controllers.push(index),
+            None => self.quotas.push(AppliedQuota {
+                quota: quota.clone(),
+                controllers: vec![index],
+                candidates: self.charged_candidates(quota, quota.namespace()),
+            }),
         }
-        let charge = match QuotaUsage::for_pod(template.spec, false) {
-            Ok(charge) => charge,
-            Err(error) => {
-                let name = &quotas[0].metadata.name;
-                return (
-                    QuotaUsage::zero(),
-                    vec![quota::undecided_obstacle(namespace, name, error.to_string())],
-                );
-            }
-        };
-
-        let mut obstacles = Vec::new();
-        for resource_quota in quotas {
-            let name = &resource_quota.metadata.name;
-            let parsed = match Quota::new(resource_quota) {
-                Ok(parsed) => parsed,
-                Err(why) => {
-                    obstacles.push(quota::undecided_obstacle(namespace, name, why));
-                    continue;
-                }
-            };
-            match parsed.matches_scopes(template.spec) {
-                Some(false) => continue,
-                Some(true) => {}
-                None => obstacles.push(quota::undecided_obstacle(
-                    namespace,
-                    name,
-                    "whether its scopes hold is unknown",
-                )),
-            }
-            obstacles
-                .extend(parsed.missing_resources(template.spec).map(AdmissionObstacle::Refused));
-            let known = self.quotas.iter().position(|known| {
-                known.quota.namespace() == namespace && known.quota.name() == name
-            });
-            let position = known.unwrap_or_else(|| {
-                let candidates = self.charged_candidates(&parsed, namespace);
-                self.quotas.push(AppliedQuota {
-                    quota: parsed,
-                    controllers: Vec::new(),
-                    candidates,
-                });
-                self.quotas.len() - 1
-            });
-            self.quotas[position].controllers.push(index);
-        }
-        (charge, obstacles)
     }
 
     /// Returns the candidates that count against a quota. An overdue pod may no longer be counted,

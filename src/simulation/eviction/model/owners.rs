@@ -15,13 +15,14 @@ use crate::cluster::snapshot::Scope;
 use crate::document::gap::{Gap, GapClass};
 use crate::gpustack::models;
 use crate::gpustack::tenants::{self, TenantRecreation};
+use crate::kubernetes::new_pod::{self, Admission, Cause, NewPod, Prospects};
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{self, IncomingPod, is_gated};
 use crate::kubernetes::versions::JOB_POD_REPLACEMENT_POLICY;
 use crate::kubernetes::workloads::{
     self, Owner, ReplacementTiming, WorkloadKey, job, stateful_set,
 };
-use crate::kubernetes::{host_ports, preemption, readiness, runnability};
+use crate::kubernetes::{host_ports, preemption, readiness};
 
 use super::super::baseline::WorkloadPod;
 use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};
@@ -36,6 +37,8 @@ use super::{
 pub(super) struct OwnerPass<'p, 'a> {
     scope: &'p DrainScope<'a>,
     pub controllers: IdVec<ControllerId, Controller<'a>>,
+    /// The admission of each controller's replacements.
+    pub admissions: IdVec<ControllerId, Admission<'a>>,
     pub workloads: IdVec<WorkloadId, Workload<'a>>,
     pub waiting: IdVec<WaitingId, PendingPod<'a>>,
     /// The controller that recreates each candidate.
@@ -46,9 +49,10 @@ pub(super) struct OwnerPass<'p, 'a> {
 
 impl<'p, 'a> OwnerPass<'p, 'a> {
     pub(super) fn collect(scope: &'p DrainScope<'a>, pod_templates: &'a PodTemplates) -> Self {
-        let (controllers, workloads, waiting, gaps, models) = Default::default();
+        let (controllers, admissions, workloads, waiting, gaps, models) = Default::default();
         let owned = scope.candidates.map(|_| None);
-        let mut owners = Self { scope, controllers, workloads, waiting, owned, gaps, models };
+        let mut owners =
+            Self { scope, controllers, admissions, workloads, waiting, owned, gaps, models };
         owners.gather_controllers(pod_templates);
         owners.gather_workloads();
         owners.count_complete_groups();
@@ -98,7 +102,13 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         own_template: Option<&'a (Shared<StringMap>, PodSpec)>,
         admitted: Option<&'a PodSpec>,
     ) -> ControllerId {
-        let controller = self.new_controller(index, workload, own_template, admitted);
+        let mut controller = self.new_controller(index, workload, own_template, admitted);
+        let Prospects { admission, obstacles, unread_obstacle, never_ready } =
+            self.assess_replacement(index, &controller);
+        controller.obstacles = obstacles;
+        controller.never_ready = never_ready.or(controller.never_ready);
+        self.admissions.add(admission);
+
         let uncertain = controller.single_attach_claims.iter().find(|(_, certain)| !certain);
         if let (Some((claim, _)), Err(missing)) = (uncertain, self.scope.snapshot.csi_drivers.all())
         {
@@ -107,6 +117,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             self.gaps.insert(Gap::unread(what, &missing).with_class(GapClass::Nodes));
         }
         if !self.scope.candidates[index].is_victim {
+            self.gaps.extend(unread_obstacle);
             self.record_volume_gaps(&controller);
         }
         let id = self.controllers.add(controller);
@@ -262,16 +273,9 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         }
     }
 
-    /// Records gaps for claims whose data may be local to the node, and for inline CSI volumes
-    /// whose driver may be missing on other nodes.
+    /// Records gaps for claims whose data may be local to the node.
     fn record_volume_gaps(&mut self, controller: &Controller<'_>) {
         let Some(template) = controller.template else { return };
-        if let Some((driver, missing)) =
-            runnability::unread_inline_driver(self.scope.snapshot, template.spec)
-        {
-            let what = format!("which nodes have the driver {driver}");
-            self.gaps.insert(Gap::unread(what, &missing).decisive());
-        }
         let claims = template
             .spec
             .volumes
@@ -340,7 +344,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         own: Option<&'a (Shared<StringMap>, PodSpec)>,
         admitted: Option<&'a PodSpec>,
     ) -> Controller<'a> {
-        let Candidate { pod, owner, node, .. } = &self.scope.candidates[candidate];
+        let Candidate { pod, owner, .. } = &self.scope.candidates[candidate];
         let pod: &'a Pod = pod;
         let namespace = pod.metadata.namespace.as_str();
         let template = match (own, owner.template()) {
@@ -377,11 +381,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             ),
             preempts: pod.spec.preemption_policy.as_deref() != Some("Never"),
             becomes_ready: pod.is_ready(),
-            never_ready: template.and_then(|template| {
-                readiness::gate_controller_down(self.scope.snapshot, template.spec)
-                    .or_else(|| self.sibling_config_error(workload, pod))
-                    .or_else(|| failing.clone().filter(|_| !assumed))
-            }),
+            never_ready: if assumed || template.is_none() { None } else { failing.clone() },
             gate_setters: Vec::new(),
             template_untried: assumed && failing.is_some()
                 || self
@@ -390,15 +390,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             ports: template
                 .map(|template| host_ports::bound_ports(template.spec))
                 .unwrap_or_default(),
-            obstacles: template
-                .map(|template| {
-                    runnability::obstacles(
-                        &self.scope.placement,
-                        &template,
-                        self.scope.placement.node(*node).node(),
-                    )
-                })
-                .unwrap_or_default(),
+            obstacles: Vec::new(),
             single_attach_claims: template
                 .map(|template| self.single_node_claims(&template))
                 .unwrap_or_default(),
@@ -496,16 +488,36 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         }
     }
 
-    /// Returns why new pods of this pod's template cannot start, if an unready sibling shows a
-    /// configuration error.
-    fn sibling_config_error(&self, workload: WorkloadId, pod: &Pod) -> Option<NeverReady> {
-        let baseline = &self.scope.baseline;
-        let groups = baseline.workload_pods(&self.workloads[workload].key);
+    fn assess_replacement(
+        &self,
+        candidate: CandidateId,
+        controller: &Controller<'a>,
+    ) -> Prospects<'a> {
+        let Some(template) = controller.template else { return Prospects::default() };
+        let (pod, baseline) = (self.scope.candidates[candidate].pod, &self.scope.baseline);
+        let workload = &self.workloads[controller.workload].key;
+
+        // Only an unready sibling can show a fault of the template.
+        let groups = baseline.workload_pods(workload);
         let unready = groups.iter().flat_map(|group| &group.pods).filter(|member| !member.ready);
-        let unready = unready.map(|member| baseline.pod(member.index));
-        readiness::container_config_error(
-            unready.filter(|other| workloads::same_template(pod, other)),
-        )
+        let mut peers = vec![pod];
+        peers.extend(
+            unready
+                .map(|member| baseline.pod(member.index))
+                .filter(|other| workloads::same_template(pod, other)),
+        );
+
+        let new = NewPod {
+            cause: Cause::Replacement,
+            workload,
+            workload_labels: template.labels,
+            pod: template,
+            peers: &peers,
+            is_like_peers: true,
+            keeps_template: true,
+            dry_run: self.scope.snapshot.dry_runs.replacement(pod),
+        };
+        new_pod::assess(&self.scope.placement, &new)
     }
 
     /// Returns why a StatefulSet's next pod will not become Ready during a stalled rollout, where

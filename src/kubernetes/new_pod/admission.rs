@@ -1,0 +1,192 @@
+//! Weighs the evidence on whether the API server admits a new pod. A dry run counts most, then the
+//! rules, the last creation error, and the pods that run.
+
+use jiff::Timestamp;
+
+use crate::cluster::dry_run_results::CreationResult;
+use crate::cluster::objects::{Pod, WorkloadKind};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::admission::AdmissionRequest;
+use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
+use crate::kubernetes::pod_admission::{
+    self, AdmissionObstacle, last_attempt, pod_security, policies,
+};
+use crate::kubernetes::scheduling::IncomingPod;
+use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
+
+use super::{Cause, NewPod, Stage, requests};
+
+/// The labels with which charts name their release.
+const RELEASE_LABELS: [&str; 2] = ["app.kubernetes.io/instance", "release"];
+
+#[derive(Debug, Default)]
+pub(crate) struct Admission<'a> {
+    pub requests: Vec<(Stage, AdmissionRequest<'a>)>,
+    /// The message with which the API server rejects the pod until the cluster is changed.
+    pub refusal: Option<String>,
+    /// The open questions. None is decisive for a replacement, which is simulated with both answers.
+    pub gaps: Vec<Gap>,
+    /// The quotas that count the pod.
+    pub quotas: Vec<Quota<'a>>,
+    pub charge: QuotaUsage,
+}
+
+/// Returns the part of [`super::assess`] that needs no nodes.
+pub(crate) fn admit<'a>(snapshot: &'a Snapshot, new: &NewPod<'a, '_>) -> Admission<'a> {
+    let IncomingPod { namespace, labels, spec } = new.pod;
+    let mut admission = Admission { requests: requests::chain(new), ..Admission::default() };
+    let of_quotas = admission.find_quotas(snapshot, new.pod);
+    match new.dry_run {
+        Some(CreationResult::Denied(denial)) => {
+            return Admission { refusal: Some(denial.message.clone()), ..admission };
+        }
+        // Any other pod may come with a change that the dry run has not seen.
+        Some(_) if new.cause == Cause::Replacement => return admission,
+        _ => {}
+    }
+
+    admission.add(pod_admission::obstacles(snapshot, namespace, spec), false);
+    admission.add(of_quotas, false);
+    if new.dry_run.is_none() {
+        let decides = new.cause != Cause::Replacement;
+        admission.add(pod_security::obstacle(snapshot, namespace, spec), decides);
+
+        let mut matching = policies::obstacles(snapshot, namespace, labels, None);
+        if decides && has_policy(&matching) {
+            let untried =
+                policies::obstacles(snapshot, namespace, labels, last_admission(snapshot, new));
+            matching.retain(|obstacle| !untried.contains(obstacle));
+            admission.add(untried, true);
+        }
+        admission.add(matching, false);
+        admission.add(last_creation_error(snapshot, new), false);
+    }
+    if admission.refusal.is_some() {
+        admission.gaps.clear();
+    }
+    admission
+}
+
+/// Returns whether any pod of a cluster may be worth a dry run.
+pub(crate) fn has_server_rules(snapshot: &Snapshot) -> bool {
+    let mut namespaces = snapshot.namespaces.loaded().iter();
+    !snapshot.admission_policy_bindings.loaded().is_empty()
+        || !snapshot.mutating_policy_bindings.loaded().is_empty()
+        || namespaces.any(|namespace| pod_security::is_enforced(snapshot, &namespace.metadata.name))
+}
+
+/// Returns whether something that only the API server can evaluate may refuse a pod.
+pub(crate) fn is_worth_a_dry_run(
+    snapshot: &Snapshot,
+    pod: IncomingPod<'_>,
+    keeps_template: bool,
+) -> bool {
+    let IncomingPod { namespace, labels, spec } = pod;
+    has_policy(&policies::obstacles(snapshot, namespace, labels, None))
+|| pod_security::obstacle(snapshot, namespace, spec).is_some()
+// Snapshots lack some of the fields that Pod Security checks.
+|| !keeps_template && pod_security::is_enforced(snapshot, namespace)
+}
+
+fn has_policy(obstacles: &[AdmissionObstacle]) -> bool {
+    obstacles.iter().any(|obstacle| matches!(obstacle, AdmissionObstacle::Undecided { .. }))
+}
+
+/// Returns the start of the newest running pod of the workload, or of its release.
+fn last_admission(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<Timestamp> {
+    let release = RELEASE_LABELS.into_iter().find_map(|key| {
+        Some((key, new.workload_labels.get_str(key).or(new.pod.labels.get_str(key))?))
+    });
+    let mut pods: Vec<&Pod> = new.peers.to_vec();
+    if let Some((key, name)) = release {
+        let neighbors = snapshot.pods.loaded_in_namespace(new.pod.namespace);
+        pods.extend(neighbors.filter(|pod| pod.metadata.labels.get_str(key) == Some(name)));
+    }
+    pods.retain(|pod| snapshot.is_pod_running(pod));
+    pods.iter().filter_map(|pod| pod.status.start_time.get()).max()
+}
+
+fn last_creation_error(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<AdmissionObstacle> {
+    let WorkloadKey { kind, namespace, name } = new.workload;
+    if !new.keeps_template {
+        return None;
+    }
+    // The ReplicaSet of a stalled rollout may have no pod.
+    if new.cause == Cause::Revision && *kind == WorkloadKind::Deployment {
+        let mut sets = snapshot.replica_sets.maybe_controlled_by(namespace, name).filter(|set| {
+            set.metadata.namespace == namespace.as_str()
+                && set
+                    .metadata
+                    .controller()
+                    .is_some_and(|owner| owner.kind == *kind && owner.name == *name)
+        });
+        return sets.find_map(|set| last_attempt::obstacle(snapshot, set));
+    }
+    let Owner::ReplicaSet { set, .. } = workloads::resolve_owner(snapshot, new.peers.first()?)
+    else {
+        return None;
+    };
+    last_attempt::obstacle(snapshot, set)
+}
+
+impl<'a> Admission<'a> {
+    /// Keeps the first refusal. An unread list never `decides`, because running pods have passed it.
+    fn add(&mut self, obstacles: impl IntoIterator<Item = AdmissionObstacle>, decides: bool) {
+        for obstacle in obstacles {
+            match obstacle.into_gap(GapClass::Replacements) {
+                Ok(gap) => {
+                    self.gaps.push(Gap { decisive: decides && gap.missing.is_none(), ..gap })
+                }
+                Err(refusal) => _ = self.refusal.get_or_insert(refusal),
+            }
+        }
+    }
+
+    /// Records the quotas that count the pod. Returns why one rejects it whatever is used, or might.
+    fn find_quotas(
+        &mut self,
+        snapshot: &'a Snapshot,
+        pod: IncomingPod<'_>,
+    ) -> Vec<AdmissionObstacle> {
+        let IncomingPod { namespace, spec, .. } = pod;
+        let objects = match quota::pod_quotas(snapshot, namespace) {
+            Ok(objects) => objects,
+            Err(missing) => {
+                let what = format!("whether a quota of namespace {namespace} rejects replacements");
+                return vec![AdmissionObstacle::Unread { what, missing }];
+            }
+        };
+
+        let mut obstacles = Vec::new();
+        for object in objects {
+            let undecided =
+                |why: String| quota::undecided_obstacle(namespace, &object.metadata.name, why);
+            match (QuotaUsage::for_pod(spec, false), Quota::new(object)) {
+                (Err(error), _) => return vec![undecided(error.to_string())],
+                (_, Err(why)) => obstacles.push(undecided(why)),
+                (_, Ok(quota)) if quota.matches_scopes(spec) == Some(false) => {}
+                (Ok(charge), Ok(quota)) => {
+                    if quota.matches_scopes(spec).is_none() {
+                        obstacles.push(undecided("whether its scopes hold is unknown".to_owned()));
+                    }
+                    obstacles.extend(quota.missing_resources(spec).map(AdmissionObstacle::Refused));
+                    self.quotas.push(quota);
+                    self.charge = charge;
+                }
+            }
+        }
+        obstacles
+    }
+
+    /// Returns the message of a quota that lacks the room for `count` such pods.
+    pub(crate) fn exceeded_quota(&self, count: usize) -> Option<String> {
+        let mut added = QuotaUsage::zero();
+        (0..count).find_map(|_| {
+            let message =
+                self.quotas.iter().find_map(|quota| quota.rejection_message(&added, &self.charge));
+            added.add(&self.charge);
+            message
+        })
+    }
+}

@@ -1,0 +1,96 @@
+//! Decides whether a new pod is admitted and starts. Drains, node failures, rollouts, hooks, `--with`
+//! and the proofs of advice all ask here.
+//!
+//! The answer is what holds for a whole event: the `requests` that lead to the pod, its `admission`,
+//! and the obstacles to its start. The simulators keep what changes with time: the endpoints of
+//! webhooks, used quota, and room.
+
+mod admission;
+mod requests;
+
+use crate::cluster::dry_run_results::CreationResult;
+use crate::cluster::objects::{Pod, StringMap};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::gap::Gap;
+
+use super::readiness::{self, NeverReady};
+use super::scheduling::{IncomingPod, Placement};
+use super::workloads::WorkloadKey;
+use super::{probes, runnability};
+
+pub(crate) use self::admission::{Admission, admit, has_server_rules, is_worth_a_dry_run};
+pub(crate) use self::requests::Stage;
+
+/// The reason why a pod is created.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cause {
+    /// Its controller has lost a pod.
+    Replacement,
+    ScaleUp,
+    /// Its workload has a new template, or is restarted.
+    Revision,
+    /// Its workload is new, or is a hook.
+    Creation,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct NewPod<'a, 'p> {
+    pub cause: Cause,
+    pub workload: &'p WorkloadKey,
+    pub workload_labels: &'a StringMap,
+    /// The pod after the mutations of admission.
+    pub pod: IncomingPod<'a>,
+    /// Existing pods of the workload. The one that it replaces comes first.
+    pub peers: &'p [&'p Pod],
+    /// Whether it has the spec of its peers, so that their faults are its own.
+    pub is_like_peers: bool,
+    /// Whether its whole template is unchanged, so that the last creation error still holds.
+    pub keeps_template: bool,
+    pub dry_run: Option<&'p CreationResult>,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Prospects<'a> {
+    pub admission: Admission<'a>,
+    /// The nodes that the scheduler accepts, but on which the pod does not run.
+    pub obstacles: Vec<runnability::StartupObstacle>,
+    /// The unread list that may hide more such nodes.
+    pub unread_obstacle: Option<Gap>,
+    pub never_ready: Option<NeverReady>,
+}
+
+pub(crate) fn assess<'a>(placement: &Placement<'a>, new: &NewPod<'a, '_>) -> Prospects<'a> {
+    let snapshot = placement.snapshot();
+    let mut unread_obstacle = None;
+    if let Some((driver, missing)) = runnability::unread_inline_driver(snapshot, new.pod.spec) {
+        let what = format!("which nodes have the driver {driver}");
+        unread_obstacle = Some(Gap::unread(what, &missing).decisive());
+    }
+    Prospects {
+        admission: admit(snapshot, new),
+        obstacles: runnability::obstacles(placement, new),
+        unread_obstacle,
+        never_ready: never_ready(snapshot, new),
+    }
+}
+
+fn never_ready(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> {
+    let siblings = if new.is_like_peers { new.peers } else { &[] };
+    readiness::gate_controller_down(snapshot, new.pod.spec)
+        .or_else(|| readiness::container_config_error(siblings.iter().copied()))
+        .or_else(|| template_fault(new))
+}
+
+fn template_fault(new: &NewPod<'_, '_>) -> Option<NeverReady> {
+    let reason = probes::never_ready(new.pod.spec)?;
+    // A Ready pod shows that the same fault does no harm, for example through a mutation.
+    if new.peers.iter().any(|pod| pod.is_ready() && probes::never_ready(&pod.spec).is_some()) {
+        return None;
+    }
+    let WorkloadKey { namespace, name, .. } = new.workload;
+    Some(NeverReady {
+        reason,
+        broken: format!("the template of {name}"),
+        namespace: namespace.clone(),
+    })
+}
