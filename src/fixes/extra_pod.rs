@@ -88,6 +88,9 @@ pub(super) fn check_may_overlap<'a>(
     snapshot: &'a Snapshot,
     key: &WorkloadKey,
 ) -> Result<Option<&'a Deployment>, Blocker> {
+    if key.kind == WorkloadKind::DaemonSet {
+        return Err(Blocker::NotScalable);
+    }
     let template = pod_template(snapshot, key).ok_or(Blocker::NotScalable)?;
     let (namespace, name) = (&key.namespace, &key.name);
     let set = snapshot.stateful_sets.find(namespace, name);

@@ -1,6 +1,7 @@
 //! Gives another node the labels that a workload selects.
 
 use crate::cluster::objects::Node;
+use crate::cluster::objects::WorkloadKind;
 use crate::document::action::PlanAction;
 use crate::document::finding::ObjectRef;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
@@ -27,6 +28,10 @@ const MAX_NODES: usize = 3;
 /// Returns a fix for each of a few nodes that only the workload's `nodeSelector` excludes.
 pub(crate) fn candidates(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix> {
     let snapshot = context.snapshot;
+    // Another node would get a pod of its own, and take none from the others.
+    if key.kind == WorkloadKind::DaemonSet {
+        return Vec::new();
+    }
     let Some(spec) = pod_template(snapshot, key).map(|template| &template.spec) else {
         return Vec::new();
     };

@@ -32,11 +32,15 @@ pub(crate) fn data_directory(spec: &PodSpec) -> Option<&str> {
     if volumes.iter().any(|volume| volume.persistent_volume_claim.is_some()) {
         return None;
     }
-    let sources = volumes.iter().filter_map(|volume| volume.host_path.as_deref());
-    let directories =
-        sources.filter(|it| matches!(it.kind.as_str(), "" | "Directory" | "DirectoryOrCreate"));
-    directories.map(|source| source.path.as_str()).find(|path| {
-        let is_under = |system: &&str| Path::new(path).starts_with(system);
-        !matches!(*path, "" | "/") && !SYSTEM_DIRECTORIES.iter().any(is_under)
-    })
+    let mut sources = volumes.iter().filter_map(|volume| volume.host_path.as_deref());
+    sources
+        .find(|source| may_hold_data(&source.path, &source.kind))
+        .map(|source| source.path.as_str())
+}
+
+/// Returns whether a `hostPath` of this type is a directory that does not belong to the system.
+pub(crate) fn may_hold_data(path: &str, kind: &str) -> bool {
+    matches!(kind, "" | "Directory" | "DirectoryOrCreate")
+        && !matches!(path, "" | "/")
+        && !SYSTEM_DIRECTORIES.iter().any(|system| Path::new(path).starts_with(system))
 }

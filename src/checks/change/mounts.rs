@@ -4,12 +4,13 @@ use serde_json::Value;
 
 use crate::document::codes::Code;
 use crate::document::harm::HarmClass;
+use crate::kubernetes::host_paths;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 
 use super::references::pod_spec;
 use super::{ChangeFacts, FieldReport, at_risk};
 
-/// A mount of a claim or an NFS export.
+/// A mount of a claim, an NFS export or a directory of the node.
 #[derive(Debug, PartialEq)]
 struct DataMount<'a> {
     source: String,
@@ -64,10 +65,12 @@ impl DataMount<'_> {
     }
 }
 
-/// Returns the data mounts of the main containers.
+/// Returns the data mounts of the containers that keep running.
 fn data_mounts(workload: &Value) -> Vec<DataMount<'_>> {
     let containers = array_items(&pod_spec(workload)["containers"]);
-    let mounts = containers.iter().flat_map(|container| {
+    let init = array_items(&pod_spec(workload)["initContainers"]).iter();
+    let sidecars = init.filter(|container| container["restartPolicy"] == "Always");
+    let mounts = containers.iter().chain(sidecars).flat_map(|container| {
         array_items(&container["volumeMounts"])
             .iter()
             .chain(array_items(&container["volumeDevices"]))
@@ -76,7 +79,7 @@ fn data_mounts(workload: &Value) -> Vec<DataMount<'_>> {
         let path = mount["mountPath"].as_str().or(mount["devicePath"].as_str())?;
         let sub_path = mount["subPath"].as_str().unwrap_or(str_or_empty(&mount["subPathExpr"]));
         Some(DataMount {
-            source: source_of(workload, mount["name"].as_str()?)?,
+            source: source_of(workload, mount)?,
             path: path.trim_end_matches('/'),
             sub_path: sub_path.trim_matches('/'),
             is_writable: mount["readOnly"] != true,
@@ -85,7 +88,8 @@ fn data_mounts(workload: &Value) -> Vec<DataMount<'_>> {
     data.collect()
 }
 
-fn source_of(workload: &Value, volume: &str) -> Option<String> {
+fn source_of(workload: &Value, mount: &Value) -> Option<String> {
+    let volume = mount["name"].as_str()?;
     let templates = array_items(&workload["spec"]["volumeClaimTemplates"]);
     if templates.iter().any(|template| template["metadata"]["name"] == volume) {
         return Some(format!("its claim {volume}"));
@@ -94,6 +98,12 @@ fn source_of(workload: &Value, volume: &str) -> Option<String> {
         array_items(&pod_spec(workload)["volumes"]).iter().find(|own| own["name"] == volume)?;
     if let Some(claim) = volume["persistentVolumeClaim"]["claimName"].as_str() {
         return Some(format!("claim {claim}"));
+    }
+    if let Some(path) = volume["hostPath"]["path"].as_str() {
+        // An agent that only reads a directory keeps no data there.
+        let is_data = mount["readOnly"] != true
+            && host_paths::may_hold_data(path, str_or_empty(&volume["hostPath"]["type"]));
+        return is_data.then(|| format!("hostPath {}", path.trim_end_matches('/')));
     }
     let export = &volume["nfs"];
     Some(format!("{}:{}", export["server"].as_str()?, str_or_empty(&export["path"])))

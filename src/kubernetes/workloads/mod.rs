@@ -294,7 +294,8 @@ pub(crate) fn pod_template<'a>(
             Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template)
         }
         WorkloadKind::Job => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
-        _ => None,
+        WorkloadKind::DaemonSet => Some(&snapshot.daemon_sets.find(namespace, name)?.spec.template),
+        WorkloadKind::Pod | WorkloadKind::Node | WorkloadKind::Other(_) => None,
     }
 }
 

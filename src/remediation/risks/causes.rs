@@ -176,6 +176,7 @@ fn cause_of_outage(snapshot: &Snapshot, event: EventInfo<'_>, problem: &Problem)
         };
         return match workloads::pod_template(snapshot, &key) {
             None => Cause::Other(problem.code),
+            _ if key.kind == WorkloadKind::DaemonSet => Cause::Other(problem.code),
             _ if is_single && stays_single() => Cause::OneReplica,
             _ => Cause::RolloutStrategy,
         };
