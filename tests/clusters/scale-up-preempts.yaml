@@ -30,9 +30,9 @@ run:
 cases:
   the answer names the preemption:
     ask: [rollout-preflight, --with, tests/clusters/with/scale-up-preempts.yaml]
-    verdict: at-risk
+    verdict: unsafe
     exit: 1
-    findings: [{replacement-preempts: at-risk}]
+    findings: [{replacement-preempts: at-risk}, {single-replica: unsafe}]
     shows: [preempt]
 ---
 {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 1000}

@@ -3,7 +3,8 @@
 //! The rollouts of one change form a group that is simulated together. With `-A`, each workload is
 //! a group of its own. `search` searches for patches that let stalled rollouts finish. `findings`
 //! reports how the rollouts end, `outages` what they take down, and `waiting` whether Helm waits
-//! long enough. `deletions`, `callers` and `side_effects` report what else the change does.
+//! long enough. `deletions`, `callers`, `stopped` and `side_effects` report what else the change
+//! does.
 
 mod callers;
 mod change;
@@ -16,6 +17,7 @@ mod outages;
 pub(crate) mod search;
 mod side_effects;
 mod stateful_sets;
+mod stopped;
 #[cfg(test)]
 mod tests;
 mod waiting;
@@ -133,6 +135,7 @@ pub(crate) fn assess(
         assessment.add_deletions(&deletions);
         assessment.add_lowered(&lowered, &stopped);
         assessment.add_removed_ordinals();
+        assessment.add_stopped_pods(&stopped);
         assessment.add_lost_endpoints(&rollouts, &stopped);
         assessment.add_new_callers(&configured, !custom.is_empty());
         assessment.add_awaited(&Vec::from_iter(taken.iter().cloned()));
@@ -297,6 +300,7 @@ impl<'a> Assessment<'a> {
         dependencies::adjust_prediction(&facts, &rollouts, &mut prediction);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
             self.add_gaps(rollout, predicted.goes_down);
+            self.add_victims(rollout, predicted);
             self.findings.extend(self.timeout_finding(rollout, predicted, prediction.is_contended));
             if !rollout.replaces_pods() && predicted.stalls == Frequency::Never {
                 self.findings.extend(findings::preemption_finding(rollout, predicted));

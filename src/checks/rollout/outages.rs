@@ -115,7 +115,11 @@ impl<'a> Assessment<'a> {
         let outage = self.outage_finding(rollout, predicted, &impact, backend);
         findings
             .extend(outage.map(|it| facts.describe_supply(&key, facts.describe_member(&key, it))));
-        findings.extend(quorum_finding(&key, predicted, &impact));
+        findings.extend(quorum_finding(
+            &key,
+            [predicted.lowest, predicted.lowest_at_best],
+            &impact,
+        ));
         findings
     }
 
@@ -350,15 +354,14 @@ impl<'a> Assessment<'a> {
 }
 
 /// Reports a StatefulSet that is left without a majority of its replicas.
-fn quorum_finding(
+pub(super) fn quorum_finding(
     key: &WorkloadKey,
-    predicted: &Predicted,
+    [lowest, at_best]: [usize; 2],
     impact: &WorkloadImpact,
 ) -> Option<Finding> {
     let is_lost = |lowest: &usize| impact.role.loses_quorum(impact.before, saturating_i64(*lowest));
-    let certainty =
-        Frequency::of(&[predicted.lowest, predicted.lowest_at_best], is_lost).certainty()?;
-    let (name, lowest, members) = (&key.name, predicted.lowest, impact.role.voters?);
+    let certainty = Frequency::of(&[lowest, at_best], is_lost).certainty()?;
+    let (name, members) = (&key.name, impact.role.voters?);
     let has = if certainty == Certainty::Certain { "has" } else { "may have" };
     let message = format!("{name} may lose its quorum: it {has} {lowest} of {members} pods Ready");
     let remedy = match impact.before < members {

@@ -91,6 +91,8 @@ pub(crate) struct Predicted {
     pub breaks_spread: Option<(Frequency, BrokenSpread)>,
     /// How often its pods preempt others, and the namespace and name of all possible victims.
     pub preempts: Option<(Frequency, BTreeSet<(String, String)>)>,
+    /// The victims of every run.
+    pub certain_victims: BTreeSet<(String, String)>,
     /// How often a new and an old pod write to one `ReadWriteOnce` claim, and that claim.
     pub shares_claim: Option<(Frequency, String)>,
     /// The names of the old pods that it may delete.
@@ -281,6 +283,11 @@ fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
         nodes: range(runs.iter().map(|run| run.nodes.chunk_by(|a, b| a == b).count())),
         breaks_spread: spread
             .map(|it| (Frequency::of(&runs, |run| run.broken_spread.is_some()), it)),
+        certain_victims: victims
+            .iter()
+            .filter(|victim| runs.iter().all(|run| run.preempted.contains(victim)))
+            .cloned()
+            .collect(),
         preempts: (!victims.is_empty())
             .then(|| (Frequency::of(&runs, |run| !run.preempted.is_empty()), victims)),
         shares_claim: (runs.iter().find_map(|run| run.shared_claim.clone()))

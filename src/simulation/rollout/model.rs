@@ -112,6 +112,10 @@ impl<'a> Simulator<'a> {
         }
     }
 
+    pub(crate) fn has_room_for(&self, pod: &Pod) -> bool {
+        scheduling::fits_anywhere(&self.placement, &IncomingPod::from_pod(pod), true)
+    }
+
     /// Returns the lowest priority of any pod. A pod needs a higher one to preempt.
     pub(super) fn lowest_priority(&self) -> i64 {
         *self.lowest_priority.get_or_init(|| {
