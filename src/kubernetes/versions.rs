@@ -66,6 +66,10 @@ impl KubernetesVersion {
         Self(server.or_else(|| newest_kubelet(snapshot)).unwrap_or(NEWEST_TESTED_MINOR))
     }
 
+    pub(crate) const fn minor(self) -> u32 {
+        self.0
+    }
+
     /// Returns whether the behavior is enabled in this version.
     pub(crate) fn enables(self, rule: EnabledSince) -> bool {
         self.0 >= rule.0

@@ -34,6 +34,7 @@ mod node_failure;
 mod observed;
 mod outcome;
 mod plan;
+mod pod_security;
 mod preflight;
 mod random;
 mod rbac;

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use crate::fields::list;
 use crate::harness::{self, Harness};
 use crate::real_chart::journey::{Step, User, ensure};
-use crate::{dry_runs, writes};
+use crate::{dry_runs, pod_security, writes};
 
 pub const STARTS_ENV_VAR: &str = "CONTROL_PLANE_STARTS";
 
@@ -54,6 +54,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
                 .and_then(|()| compare(&user, &namespace, failing));
             problems.extend(result.err().map(|problem| format!("{obstacle}: {problem}")));
         }
+        problems.extend(pod_security::compare(&user).err());
         problems.extend(dry_runs::check_no_real_writes(&harness.cluster));
         problems
     })

@@ -6,9 +6,12 @@
 use super::AdmissionObstacle;
 use crate::cluster::objects::{Container, PodSpec, SecurityContext, SecurityProfile, Volume};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::versions::KubernetesVersion;
 
 /// Namespace label that sets the enforced level.
 const ENFORCE_LABEL: &str = "pod-security.kubernetes.io/enforce";
+
+const VERSION_LABEL: &str = "pod-security.kubernetes.io/enforce-version";
 
 /// Capabilities that `baseline` allows containers to add.
 const BASELINE_CAPABILITIES: [&str; 13] = [
@@ -27,38 +30,69 @@ const BASELINE_CAPABILITIES: [&str; 13] = [
     "SYS_CHROOT",
 ];
 
-/// Sysctls that every version of `baseline` allows.
-const BASELINE_SYSCTLS: [&str; 5] = [
-    "kernel.shm_rmid_forced",
-    "net.ipv4.ip_local_port_range",
-    "net.ipv4.tcp_syncookies",
-    "net.ipv4.ping_group_range",
-    "net.ipv4.ip_unprivileged_port_start",
+/// Sysctls that `baseline` allows, each with its first minor version (`check_sysctls.go`).
+const BASELINE_SYSCTLS: [(&str, u32); 12] = [
+    ("kernel.shm_rmid_forced", 0),
+    ("net.ipv4.ip_local_port_range", 0),
+    ("net.ipv4.tcp_syncookies", 0),
+    ("net.ipv4.ping_group_range", 0),
+    ("net.ipv4.ip_unprivileged_port_start", 0),
+    ("net.ipv4.ip_local_reserved_ports", 27),
+    ("net.ipv4.tcp_keepalive_time", 29),
+    ("net.ipv4.tcp_fin_timeout", 29),
+    ("net.ipv4.tcp_keepalive_intvl", 29),
+    ("net.ipv4.tcp_keepalive_probes", 29),
+    ("net.ipv4.tcp_rmem", 32),
+    ("net.ipv4.tcp_wmem", 32),
 ];
 
-/// Returns the enforced level of a namespace, and the first violation of it in a spec.
-fn violation<'a>(
-    snapshot: &'a Snapshot,
-    namespace: &str,
-    spec: &PodSpec,
-) -> Option<(&'a str, &'static str)> {
-    // An unread namespace is reported where its deletion is checked, so it is ignored here.
-    let level = snapshot.namespaces.find("", namespace)?.metadata.labels.get_str(ENFORCE_LABEL)?;
-    let violation = match level {
-        "privileged" => None,
-        "baseline" => baseline_violation(spec),
+/// The same for SELinux types (`check_seLinuxOptions.go`).
+const BASELINE_SELINUX_TYPES: [(&str, u32); 5] = [
+    ("", 0),
+    ("container_t", 0),
+    ("container_init_t", 0),
+    ("container_kvm_t", 0),
+    ("container_engine_t", 31),
+];
+
+fn allows(allowed: &[(&str, u32)], value: &str, minor: u32) -> bool {
+    allowed.iter().any(|(name, since)| *name == value && minor >= *since)
+}
+
+/// Returns the minor version of the rules. A server knows none after its own.
+fn rule_version(label: Option<&str>, server: u32) -> u32 {
+    let pinned = label.and_then(|text| text.strip_prefix("v1.")?.parse().ok());
+    server.min(pinned.unwrap_or(server))
+}
+
+/// The level that a namespace enforces, in the rules of a minor version.
+struct Policy<'a> {
+    level: &'a str,
+    minor: u32,
+}
+
+impl<'a> Policy<'a> {
+    fn of_namespace(snapshot: &'a Snapshot, namespace: &str) -> Option<Self> {
+        // An unread namespace is reported where its deletion is checked, so it is ignored here.
+        let labels = &snapshot.namespaces.find("", namespace)?.metadata.labels;
+        let level = labels.get_str(ENFORCE_LABEL).filter(|level| *level != "privileged")?;
+        let server = KubernetesVersion::from_snapshot(snapshot).minor();
+        Some(Self { level, minor: rule_version(labels.get_str(VERSION_LABEL), server) })
+    }
+
+    fn first_violation(&self, spec: &PodSpec) -> Option<&'static str> {
+        let baseline = baseline_violation(spec, self.minor);
         // Upstream treats an invalid level as `restricted`.
-        _ => baseline_violation(spec).or_else(|| restricted_violation(spec)),
-    }?;
-    Some((level, violation))
+        if self.level == "baseline" {
+            baseline
+        } else {
+            baseline.or_else(|| restricted_violation(spec, self.minor))
+        }
+    }
 }
 
 pub(crate) fn is_enforced(snapshot: &Snapshot, namespace: &str) -> bool {
-    let level = snapshot
-        .namespaces
-        .find("", namespace)
-        .and_then(|object| object.metadata.labels.get_str(ENFORCE_LABEL));
-    level.is_some_and(|level| level != "privileged")
+    Policy::of_namespace(snapshot, namespace).is_some()
 }
 
 /// Returns an obstacle if the spec violates the namespace's enforced level.
@@ -67,9 +101,10 @@ pub(crate) fn obstacle(
     namespace: &str,
     spec: &PodSpec,
 ) -> Option<AdmissionObstacle> {
-    let (level, what) = violation(snapshot, namespace, spec)?;
+    let policy = Policy::of_namespace(snapshot, namespace)?;
+    let (level, what) = (policy.level, policy.first_violation(spec)?);
     let mut pods = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| pod.node().is_some());
-    if !pods.any(|pod| violation(snapshot, namespace, &pod.spec).is_some()) {
+    if !pods.any(|pod| policy.first_violation(&pod.spec).is_some()) {
         return Some(AdmissionObstacle::Refused(format!(
             "Pod Security enforces {level}, and the pod has {what}"
         )));
@@ -95,7 +130,7 @@ fn is_confined(profile: &SecurityProfile) -> bool {
 }
 
 /// Returns the first `baseline` violation in the spec.
-fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
+fn baseline_violation(spec: &PodSpec, minor: u32) -> Option<&'static str> {
     let any = |forbidden: &dyn Fn(&SecurityContext) -> bool| security_contexts(spec).any(forbidden);
     let rules: [(&'static str, bool); 12] = [
         ("host namespaces", spec.host_network || spec.host_pid || spec.host_ipc),
@@ -105,7 +140,7 @@ fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
             spec.all_containers()
                 .any(|container| container.ports.iter().any(|port| port.host_port != 0)),
         ),
-        ("a probe of a host", spec.all_containers().any(has_probe_with_host)),
+        ("a probe of a host", minor >= 34 && spec.all_containers().any(has_probe_with_host)),
         ("privileged", any(&|context| context.privileged)),
         (
             "capabilities",
@@ -134,25 +169,15 @@ fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
             "seLinuxOptions",
             any(&|context| {
                 let options = &context.se_linux_options;
-                let kinds = [
-                    "",
-                    "container_t",
-                    "container_init_t",
-                    "container_kvm_t",
-                    "container_engine_t",
-                ];
                 !options.user.is_empty()
                     || !options.role.is_empty()
-                    || !kinds.contains(&options.kind.as_str())
+                    || !allows(&BASELINE_SELINUX_TYPES, &options.kind, minor)
             }),
         ),
         (
             "sysctls",
             any(&|context| {
-                context
-                    .sysctls
-                    .iter()
-                    .any(|sysctl| !BASELINE_SYSCTLS.contains(&sysctl.name.as_str()))
+                context.sysctls.iter().any(|sysctl| !allows(&BASELINE_SYSCTLS, &sysctl.name, minor))
             }),
         ),
         ("hostProcess", any(&|context| context.windows_options.host_process)),
@@ -169,8 +194,9 @@ fn has_probe_with_host(container: &Container) -> bool {
 }
 
 /// Returns the first `restricted` violation in a spec that meets `baseline`.
-fn restricted_violation(spec: &PodSpec) -> Option<&'static str> {
+fn restricted_violation(spec: &PodSpec, minor: u32) -> Option<&'static str> {
     let pod = &spec.security_context;
+    let has_linux_rules = minor < 25 || spec.os.as_ref().is_none_or(|os| os.name != "windows");
     let all = |holds: &dyn Fn(&SecurityContext) -> bool| {
         spec.all_containers().all(|container| holds(&container.security_context))
     };
@@ -181,30 +207,40 @@ fn restricted_violation(spec: &PodSpec) -> Option<&'static str> {
         ),
         (
             "allowPrivilegeEscalation",
-            !all(&|context| context.allow_privilege_escalation == Some(false)),
+            has_linux_rules
+                && minor >= 8
+                && !all(&|context| context.allow_privilege_escalation == Some(false)),
         ),
         (
             "runAsNonRoot",
-            !all(&|context| context.run_as_non_root.or(pod.run_as_non_root) == Some(true)),
+            pod.run_as_non_root == Some(false)
+                || !all(&|context| context.run_as_non_root.or(pod.run_as_non_root) == Some(true)),
         ),
-        ("runAsUser", security_contexts(spec).any(|context| context.run_as_user == Some(0))),
+        (
+            "runAsUser",
+            minor >= 23 && security_contexts(spec).any(|context| context.run_as_user == Some(0)),
+        ),
         (
             "seccompProfile",
-            !all(&|context| {
-                context
-                    .seccomp_profile
-                    .as_ref()
-                    .or(pod.seccomp_profile.as_ref())
-                    .is_some_and(is_confined)
-            }),
+            has_linux_rules
+                && minor >= 19
+                && !all(&|context| {
+                    context
+                        .seccomp_profile
+                        .as_ref()
+                        .or(pod.seccomp_profile.as_ref())
+                        .is_some_and(is_confined)
+                }),
         ),
         (
             "capabilities",
-            !all(&|context| {
-                let capabilities = &context.capabilities;
-                capabilities.drop.iter().any(|name| name == "ALL")
-                    && capabilities.add.iter().all(|name| name == "NET_BIND_SERVICE")
-            }),
+            has_linux_rules
+                && minor >= 22
+                && !all(&|context| {
+                    let capabilities = &context.capabilities;
+                    capabilities.drop.iter().any(|name| name == "ALL")
+                        && capabilities.add.iter().all(|name| name == "NET_BIND_SERVICE")
+                }),
         ),
     ];
     rules.iter().find(|(_, forbidden)| *forbidden).map(|(violation, _)| *violation)
@@ -234,9 +270,37 @@ mod tests {
             "apiVersion: v1\nkind: Namespace\nmetadata: {{name: d, labels: \
                 {{pod-security.kubernetes.io/enforce: {level}}}}}"
         ));
-        violation(&snapshot, "d", &serde_yaml::from_str(spec).unwrap())
-            .map_or("fine", |(_, what)| what)
+        let policy = Policy::of_namespace(&snapshot, "d");
+        policy
+            .and_then(|policy| policy.first_violation(&serde_yaml::from_str(spec).unwrap()))
+            .unwrap_or("fine")
             .to_owned()
+    }
+
+    #[test]
+    fn the_version_selects_the_rules() {
+        let pinned = |minor: u32, spec| {
+            first_violation(&format!("baseline, {VERSION_LABEL}: v1.{minor}"), spec)
+        };
+        let sysctl = "securityContext: {sysctls: [{name: net.ipv4.tcp_keepalive_time}]}";
+        assert_eq!([pinned(28, sysctl), pinned(29, sysctl)], ["sysctls", "fine"]);
+        let probe = "containers: [{startupProbe: {tcpSocket: {host: db}}}]";
+        assert_eq!([pinned(33, probe), pinned(34, probe)], ["fine", "a probe of a host"]);
+        assert_eq!(
+            [Some("v1.99"), Some("latest"), None].map(|label| rule_version(label, 36)),
+            [36; 3]
+        );
+    }
+
+    #[test]
+    fn windows_needs_only_a_non_root_user() {
+        let windows = |pod| {
+            first_violation(
+                "restricted",
+                &pod_spec(pod, "runAsNonRoot: true", "os: {name: windows}, "),
+            )
+        };
+        assert_eq!([windows(""), windows("runAsNonRoot: false")], ["fine", "runAsNonRoot"]);
     }
 
     #[test]
