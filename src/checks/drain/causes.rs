@@ -37,6 +37,9 @@ pub(super) fn workload_issues(
     leaders: &[DrainedLeader],
 ) -> Vec<WorkloadIssue> {
     let trace = context.trace;
+    // A known cause makes the outage last, so it explains more than the number of replicas does.
+    let mut unexplained = never_ready_issue(context, index, entry);
+    let explained = unexplained.take_if(|issue| issue.min_severity > Severity::Info);
     let all = [
         replacement_frequency(trace, index, |_, replacement| {
             replacement_crashes(trace, replacement, false)
@@ -62,10 +65,11 @@ pub(super) fn workload_issues(
         })
         .map(|frequency| scheduling_gate_issue(context, index, entry, frequency)),
         readiness_gate_controller_issue(context, index, entry),
+        explained,
         no_standby_issue(context, index, entry, leaders),
         no_ready_pod_issue(context, index, entry),
         untried_template_issue(context, index, &entry.key),
-        never_ready_issue(context, index, entry),
+        unexplained,
     ];
     all.into_iter().flatten().collect()
 }
