@@ -13,6 +13,7 @@ use crate::checks::rollout::{
 };
 use crate::checks::workload_ref;
 use crate::cluster::change_lookups::{NotValidated, ObjectId, Presence, ServerAnswer};
+use crate::cluster::objects::DigestedTemplate;
 use crate::cluster::objects::{InferencePool, from_json};
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
 use crate::document::coverage::{Coverage, Reason};
@@ -487,7 +488,9 @@ impl Account {
                 }
             });
             key.name.push_str(str_or_empty(&hook["metadata"]["generateName"]));
-            match hooks::pod_template(hook).map(from_json) {
+            match hooks::pod_template(hook)
+                .map(|json| from_json::<DigestedTemplate>(json).map(Into::into))
+            {
                 Some(Ok(template)) => {
                     let labels = from_json(&hook["metadata"]["labels"]).unwrap_or_default();
                     self.effects.hooks.push(Hook {

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::SecurityFacts;
 use crate::cluster::objects::{
     LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, RESTARTED_AT, SETS_REPLICAS, from_json,
 };
@@ -36,6 +37,7 @@ pub(super) fn from_server(
         let restarting = || {
             let mut new: PodTemplate = from_json(template).ok()?;
             new.metadata.digest = from_json::<PodTemplate>(old).ok()?.metadata.digest.changed();
+            new.metadata.security = SecurityFacts::default().with_template(template);
             from_json(&new).ok()
         };
         let is_same = *template == live["spec"]["template"];
@@ -195,6 +197,7 @@ fn template_with_manifest_digest(
     }
     let mut template: PodTemplate = from_json(&merged).ok()?;
     template.metadata.digest = old.metadata.digest.of_manifest(manifest);
+    template.metadata.security = SecurityFacts::default().with_template(manifest);
     template.metadata.restarted_at.clone_from(&old.metadata.restarted_at);
     // The digest skips this annotation, because it is usually set by hand.
     if manifest["metadata"]["annotations"][RESTARTED_AT]

@@ -12,12 +12,19 @@ const LEVELS: [&str; 3] = ["privileged", "baseline", "restricted"];
 const VERSIONS: [&str; 3] = ["latest", "v1.22", "v1.30"];
 const PODS_PER_NAMESPACE: usize = 70;
 
-/// Merge patches of a pod's spec. `main` and `init` stand for its containers.
+/// Merge patches of a pod's spec. `main` and `init` stand for its containers, and `annotations` for its own.
 const MUTATIONS: &str = "
 - {}
 - hostNetwork: true
 - hostPID: true
 - hostIPC: true
+- annotations: {container.apparmor.security.beta.kubernetes.io/main: unconfined}
+- annotations: {container.apparmor.security.beta.kubernetes.io/main: runtime/default}
+- main: {lifecycle: {postStart: {httpGet: {host: db, port: 80}}}}
+- {hostUsers: false, securityContext: {runAsNonRoot: null, runAsUser: 0}}
+- {hostUsers: false, main: {securityContext: {procMount: Unmasked}}}
+- volumes: [{name: v, fc: {wwids: [a]}}]
+- volumes: [{name: v, downwardAPI: {}}]
 - volumes: [{name: v, hostPath: {path: /srv}}]
 - volumes: [{name: v, nfs: {server: 192.0.2.1, path: /}}]
 - volumes: [{name: v, emptyDir: {}}]
@@ -90,9 +97,9 @@ fn compare_namespace(
     let mutations: Vec<Value> = serde_yaml::from_str(MUTATIONS).expect("YAML");
     let (mut workloads, mut refusals) = (Vec::new(), Vec::new());
     for index in 0..PODS_PER_NAMESPACE {
-        let spec = pod_spec(&mutations, index, random);
-        let pod =
-            json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "probe"}, "spec": spec});
+        let mut spec = pod_spec(&mutations, index, random);
+        let annotations = json!(spec.as_object_mut().expect("a spec").remove("annotations"));
+        let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "probe", "annotations": annotations}, "spec": spec});
         let refusal =
             user.api.post(&format!("/api/v1/namespaces/{namespace}/pods?dryRun=All"), &pod).err();
         // Some pairs are invalid, such as Windows with a Linux option.
@@ -100,6 +107,7 @@ fn compare_namespace(
             let mut workload = writes::workload(&format!("w{index}"), 1);
             workload["metadata"]["namespace"] = json!(namespace);
             workload["spec"]["template"]["spec"] = spec;
+            workload["spec"]["template"]["metadata"]["annotations"] = annotations;
             workloads.push(workload);
             refusals.push(refusal);
         }

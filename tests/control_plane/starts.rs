@@ -16,7 +16,8 @@ pub const STARTS_ENV_VAR: &str = "CONTROL_PLANE_STARTS";
 
 /// The commands that change a namespace after its pods have started, and the events that then fail.
 /// `starts.yaml` has the webhooks and the policies, which select namespaces by a label.
-const OBSTACLES: [(&str, &[Event]); 12] = [
+const OBSTACLES: [(&str, &[Event]); 13] = [
+    ("label namespace $NS policy=revisions", &[Event::Rollout]),
     ("label namespace $NS policy=admits", &[]),
     ("label namespace $NS policy=denies", EVENTS),
     ("label namespace $NS pod-security.kubernetes.io/enforce=restricted", EVENTS),

@@ -46,6 +46,16 @@
         metadata: {name: old, creationTimestamp: '2025-01-01T00:00:00Z'}
         spec: {policyName: owner, validationActions: [Deny]}
   blocked: {objects: [*newBinding]}
+- name: policy-on-owners
+  needsServer: true
+  only: [restart, new-template, hook]
+  blocked:
+    objects:
+      - *newBinding
+      - apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: owner}
+        spec: {matchConstraints: {resourceRules: [{apiGroups: [apps, batch], apiVersions: [v1], operations: [CREATE], resources: ['*']}]}}
 - name: last-creation-error
   only: [drain, node-failure, restart, scale-up, drain-cure, audit-cure]
   kinds: [Deployment]

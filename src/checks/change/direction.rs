@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::kubernetes::pod_admission::is_safe_sysctl;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 use crate::simulation::apply::normalize::parse_quantity;
 
@@ -61,6 +62,12 @@ fn includes(whole: &Value, part: &Value) -> bool {
 pub(super) fn lowers_quantity(change: FieldChange<'_>) -> bool {
     let Some(new) = parse_quantity(change.new) else { return false };
     parse_quantity(change.old).is_none_or(|old| new < old)
+}
+
+pub(super) fn adds_unsafe_sysctl(change: FieldChange<'_>) -> bool {
+    let mut added =
+        array_items(change.new).iter().filter(|sysctl| !array_items(change.old).contains(sysctl));
+    added.any(|sysctl| !is_safe_sysctl(str_or_empty(&sysctl["name"])))
 }
 
 pub(super) fn tightens_quota(change: FieldChange<'_>) -> bool {

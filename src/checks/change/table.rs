@@ -7,8 +7,8 @@
 
 use super::direction::Direction::{self, Added, Any, From, If, Removed, To};
 use super::direction::{
-    changes_balancer, lowers_quantity, removes_parent, removes_user, tightens_pod_security,
-    tightens_quota,
+    adds_unsafe_sysctl, changes_balancer, lowers_quantity, removes_parent, removes_user,
+    tightens_pod_security, tightens_quota,
 };
 
 use Class::{Assumed, Harmless, Immutable, Review, Rule, Simulated, Template};
@@ -100,7 +100,7 @@ pub(super) const TABLE: &[Rows] = &[
         ("spec.{serviceAccountName,serviceAccount}", Rule),
         // Pod Security in `pod_admission`. The rest is assumed, as for all rules of a template.
         ("spec.{hostPID,hostIPC,securityContext}", Rule),
-        ("spec.securityContext.sysctls", Review(Added, "the kubelet rejects a pod with a sysctl that its node does not allow")),
+        ("spec.securityContext.sysctls", Review(If(adds_unsafe_sysctl), "the kubelet rejects a pod with a sysctl that its node does not allow")),
         // `mounts`, and `what_if::account` for Secrets and ConfigMaps.
         ("spec.volumes", Rule),
         ("spec.volumes[].csi", Review(Added, "a new pod does not start on a node without that driver")),

@@ -44,7 +44,7 @@ pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Op
     let (severity, certainty) = grade_by_frequency(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
     let victims =
         Vec::from_iter(victims.iter().map(|(namespace, name)| format!("{namespace}/{name}")));
-    let (key, verb) = (rollout.key(), verb_for_certainty(certainty, "preempts", "may preempt"));
+    let (key, verb) = (rollout.owner(), verb_for_certainty(certainty, "preempts", "may preempt"));
     let message = format!("a new pod of {} {verb} pods of a lower priority", key.name);
     Some(
         new_finding(Code::ReplacementPreempts, severity, certainty, workload_ref(&key), message)

@@ -25,7 +25,7 @@ use crate::simulation::rollout::{
     REVISION_HASH, Rollout, ServiceOutage, Simulator, TEMPLATE_HASH, Workload,
 };
 
-use super::findings::{manual_remedy, verb_for_certainty};
+use super::findings::{manual_remedy, preemption_finding, verb_for_certainty};
 use super::{Assessment, Deployer, Hook};
 
 /// The port that a webhook or an API calls if it names none.
@@ -89,6 +89,23 @@ fn labels_of_successor(rollout: &Rollout, pod: &Pod) -> StringMap {
             && ![TEMPLATE_HASH, REVISION_HASH].contains(&label.as_str())
     });
     new.iter().chain(added).map(|(label, value)| (label.clone(), value.clone())).collect()
+}
+
+impl Hook {
+    /// Returns a new workload of one replica, as which the hook is scheduled.
+    pub(crate) fn to_rollout(&self) -> Rollout {
+        let Self { key, labels, template, missing, .. } = self;
+        let mut deployment = Deployment::default();
+        deployment.metadata.namespace = key.namespace.clone().into();
+        deployment.metadata.name = format!("{}-hook", key.name);
+        deployment.metadata.labels = labels.clone().into();
+        deployment.spec.template = template.clone();
+        Rollout {
+            missing: missing.clone(),
+            hook: Some(key.clone()),
+            ..Rollout::update(None, Workload::Deployment(deployment))
+        }
+    }
 }
 
 impl Assessment<'_> {
@@ -316,29 +333,23 @@ impl Assessment<'_> {
         Some(findings)
     }
 
-    /// Reports a hook whose pod cannot run. It is simulated as a new workload of one replica.
-    pub(super) fn add_hook(
-        &mut self,
-        Hook { key, labels, template, runs_first, missing, cluster }: &Hook,
-    ) {
+    /// Reports a hook whose pod cannot run.
+    pub(super) fn add_hook(&mut self, hook: &Hook) {
+        let Hook { key, runs_first, missing, cluster, .. } = hook;
         if let Err(unread) = cluster.nodes.all() {
             let what = format!("where the pod of hook {} fits", key.name);
             self.gaps.insert(Gap::unread(what, &unread).decisive());
             return;
         }
-        let mut deployment = Deployment::default();
-        deployment.metadata.namespace = key.namespace.clone().into();
-        deployment.metadata.name = format!("{}-hook", key.name);
-        deployment.metadata.labels = labels.clone().into();
-        deployment.spec.template = template.clone();
-        let rollout = Rollout {
-            missing: missing.clone(),
-            hook: Some(key.clone()),
-            ..Rollout::update(None, Workload::Deployment(deployment))
-        };
+        let rollout = hook.to_rollout();
         let simulator = Simulator::new(Placement::new(cluster));
         let prediction = simulator.predict(slice::from_ref(&rollout));
         self.gaps.extend(prediction.gaps);
+        for predicted in &prediction.rollouts {
+            self.findings.extend(preemption_finding(&rollout, predicted));
+            self.add_victims(&rollout, predicted);
+        }
+
         let findings = prediction.rollouts.iter().filter_map(|predicted| {
             let (severity, certainty) = grade_by_frequency(predicted.stalls, Severity::Unsafe, Severity::AtRisk)?;
             let stall = predicted.worst.stall.as_ref()?;

@@ -126,13 +126,13 @@ impl Assessment<'_> {
                 .is_ok();
             let lasts = if is_created && self.simulator.has_room_for(&next) {
                 Frequency::Never
-            } else if is_created && !predicted.deleted.is_empty() {
-                // It may fit where an old pod has stopped.
+            } else if is_created && (rollout.hook.is_some() || !predicted.deleted.is_empty()) {
+                // It may fit where an old pod or the hook has stopped.
                 Frequency::Sometimes
             } else {
                 Frequency::Always
             };
-            self.add_loss(&Loss { key, pods, happens, lasts, preemptor: Some(rollout.key()) });
+            self.add_loss(&Loss { key, pods, happens, lasts, preemptor: Some(rollout.owner()) });
         }
     }
 

@@ -73,6 +73,31 @@ impl DryRun {
         )
     }
 
+    /// Builds a request that creates an object of `apps/v1`.
+    pub(crate) fn apps_creation(plural: &str, namespace: &str, object: Value) -> Self {
+        Self::new(
+            Method::POST,
+            &format!("/apis/apps/v1/namespaces/{}/{plural}", percent_encode(namespace)),
+            object,
+        )
+    }
+
+    /// Builds a merge patch. `subresource` is empty, or starts with a slash.
+    pub(crate) fn merge_patch(
+        kind: Kind,
+        namespace: &str,
+        name: &str,
+        subresource: &str,
+        patch: Value,
+    ) -> Self {
+        let list = kind.list_path(Some(&percent_encode(namespace)));
+        Self::patch(
+            &format!("{list}/{}{subresource}", percent_encode(name)),
+            "application/merge-patch+json",
+            patch,
+        )
+    }
+
     /// Builds a request that creates a pod.
     pub(crate) fn creation(namespace: &str, pod: Value) -> Self {
         Self::new(Method::POST, &Kind::Pod.list_path(Some(&percent_encode(namespace))), pod)
@@ -223,6 +248,7 @@ fn classify_refusal(refusal: &ErrorResponse) -> DryRunOutcome {
         404 => DryRunOutcome::Gone,
         409 => DryRunOutcome::TemporarilyBlocked,
         403 if reason.contains(" cannot create resource ")
+            || reason.contains(" cannot patch resource ")
             || reason.contains(" cannot delete ") =>
         {
             DryRunOutcome::Forbidden(reason)

@@ -192,6 +192,7 @@ impl<'de> Deserialize<'de> for DigestedTemplate {
         if let Some(time) = json["metadata"]["annotations"][RESTARTED_AT].as_str() {
             time.clone_into(&mut template.metadata.restarted_at);
         }
+        template.metadata.security = template.metadata.security.with_template(&json);
         if template.metadata.digest.value.is_empty() {
             template.metadata.digest.source = Some(Box::new(json));
         }

@@ -5,7 +5,7 @@ use crate::cluster::shared::Shared;
 use super::slim::slim;
 use super::{
     Condition, DigestedTemplate, IntOrPercent, LabelSelector, Meta, PersistentVolumeClaimSpec,
-    PodSpec, SelectorOperator, StringMap, TemplateDigest,
+    PodSpec, SecurityFacts, SelectorOperator, StringMap, TemplateDigest,
 };
 
 slim! {
@@ -16,6 +16,8 @@ slim! {
         digest: TemplateDigest,
         /// The time of the last `kubectl rollout restart`; empty if there was none.
         restarted_at: String,
+        /// Not a field of the API.
+        security: SecurityFacts,
     }
 
     /// A pod template.

@@ -1,25 +1,26 @@
 //! Server-side dry runs of the pods of rollouts and hooks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures::StreamExt;
 use serde_json::{Value, json};
 
-use crate::checks::rollout::Change;
+use crate::checks::rollout::{Change, Hook};
 use crate::cluster::dry_run_results::CreationResult;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
-use crate::cluster::live::dry_run::{DryRun, WebhookCall};
-use crate::cluster::objects::{OwnerReference, PodTemplate, WorkloadKind};
+use crate::cluster::live::dry_run::{DryRun, DryRunOutcome, WebhookCall};
+use crate::cluster::objects::{OwnerReference, PodSpec, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::new_pod;
-use crate::kubernetes::scheduling::IncomingPod;
+use crate::document::object_change::{Field, FieldChange};
+use crate::kubernetes::new_pod::{self, Stage};
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::rollout::Rollout;
 
 use super::admission::{MAX_CONCURRENT_REQUESTS, creation_result, replacement_manifest};
 
-/// The most pods that one command tries. The others are assessed as in files.
+/// The most workloads that one command tries. The others are assessed as in files.
 const MAX_DRY_RUNS: usize = 200;
 
 /// The UID of an owner that does not exist yet.
@@ -45,8 +46,9 @@ const CURING_KINDS: [Kind; 6] = [
 
 struct Candidate<'a> {
     key: WorkloadKey,
-    template: &'a PodTemplate,
-    keeps_template: bool,
+    rollout: &'a Rollout,
+    /// The stages whose requests are sent.
+    stages: BTreeSet<Stage>,
 }
 
 /// Tries the pods of a change that something may refuse, and stores the results in the snapshot.
@@ -69,18 +71,20 @@ pub(crate) async fn dry_run(
     }
     let may_cure = changes_any(&CURING_KINDS);
 
+    let hooks: Vec<Rollout> = change.effects.hooks.iter().map(Hook::to_rollout).collect();
     let cluster = &*snapshot;
-    let requests =
-        candidates(cluster, change).into_iter().take(MAX_DRY_RUNS).map(async |candidate| {
-            let pod =
-                pod_manifest(reader, cluster, &candidate, manifests.get(&candidate.key)).await?;
-            let outcome = reader.dry_run(&DryRun::creation(&candidate.key.namespace, pod)).await;
-            Some((candidate, creation_result(outcome)?))
-        });
+    let candidates = hooks
+        .iter()
+        .chain(&change.rollouts)
+        .filter_map(|rollout| Candidate::new(cluster, &change.snapshot, rollout));
+    let requests = candidates.take(MAX_DRY_RUNS).map(async |candidate| {
+        let result = candidate.send(reader, cluster, manifests.get(&candidate.key)).await?;
+        Some((candidate, result))
+    });
     let results: Vec<_> =
         futures::stream::iter(requests).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
 
-    for (Candidate { key, template, .. }, result) in results.into_iter().flatten() {
+    for (Candidate { key, rollout, .. }, result) in results.into_iter().flatten() {
         // The simulation knows when a webhook has an endpoint again.
         if let CreationResult::Denied(denial) = &result
             && (may_cure
@@ -90,7 +94,7 @@ pub(crate) async fn dry_run(
         }
         Arc::make_mut(&mut snapshot.dry_runs).record_new_pod(
             (key.kind, key.namespace, key.name),
-            template.clone(),
+            rollout.workload.template().clone(),
             result,
         );
     }
@@ -109,58 +113,108 @@ fn differs(before: &Snapshot, after: &Snapshot, kind: Kind) -> bool {
     })
 }
 
-fn candidates<'a>(snapshot: &Snapshot, change: &'a Change) -> Vec<Candidate<'a>> {
-    let hooks = change.effects.hooks.iter().map(|hook| Candidate {
-        key: hook.key.clone(),
-        template: &hook.template,
-        keeps_template: false,
-    });
-    let rollouts = change.rollouts.iter().filter(|rollout| rollout.workload.groups().is_none());
-    let rollouts = rollouts.map(|rollout| Candidate {
-        key: rollout.key(),
-        template: rollout.workload.template(),
-        keeps_template: rollout.keeps_template(),
-    });
-
-    let mut all: Vec<Candidate<'a>> = hooks.chain(rollouts).collect();
-    all.retain(|Candidate { key, template, keeps_template }| {
-        let namespace = &key.namespace;
-        let [old, new] = [snapshot, &change.snapshot]
-            .map(|cluster| Some(&cluster.namespaces.find("", namespace)?.metadata.labels));
-        let pod =
-            IncomingPod { namespace, labels: &template.metadata.labels, spec: &template.spec };
-        old == new && new_pod::is_worth_a_dry_run(snapshot, pod, *keeps_template)
-    });
-    all
-}
-
-/// Builds the whole pod. Returns `None` if only the fields that snapshots keep are known.
-async fn pod_manifest(
-    reader: &ApiReader,
-    snapshot: &Snapshot,
-    candidate: &Candidate<'_>,
-    manifest: Option<&Value>,
-) -> Option<Value> {
-    let WorkloadKey { kind, namespace, name } = &candidate.key;
-    let object = match manifest {
-        Some(manifest) => manifest.clone(),
-        None if candidate.keeps_template => {
-            reader.get_full_object(Kind::from_type_meta("apps/v1", kind)?, namespace, name).await?
-        }
-        None => return None,
-    };
-    let mut pod = pod_of(&candidate.key, object);
-
-    // The change may create the account. The rules report one that stays missing.
-    if let Some(account) = &candidate.template.spec.service_account_name
-        && matches!(snapshot.service_accounts.get(namespace, account), Ok(None))
-    {
-        json_patch::merge(
-            &mut pod,
-            &json!({"spec": {"serviceAccountName": null, "serviceAccount": null}}),
-        );
+impl<'a> Candidate<'a> {
+    /// Returns `None` if nothing may refuse the rollout, or if a dry run would not show that.
+    fn new(before: &Snapshot, after: &Snapshot, rollout: &'a Rollout) -> Option<Self> {
+        let key = rollout.owner();
+        let [old, new] = [before, after]
+            .map(|cluster| Some(&cluster.namespaces.find("", &key.namespace)?.metadata.labels));
+        let stages = new_pod::stages_to_try(before, &rollout.new_pod(&key));
+        (old == new && rollout.workload.groups().is_none() && !stages.is_empty()).then_some(Self {
+            key,
+            rollout,
+            stages,
+        })
     }
-    Some(pod)
+
+    /// Sends the requests until one is denied. Returns `None` if one gets no verdict, or if only the
+    /// fields that snapshots keep are known.
+    async fn send(
+        &self,
+        reader: &ApiReader,
+        snapshot: &Snapshot,
+        manifest: Option<&Value>,
+    ) -> Option<CreationResult> {
+        let WorkloadKey { kind, namespace, name } = &self.key;
+        let object = match manifest {
+            Some(manifest) => manifest.clone(),
+            None if self.rollout.keeps_template() => {
+                reader
+                    .get_full_object(Kind::from_type_meta("apps/v1", kind)?, namespace, name)
+                    .await?
+            }
+            None => return None,
+        };
+
+        let spec = PodSpec::clone(&self.rollout.workload.template().spec);
+        let mut result = CreationResult::Admitted(Arc::new(spec));
+        for stage in &self.stages {
+            let request = match stage {
+                // A manifest has its own dry run.
+                Stage::Workload if manifest.is_some() => continue,
+                Stage::Workload => self.workload_request()?,
+                Stage::Revision => self.revision_request(&object),
+                _ => self.pod_request(snapshot, object.clone()),
+            };
+            match reader.dry_run(&request).await {
+                DryRunOutcome::Denied(denial) => return Some(CreationResult::Denied(denial)),
+                outcome if *stage == Stage::Creation => result = creation_result(outcome)?,
+                DryRunOutcome::Admitted(_) => {}
+                _ => return None,
+            }
+        }
+        Some(result)
+    }
+
+    /// Builds the request of `kubectl rollout restart` or `kubectl scale`.
+    fn workload_request(&self) -> Option<DryRun> {
+        let WorkloadKey { kind, namespace, name } = &self.key;
+        let (subresource, change) = if self.rollout.replaces_pods() {
+            ("", FieldChange::new(Field::RestartedAt, (), jiff::Timestamp::now().to_string()))
+        } else {
+            ("/scale", FieldChange::new(Field::Replicas, (), self.rollout.workload.replicas()))
+        };
+        Some(DryRun::merge_patch(
+            Kind::from_type_meta("apps/v1", kind)?,
+            namespace,
+            name,
+            subresource,
+            change.merge_patch(),
+        ))
+    }
+
+    fn revision_request(&self, workload: &Value) -> DryRun {
+        let WorkloadKey { kind, namespace, name } = &self.key;
+        let template = &workload["spec"]["template"];
+        let owner = json!({"apiVersion": "apps/v1", "kind": kind, "name": name, "uid": NO_UID, "controller": true});
+        let metadata = json!({"generateName": format!("{name}-"), "labels": template["metadata"]["labels"], "ownerReferences": [owner]});
+
+        if *kind == WorkloadKind::Deployment {
+            let spec = json!({"replicas": self.rollout.workload.replicas(), "selector": workload["spec"]["selector"], "template": template});
+            return DryRun::apps_creation(
+                "replicasets",
+                namespace,
+                json!({"metadata": metadata, "spec": spec}),
+            );
+        }
+        let revision =
+            json!({"metadata": metadata, "revision": 1, "data": {"spec": {"template": template}}});
+        DryRun::apps_creation("controllerrevisions", namespace, revision)
+    }
+
+    fn pod_request(&self, snapshot: &Snapshot, workload: Value) -> DryRun {
+        let (namespace, mut pod) = (&self.key.namespace, pod_of(&self.key, workload));
+        // The change may create the account. The rules report one that stays missing.
+        if let Some(account) = &self.rollout.workload.template().spec.service_account_name
+            && matches!(snapshot.service_accounts.get(namespace, account), Ok(None))
+        {
+            json_patch::merge(
+                &mut pod,
+                &json!({"spec": {"serviceAccountName": null, "serviceAccount": null}}),
+            );
+        }
+        DryRun::creation(namespace, pod)
+    }
 }
 
 fn pod_of(key: &WorkloadKey, mut object: Value) -> Value {

@@ -1,6 +1,8 @@
 //! Weighs the evidence on whether the API server admits a new pod. A dry run counts most, then the
 //! rules, the last creation error, and the pods that run.
 
+use std::collections::BTreeSet;
+
 use jiff::Timestamp;
 
 use crate::cluster::dry_run_results::CreationResult;
@@ -34,7 +36,7 @@ pub(crate) struct Admission<'a> {
 
 /// Returns the part of [`super::assess`] that needs no nodes.
 pub(crate) fn admit<'a>(snapshot: &'a Snapshot, new: &NewPod<'a, '_>) -> Admission<'a> {
-    let IncomingPod { namespace, labels, spec } = new.pod;
+    let IncomingPod { namespace, spec, .. } = new.pod;
     let mut admission = Admission { requests: requests::chain(new), ..Admission::default() };
     let of_quotas = admission.find_quotas(snapshot, new.pod);
     match new.dry_run {
@@ -49,17 +51,8 @@ pub(crate) fn admit<'a>(snapshot: &'a Snapshot, new: &NewPod<'a, '_>) -> Admissi
     admission.add(pod_admission::obstacles(snapshot, namespace, spec), false);
     admission.add(of_quotas, false);
     if new.dry_run.is_none() {
-        let decides = new.cause != Cause::Replacement;
-        admission.add(pod_security::obstacle(snapshot, namespace, spec), decides);
-
-        let mut matching = policies::obstacles(snapshot, namespace, labels, None);
-        if decides && has_policy(&matching) {
-            let untried =
-                policies::obstacles(snapshot, namespace, labels, last_admission(snapshot, new));
-            matching.retain(|obstacle| !untried.contains(obstacle));
-            admission.add(untried, true);
-        }
-        admission.add(matching, false);
+        admission.add(pod_security::obstacle(snapshot, new), new.cause != Cause::Replacement);
+        admission.add_policies(snapshot, new);
         admission.add(last_creation_error(snapshot, new), false);
     }
     if admission.refusal.is_some() {
@@ -76,17 +69,22 @@ pub(crate) fn has_server_rules(snapshot: &Snapshot) -> bool {
         || namespaces.any(|namespace| pod_security::is_enforced(snapshot, &namespace.metadata.name))
 }
 
-/// Returns whether something that only the API server can evaluate may refuse a pod.
-pub(crate) fn is_worth_a_dry_run(
-    snapshot: &Snapshot,
-    pod: IncomingPod<'_>,
-    keeps_template: bool,
-) -> bool {
-    let IncomingPod { namespace, labels, spec } = pod;
-    has_policy(&policies::obstacles(snapshot, namespace, labels, None))
-|| pod_security::obstacle(snapshot, namespace, spec).is_some()
-// Snapshots lack some of the fields that Pod Security checks.
-|| !keeps_template && pod_security::is_enforced(snapshot, namespace)
+/// Returns the stages at which something that only the API server can evaluate may refuse a request.
+pub(crate) fn stages_to_try(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> BTreeSet<Stage> {
+    let requests = requests::chain(new).into_iter().filter(|(stage, request)| {
+        *stage <= Stage::Creation && has_policy(&policies::denying_policies(snapshot, request, ""))
+    });
+    let mut stages: BTreeSet<Stage> = requests.map(|(stage, _)| stage).collect();
+
+    // A webhook may mutate a new template into a pod that violates the level.
+    let is_new = !new.keeps_template() && pod_security::is_enforced(snapshot, new.pod.namespace);
+    if is_new
+        || pod_security::obstacle(snapshot, new).is_some()
+        || last_creation_error(snapshot, new).is_some()
+    {
+        stages.insert(Stage::Creation);
+    }
+    stages
 }
 
 fn has_policy(obstacles: &[AdmissionObstacle]) -> bool {
@@ -109,11 +107,11 @@ fn last_admission(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<Timestamp
 
 fn last_creation_error(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<AdmissionObstacle> {
     let WorkloadKey { kind, namespace, name } = new.workload;
-    if !new.keeps_template {
+    if !new.keeps_template() {
         return None;
     }
     // The ReplicaSet of a stalled rollout may have no pod.
-    if new.cause == Cause::Revision && *kind == WorkloadKind::Deployment {
+    if new.cause != Cause::Replacement && *kind == WorkloadKind::Deployment {
         let mut sets = snapshot.replica_sets.maybe_controlled_by(namespace, name).filter(|set| {
             set.metadata.namespace == namespace.as_str()
                 && set
@@ -141,6 +139,28 @@ impl<'a> Admission<'a> {
                 Err(refusal) => _ = self.refusal.get_or_insert(refusal),
             }
         }
+    }
+
+    /// Adds the policies for the requests up to the pod's creation. One that a running pod has passed
+    /// is assumed to admit them again.
+    fn add_policies(&mut self, snapshot: &Snapshot, new: &NewPod<'_, '_>) {
+        let requested = format!("new pods of namespace {}", new.pod.namespace);
+        let find = |since| -> Vec<AdmissionObstacle> {
+            let requests = self.requests.iter().filter(|(stage, _)| *stage <= Stage::Creation);
+            requests
+                .flat_map(|(_, request)| {
+                    policies::policies_since(snapshot, request, &requested, since)
+                })
+                .collect()
+        };
+
+        let mut matching = find(None);
+        if new.cause != Cause::Replacement && has_policy(&matching) {
+            let untried = find(last_admission(snapshot, new));
+            matching.retain(|obstacle| !untried.contains(obstacle));
+            self.add(untried, true);
+        }
+        self.add(matching, false);
     }
 
     /// Records the quotas that count the pod. Returns why one rejects it whatever is used, or might.

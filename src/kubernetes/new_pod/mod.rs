@@ -9,16 +9,16 @@ mod admission;
 mod requests;
 
 use crate::cluster::dry_run_results::CreationResult;
-use crate::cluster::objects::{Pod, StringMap};
+use crate::cluster::objects::{Pod, PodTemplate, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 
 use super::readiness::{self, NeverReady};
 use super::scheduling::{IncomingPod, Placement};
-use super::workloads::WorkloadKey;
+use super::workloads::{self, WorkloadKey};
 use super::{probes, runnability};
 
-pub(crate) use self::admission::{Admission, admit, has_server_rules, is_worth_a_dry_run};
+pub(crate) use self::admission::{Admission, admit, has_server_rules, stages_to_try};
 pub(crate) use self::requests::Stage;
 
 /// The reason why a pod is created.
@@ -40,13 +40,46 @@ pub(crate) struct NewPod<'a, 'p> {
     pub workload_labels: &'a StringMap,
     /// The pod after the mutations of admission.
     pub pod: IncomingPod<'a>,
+    /// Its template, and that of its peers, if the workload has them.
+    pub template: Option<&'p PodTemplate>,
+    pub previous: Option<&'p PodTemplate>,
     /// Existing pods of the workload. The one that it replaces comes first.
     pub peers: &'p [&'p Pod],
-    /// Whether it has the spec of its peers, so that their faults are its own.
-    pub is_like_peers: bool,
-    /// Whether its whole template is unchanged, so that the last creation error still holds.
-    pub keeps_template: bool,
     pub dry_run: Option<&'p CreationResult>,
+}
+
+impl<'a, 'p> NewPod<'a, 'p> {
+    /// Describes the replacement of a pod from the template that its workload has.
+    pub(crate) fn replacement(
+        snapshot: &'p Snapshot,
+        workload: &'p WorkloadKey,
+        pod: IncomingPod<'a>,
+        peers: &'p [&'p Pod],
+    ) -> Self {
+        let template = workloads::pod_template(snapshot, workload);
+        let dry_run = peers.first().and_then(|replaced| snapshot.dry_runs.replacement(replaced));
+        Self {
+            cause: Cause::Replacement,
+            workload,
+            workload_labels: pod.labels,
+            pod,
+            template,
+            previous: template,
+            peers,
+            dry_run,
+        }
+    }
+
+    /// Returns whether it has the spec of its peers, so that their faults are its own.
+    fn is_like_peers(&self) -> bool {
+        self.template.map(|new| &new.spec) == self.previous.map(|old| &old.spec)
+    }
+
+    /// Returns whether its whole template is that of its peers.
+    pub(crate) fn keeps_template(&self) -> bool {
+        self.template
+            .is_none_or(|new| self.previous.is_some_and(|old| old.is_same_but_for_restart(new)))
+    }
 }
 
 #[derive(Debug, Default)]
@@ -75,7 +108,7 @@ pub(crate) fn assess<'a>(placement: &Placement<'a>, new: &NewPod<'a, '_>) -> Pro
 }
 
 fn never_ready(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> {
-    let siblings = if new.is_like_peers { new.peers } else { &[] };
+    let siblings = if new.is_like_peers() { new.peers } else { &[] };
     readiness::gate_controller_down(snapshot, new.pod.spec)
         .or_else(|| readiness::container_config_error(siblings.iter().copied()))
         .or_else(|| template_fault(new))

@@ -21,6 +21,7 @@ mod resources;
 mod runtime_class;
 mod service_account;
 
+pub(crate) use self::pod_security::is_safe_sysctl;
 pub(crate) use self::policies::{denying_policies, served_policy_kinds};
 pub(crate) use self::priority::default_class_read_error;
 pub(crate) use self::service_account::{lacks_accounts, uses_custom_account};
@@ -122,6 +123,7 @@ mod tests {
     use super::*;
     use crate::cluster::kinds::Kind;
     use crate::cluster::objects::{PodTemplate, StringMap};
+    use crate::kubernetes::admission::{AdmissionRequest, Operation};
     use crate::kubernetes::testing::{snapshot, snapshot_without};
 
     pub(super) fn spec(yaml: &str) -> PodSpec {
@@ -137,7 +139,11 @@ mod tests {
         let labels = StringMap::from([("app".to_owned(), "web".to_owned())]);
         obstacles(snapshot, "app", &spec)
             .into_iter()
-            .chain(policies::obstacles(snapshot, "app", &labels, None))
+            .chain(denying_policies(
+                snapshot,
+                &AdmissionRequest::for_pod(Operation::Create, "", "app", &labels),
+                "pods",
+            ))
             .map(|obstacle| match obstacle {
                 AdmissionObstacle::Refused(why) => why,
                 AdmissionObstacle::Unread { missing, .. } => missing.kind.info().plural.to_owned(),

@@ -4,8 +4,11 @@
 //! server's configuration records. So a violation is a rejection only if all running pods comply.
 
 use super::AdmissionObstacle;
-use crate::cluster::objects::{Container, PodSpec, SecurityContext, SecurityProfile, Volume};
+use crate::cluster::objects::{
+    Container, PodSpec, SecurityContext, SecurityFacts, SecurityProfile, Volume,
+};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::new_pod::NewPod;
 use crate::kubernetes::versions::KubernetesVersion;
 
 /// Namespace label that sets the enforced level.
@@ -59,6 +62,12 @@ fn allows(allowed: &[(&str, u32)], value: &str, minor: u32) -> bool {
     allowed.iter().any(|(name, since)| *name == value && minor >= *since)
 }
 
+/// Returns whether the kubelets of all supported versions allow a sysctl by default
+/// (`pkg/kubelet/sysctl/safe_sysctls.go`).
+pub(crate) fn is_safe_sysctl(name: &str) -> bool {
+    allows(&BASELINE_SYSCTLS, name, u32::MAX)
+}
+
 /// Returns the minor version of the rules. A server knows none after its own.
 fn rule_version(label: Option<&str>, server: u32) -> u32 {
     let pinned = label.and_then(|text| text.strip_prefix("v1.")?.parse().ok());
@@ -80,13 +89,13 @@ impl<'a> Policy<'a> {
         Some(Self { level, minor: rule_version(labels.get_str(VERSION_LABEL), server) })
     }
 
-    fn first_violation(&self, spec: &PodSpec) -> Option<&'static str> {
-        let baseline = baseline_violation(spec, self.minor);
+    fn first_violation(&self, spec: &PodSpec, facts: SecurityFacts) -> Option<&'static str> {
+        let baseline = baseline_violation(spec, facts, self.minor);
         // Upstream treats an invalid level as `restricted`.
         if self.level == "baseline" {
             baseline
         } else {
-            baseline.or_else(|| restricted_violation(spec, self.minor))
+            baseline.or_else(|| restricted_violation(spec, facts, self.minor))
         }
     }
 }
@@ -96,15 +105,19 @@ pub(crate) fn is_enforced(snapshot: &Snapshot, namespace: &str) -> bool {
 }
 
 /// Returns an obstacle if the spec violates the namespace's enforced level.
-pub(crate) fn obstacle(
-    snapshot: &Snapshot,
-    namespace: &str,
-    spec: &PodSpec,
-) -> Option<AdmissionObstacle> {
+pub(crate) fn obstacle(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<AdmissionObstacle> {
+    let (namespace, spec) = (new.pod.namespace, new.pod.spec);
+    let [facts, of_peers] = [new.template, new.previous]
+        .map(|template| template.map(|known| known.metadata.security).unwrap_or_default());
     let policy = Policy::of_namespace(snapshot, namespace)?;
-    let (level, what) = (policy.level, policy.first_violation(spec)?);
-    let mut pods = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| pod.node().is_some());
-    if !pods.any(|pod| policy.first_violation(&pod.spec).is_some()) {
+    let (level, what) = (policy.level, policy.first_violation(spec, facts)?);
+
+    let neighbors =
+        snapshot.pods.loaded_in_namespace(namespace).map(|pod| (pod, SecurityFacts::default()));
+    let mut pods = neighbors.chain(new.peers.iter().map(|pod| (*pod, of_peers)));
+    if !pods.any(|(pod, facts)| {
+        pod.node().is_some() && policy.first_violation(&pod.spec, facts).is_some()
+    }) {
         return Some(AdmissionObstacle::Refused(format!(
             "Pod Security enforces {level}, and the pod has {what}"
         )));
@@ -130,9 +143,11 @@ fn is_confined(profile: &SecurityProfile) -> bool {
 }
 
 /// Returns the first `baseline` violation in the spec.
-fn baseline_violation(spec: &PodSpec, minor: u32) -> Option<&'static str> {
+fn baseline_violation(spec: &PodSpec, facts: SecurityFacts, minor: u32) -> Option<&'static str> {
     let any = |forbidden: &dyn Fn(&SecurityContext) -> bool| security_contexts(spec).any(forbidden);
-    let rules: [(&'static str, bool); 12] = [
+    let rules: [(&'static str, bool); 14] = [
+        ("an unconfined AppArmor annotation", facts.unconfined_annotation),
+        ("a lifecycle hook that calls a host", minor >= 34 && facts.hook_host),
         ("host namespaces", spec.host_network || spec.host_pid || spec.host_ipc),
         ("a hostPath volume", spec.volumes.iter().any(|volume| volume.host_path.is_some())),
         (
@@ -152,7 +167,7 @@ fn baseline_violation(spec: &PodSpec, minor: u32) -> Option<&'static str> {
                     .any(|name| !BASELINE_CAPABILITIES.contains(&name.as_str()))
             }),
         ),
-        ("procMount", any(&|context| !matches!(context.proc_mount.as_str(), "" | "Default"))),
+        ("procMount", !is_relaxed(facts, minor) && unmasks_proc(spec)),
         (
             "seccompProfile",
             any(&|context| {
@@ -185,6 +200,15 @@ fn baseline_violation(spec: &PodSpec, minor: u32) -> Option<&'static str> {
     rules.iter().find(|(_, forbidden)| *forbidden).map(|(violation, _)| *violation)
 }
 
+/// Returns whether a user namespace lifts the rules on root (`helpers.go`, relaxPolicyForUserNamespacePod).
+const fn is_relaxed(facts: SecurityFacts, minor: u32) -> bool {
+    facts.user_namespace && minor >= 35
+}
+
+fn unmasks_proc(spec: &PodSpec) -> bool {
+    security_contexts(spec).any(|context| !matches!(context.proc_mount.as_str(), "" | "Default"))
+}
+
 fn has_probe_with_host(container: &Container) -> bool {
     let probes = [&container.liveness_probe, &container.readiness_probe, &container.startup_probe];
     probes.into_iter().flatten().any(|probe| {
@@ -194,16 +218,20 @@ fn has_probe_with_host(container: &Container) -> bool {
 }
 
 /// Returns the first `restricted` violation in a spec that meets `baseline`.
-fn restricted_violation(spec: &PodSpec, minor: u32) -> Option<&'static str> {
+fn restricted_violation(spec: &PodSpec, facts: SecurityFacts, minor: u32) -> Option<&'static str> {
     let pod = &spec.security_context;
     let has_linux_rules = minor < 25 || spec.os.as_ref().is_none_or(|os| os.name != "windows");
     let all = |holds: &dyn Fn(&SecurityContext) -> bool| {
         spec.all_containers().all(|container| holds(&container.security_context))
     };
-    let rules: [(&'static str, bool); 6] = [
+    let may_be_root = pod.run_as_non_root == Some(false)
+        || !all(&|context| context.run_as_non_root.or(pod.run_as_non_root) == Some(true));
+    let rules: [(&'static str, bool); 7] = [
+        ("procMount", unmasks_proc(spec)),
         (
             "a volume of a forbidden type",
-            spec.volumes.iter().any(|volume| !is_restricted_volume_type(volume)),
+            facts.other_volume
+                || spec.volumes.iter().any(|volume| !is_restricted_volume_type(volume)),
         ),
         (
             "allowPrivilegeEscalation",
@@ -211,14 +239,12 @@ fn restricted_violation(spec: &PodSpec, minor: u32) -> Option<&'static str> {
                 && minor >= 8
                 && !all(&|context| context.allow_privilege_escalation == Some(false)),
         ),
-        (
-            "runAsNonRoot",
-            pod.run_as_non_root == Some(false)
-                || !all(&|context| context.run_as_non_root.or(pod.run_as_non_root) == Some(true)),
-        ),
+        ("runAsNonRoot", !is_relaxed(facts, minor) && may_be_root),
         (
             "runAsUser",
-            minor >= 23 && security_contexts(spec).any(|context| context.run_as_user == Some(0)),
+            minor >= 23
+                && !is_relaxed(facts, minor)
+                && security_contexts(spec).any(|context| context.run_as_user == Some(0)),
         ),
         (
             "seccompProfile",
@@ -272,7 +298,10 @@ mod tests {
         ));
         let policy = Policy::of_namespace(&snapshot, "d");
         policy
-            .and_then(|policy| policy.first_violation(&serde_yaml::from_str(spec).unwrap()))
+            .and_then(|policy| {
+                policy
+                    .first_violation(&serde_yaml::from_str(spec).unwrap(), SecurityFacts::default())
+            })
             .unwrap_or("fine")
             .to_owned()
     }

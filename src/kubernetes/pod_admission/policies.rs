@@ -8,9 +8,9 @@ use jiff::Timestamp;
 
 use super::AdmissionObstacle;
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{MatchResources, Meta, StringMap, Webhook, WebhookRule};
+use crate::cluster::objects::{MatchResources, Meta, Webhook, WebhookRule};
 use crate::cluster::snapshot::{NotReadReason, Snapshot};
-use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
+use crate::kubernetes::admission::{self, AdmissionRequest, WebhookMatch};
 use crate::kubernetes::versions::{MUTATING_POLICIES, VALIDATING_POLICIES};
 
 /// Returns the policy and binding kinds that the cluster's version serves by default.
@@ -19,26 +19,6 @@ pub(crate) fn served_policy_kinds(snapshot: &Snapshot) -> Vec<Kind> {
     let mutating = [Kind::MutatingAdmissionPolicy, Kind::MutatingAdmissionPolicyBinding];
     let kinds = [(VALIDATING_POLICIES, validating), (MUTATING_POLICIES, mutating)].into_iter();
     kinds.filter(|(since, _)| since.is_enabled(snapshot)).flat_map(|(_, kinds)| kinds).collect()
-}
-
-/// Returns the policies that may deny a new pod with these labels, except those that were in
-/// force when a pod was `admitted`.
-pub(crate) fn obstacles(
-    snapshot: &Snapshot,
-    namespace: &str,
-    labels: &StringMap,
-    admitted: Option<Timestamp>,
-) -> Vec<AdmissionObstacle> {
-    let request = AdmissionRequest {
-        operation: Operation::Create,
-        group: "",
-        version: "v1",
-        resource: "pods",
-        subresource: "",
-        namespace: Some(namespace),
-        labels,
-    };
-    policies_since(snapshot, &request, &format!("new pods of namespace {namespace}"), admitted)
 }
 
 /// Returns the policies that may deny a request. `requested` describes the request in messages.
@@ -57,7 +37,8 @@ fn was_in_force(objects: [&Meta; 2], time: Option<Timestamp>) -> bool {
         .all(|meta| meta.creation_timestamp.get().is_some_and(|created| Some(created) < time))
 }
 
-fn policies_since(
+/// Like [`denying_policies`], without those that were in force when a pod was admitted.
+pub(crate) fn policies_since(
     snapshot: &Snapshot,
     request: &AdmissionRequest<'_>,
     requested: &str,

@@ -62,13 +62,9 @@ pub(crate) fn check_new_pods(
     let meta = operators::workload_metadata(snapshot, workload).unwrap_or(&pod.metadata);
     let new = NewPod {
         cause,
-        workload,
         workload_labels: &meta.labels,
-        pod: IncomingPod::from_pod(pod),
-        peers: &peers,
-        is_like_peers: true,
-        keeps_template: true,
         dry_run,
+        ..NewPod::replacement(snapshot, workload, IncomingPod::from_pod(pod), &peers)
     };
 
     let admission = new_pod::admit(snapshot, &new);

@@ -6,9 +6,10 @@ use crate::kubernetes::admission::{self, AdmissionRequest, WebhookMatch};
 use crate::kubernetes::new_pod::{self, Cause, NewPod, Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
 use crate::kubernetes::scheduling::IncomingPod;
+use crate::kubernetes::workloads::WorkloadKey;
 
 use super::model::GroupModel;
-use super::plan::Plan;
+use super::plan::{Plan, Rollout, Workload};
 
 /// A webhook that fails closed on a request about a rollout's pods.
 pub(super) struct Interception<'a> {
@@ -17,6 +18,36 @@ pub(super) struct Interception<'a> {
     pub backend: usize,
     /// Whether the API server is known to call it.
     pub certain: bool,
+}
+
+impl Rollout {
+    /// Describes a pod of the template, before admission and without any evidence.
+    pub(crate) fn new_pod<'a: 'p, 'p>(&'a self, workload: &'p WorkloadKey) -> NewPod<'a, 'p> {
+        let (meta, template) = (self.workload.metadata(), self.workload.template());
+        NewPod {
+            cause: match self.previous {
+                None => Cause::Creation,
+                Some(_) if self.replaces_pods() => Cause::Revision,
+                Some(_) => Cause::ScaleUp,
+            },
+            workload,
+            workload_labels: &meta.labels,
+            pod: IncomingPod {
+                namespace: &meta.namespace,
+                labels: &template.metadata.labels,
+                spec: &template.spec,
+            },
+            template: Some(template),
+            previous: self.previous.as_ref().map(Workload::template),
+            peers: &[],
+            dry_run: None,
+        }
+    }
+
+    /// Returns the object that the pods belong to.
+    pub(crate) fn owner(&self) -> WorkloadKey {
+        self.hook.clone().unwrap_or_else(|| self.key())
+    }
 }
 
 impl<'a> GroupModel<'a> {
@@ -44,28 +75,19 @@ impl<'a> GroupModel<'a> {
     /// Assesses the pods of one template of a plan.
     pub(super) fn assess_part(&self, plan: &'a Plan<'a>, part: &'a Plan<'a>) -> Prospects<'a> {
         let (rollout, dry_runs) = (part.rollout, &self.snapshot().dry_runs);
-        let key = plan.rollout.hook.clone().unwrap_or_else(|| plan.rollout.key());
-        let (peers, keeps_template): (Vec<&Pod>, _) =
-            (part.existing_pods().collect(), rollout.keeps_template());
+        let key = plan.rollout.owner();
+        let peers: Vec<&Pod> = part.existing_pods().collect();
         let mut dry_run =
             dry_runs.new_pod(&key.kind, &key.namespace, &key.name, rollout.workload.template());
-        if keeps_template {
+        if rollout.keeps_template() {
             dry_run = dry_run.or_else(|| peers.iter().find_map(|pod| dry_runs.replacement(pod)));
         }
 
         let new = NewPod {
-            cause: match rollout.previous {
-                None => Cause::Creation,
-                Some(_) if rollout.replaces_pods() => Cause::Revision,
-                Some(_) => Cause::ScaleUp,
-            },
-            workload: &key,
-            workload_labels: &plan.rollout.workload.metadata().labels,
             pod: IncomingPod::from_pod(&part.template),
             peers: &peers,
-            is_like_peers: rollout.keeps_spec(),
-            keeps_template,
             dry_run,
+            ..rollout.new_pod(&key)
         };
         new_pod::assess(&self.simulator.placement, &new)
     }

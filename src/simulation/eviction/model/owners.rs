@@ -15,7 +15,7 @@ use crate::cluster::snapshot::Scope;
 use crate::document::gap::{Gap, GapClass};
 use crate::gpustack::models;
 use crate::gpustack::tenants::{self, TenantRecreation};
-use crate::kubernetes::new_pod::{self, Admission, Cause, NewPod, Prospects};
+use crate::kubernetes::new_pod::{self, Admission, NewPod, Prospects};
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{self, IncomingPod, is_gated};
 use crate::kubernetes::versions::JOB_POD_REPLACEMENT_POLICY;
@@ -507,16 +507,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 .filter(|other| workloads::same_template(pod, other)),
         );
 
-        let new = NewPod {
-            cause: Cause::Replacement,
-            workload,
-            workload_labels: template.labels,
-            pod: template,
-            peers: &peers,
-            is_like_peers: true,
-            keeps_template: true,
-            dry_run: self.scope.snapshot.dry_runs.replacement(pod),
-        };
+        let new = NewPod::replacement(self.scope.snapshot, workload, template, &peers);
         new_pod::assess(&self.scope.placement, &new)
     }
 

@@ -1,0 +1,82 @@
+//! The facts about a pod template that rules need from fields which snapshots drop.
+
+use serde_json::Value;
+
+use super::Volume;
+use super::slim::{Slim, slim};
+
+const APP_ARMOR_PREFIX: &str = "container.apparmor.security.beta.kubernetes.io/";
+
+/// The volume types that snapshots drop, and that every level of Pod Security allows.
+const HARMLESS_VOLUMES: [&str; 5] = ["configMap", "downwardAPI", "image", "projected", "secret"];
+
+slim! {
+    /// The facts for Pod Security.
+    struct SecurityFacts {
+        /// Whether an annotation asks for an AppArmor profile that is not confined.
+        unconfined_annotation: bool,
+        /// Whether a lifecycle hook calls another host.
+        hook_host: bool,
+        /// Whether a volume has a type that is neither recorded nor harmless.
+        other_volume: bool,
+        user_namespace: bool,
+    }
+}
+
+impl Copy for SecurityFacts {}
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+fn fields(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    object.as_object().into_iter().flatten()
+}
+
+impl SecurityFacts {
+    /// Adds the facts of a template, or of a patch of it.
+    pub(crate) fn with_template(mut self, template: &Value) -> Self {
+        let annotations = fields(&template["metadata"]["annotations"]);
+        let mut profiles = annotations
+            .filter(|(key, _)| key.starts_with(APP_ARMOR_PREFIX))
+            .filter_map(|(_, profile)| profile.as_str());
+        self.unconfined_annotation |= profiles.any(|profile| {
+            !matches!(profile, "" | "runtime/default") && !profile.starts_with("localhost/")
+        });
+
+        let spec = &template["spec"];
+        let containers = items(&spec["containers"]).chain(items(&spec["initContainers"]));
+        let mut actions = containers
+            .flat_map(|container| fields(&container["lifecycle"]))
+            .flat_map(|(_, hook)| fields(hook));
+        self.hook_host |=
+            actions.any(|(_, action)| action["host"].as_str().is_some_and(|host| !host.is_empty()));
+
+        let mut sources =
+            items(&spec["volumes"]).flat_map(fields).filter(|(_, source)| source.is_object());
+        self.other_volume |= sources.any(|(kind, _)| {
+            !Volume::KEYS.iter().chain(&HARMLESS_VOLUMES).any(|known| known == kind)
+        });
+        self.user_namespace |= spec["hostUsers"] == false;
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn only_harmful_values_are_security_facts() {
+        let facts = |profile, host, volume: &str| {
+            let container = json!({"lifecycle": {"postStart": {"httpGet": {"host": host}}}});
+            let template = json!({"metadata": {"annotations": {APP_ARMOR_PREFIX: profile}}, "spec": {"containers": [container], "volumes": [{volume: {}}]}});
+            let facts = SecurityFacts::default().with_template(&template);
+            [facts.unconfined_annotation, facts.hook_host, facts.other_volume]
+        };
+        assert_eq!(facts("localhost/web", "", "secret"), [false; 3]);
+        assert_eq!(facts("unconfined", "db", "fc"), [true; 3]);
+    }
+}
