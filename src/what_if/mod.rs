@@ -29,6 +29,7 @@ mod namespaces;
 mod other_kinds;
 mod other_tools;
 mod patch;
+mod reloader;
 mod routes;
 mod schema;
 mod server;

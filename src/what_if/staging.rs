@@ -18,7 +18,7 @@ use super::account::Account;
 use super::applied::Applied;
 use super::deletions::{self, Deleted};
 use super::manifest::{self, Manifests, OmittedFields};
-use super::{Effect, Invocation, Step, comparison, kubectl, merge, validation};
+use super::{Effect, Invocation, Step, comparison, kubectl, merge, reloader, validation};
 use crate::simulation::apply::edit::ObjectEdit;
 use crate::simulation::apply::{self, rollout};
 
@@ -175,6 +175,9 @@ impl<'a> Staging<'a> {
     }
 
     fn finish(mut self) -> Result<Change, String> {
+        let reloaded = reloader::restarts(&self.snapshot, &mut self.account);
+        self.edited.extend(reloaded.into_iter().map(|key| (key, true)));
+
         let (mut rollouts, mut unchanged, mut not_created) = (Vec::new(), Vec::new(), Vec::new());
         for (key, restart) in std::mem::take(&mut self.edited) {
             let previous = Workload::find(self.original, &key);

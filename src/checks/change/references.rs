@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::cluster::change_lookups::ObjectId;
+use crate::cluster::objects::config_kind;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 
 /// The fields of a pod spec that name an object, with its group, its kind, and whether it is
@@ -52,14 +53,9 @@ pub(crate) fn required(spec: &Value, namespace: &str) -> Vec<Reference> {
     while let Some(value) = pending.pop() {
         pending.extend(array_items(value));
         for (field, child) in value.as_object().into_iter().flatten() {
-            match field.as_str() {
-                "secret" | "secretRef" | "secretKeyRef" => {
-                    found.extend(config_reference("Secret", namespace, child));
-                }
-                "configMap" | "configMapRef" | "configMapKeyRef" => {
-                    found.extend(config_reference("ConfigMap", namespace, child));
-                }
-                _ => pending.push(child),
+            match config_kind(field) {
+                Some(kind) => found.extend(config_reference(kind, namespace, child)),
+                None => pending.push(child),
             }
         }
     }

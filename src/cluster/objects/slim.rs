@@ -201,7 +201,7 @@ macro_rules! slim {
                     match FIELDS[index] { $(Field::$field => slim::read::<A, slim::first_type!($($via,)? $ty), _>(map, &mut self.$field),)* }
                 }
 
-                $(fn finish(&mut self) { self.spec.template.metadata.digest.$finish(&self.metadata) })?
+                $(fn finish(&mut self) { self.spec.template.$finish(&self.metadata) })?
             }
 
             impl<'de> serde::Deserialize<'de> for $name {

@@ -12,7 +12,7 @@ use crate::cluster::listings::Listings;
 use crate::cluster::shared;
 
 use super::slim::Slim;
-use super::{Meta, PodSpec, PodTemplate};
+use super::{Meta, PodSpec, PodTemplate, ReloaderFacts};
 
 /// Placeholder for the digest of a template that was read from a snapshot without digests.
 const UNKNOWN: &str = "unknown";
@@ -80,7 +80,7 @@ pub struct TemplateDigest {
 impl TemplateDigest {
     /// Computes the digest without the fields that were set by hand, because a manifest lacks them
     /// and leaves them as they are.
-    pub(super) fn finish(&mut self, workload: &Meta) {
+    fn finish(&mut self, workload: &Meta) {
         if let Some(mut template) = self.source.take() {
             workload.managed_fields.template_edits().for_each(|it| it.remove_from(&mut template));
             (self.value, self.computed) = (Rule::Current.hash(*template), true);
@@ -145,6 +145,15 @@ impl Serialize for TemplateDigest {
 }
 
 impl PodTemplate {
+    /// Records what needs both the whole template and the metadata of its workload.
+    pub(super) fn finish(&mut self, workload: &Meta) {
+        if let Some(template) = &self.metadata.digest.source {
+            self.metadata.reloader =
+                ReloaderFacts::if_annotated(&workload.annotations, template).map(Box::new);
+        }
+        self.metadata.digest.finish(workload);
+    }
+
     pub(crate) fn is_same_but_for_restart(&self, other: &Self) -> bool {
         self.spec == other.spec
             && self.metadata.labels == other.metadata.labels

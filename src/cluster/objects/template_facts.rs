@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::Volume;
 use super::slim::{Slim, slim};
+use super::{StringMap, Volume};
 
 const APP_ARMOR_PREFIX: &str = "container.apparmor.security.beta.kubernetes.io/";
 
@@ -20,6 +20,14 @@ slim! {
         /// Whether a volume has a type that is neither recorded nor harmless.
         other_volume: bool,
         user_namespace: bool,
+    }
+
+    /// The facts for stakater/Reloader.
+    struct ReloaderFacts {
+        /// Its annotations on the workload and on the template.
+        annotations: StringMap,
+        /// The objects that the pods read, as `ConfigMap/NAME` or `Secret/NAME`.
+        reads: Vec<String>,
     }
 }
 
@@ -60,6 +68,55 @@ impl SecurityFacts {
         self.user_namespace |= spec["hostUsers"] == false;
         self
     }
+}
+
+impl ReloaderFacts {
+    /// Returns `None` if neither the workload nor its template has an annotation of Reloader.
+    pub(super) fn if_annotated(of_workload: &StringMap, template: &Value) -> Option<Self> {
+        (!reloader_annotations(of_workload, template).is_empty())
+            .then(|| Self::new(of_workload, template))
+    }
+
+    pub(crate) fn new(of_workload: &StringMap, template: &Value) -> Self {
+        let (mut reads, mut pending) = (Vec::new(), vec![&template["spec"]]);
+        while let Some(value) = pending.pop() {
+            pending.extend(items(value));
+            for (field, source) in fields(value) {
+                match (
+                    config_kind(field),
+                    source["name"].as_str().or(source["secretName"].as_str()),
+                ) {
+                    (Some(kind), Some(name)) => reads.push(format!("{kind}/{name}")),
+                    _ => pending.push(source),
+                }
+            }
+        }
+        Self { annotations: reloader_annotations(of_workload, template), reads }
+    }
+}
+
+/// Returns the kind of the object that a field of a pod spec refers to.
+pub(crate) fn config_kind(field: &str) -> Option<&'static str> {
+    match field {
+        "secret" | "secretRef" | "secretKeyRef" => Some("Secret"),
+        "configMap" | "configMapRef" | "configMapKeyRef" => Some("ConfigMap"),
+        _ => None,
+    }
+}
+
+fn reloader_annotations(of_workload: &StringMap, template: &Value) -> StringMap {
+    let of_template = fields(&template["metadata"]["annotations"])
+        .filter_map(|(key, value)| Some((key.as_str(), value.as_str()?)));
+    let mut annotations = StringMap::new();
+    for (key, value) in
+        of_template.chain(of_workload.iter().map(|(key, value)| (key.as_str(), value.as_str())))
+    {
+        // Reloader records a checksum of the Secret there.
+        if key.contains("reloader.stakater.com/") && !key.ends_with("/last-reloaded-from") {
+            annotations.insert(key.into(), value.into());
+        }
+    }
+    annotations
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use crate::cluster::shared::Shared;
 use super::slim::slim;
 use super::{
     Condition, DigestedTemplate, IntOrPercent, LabelSelector, Meta, PersistentVolumeClaimSpec,
-    PodSpec, SecurityFacts, SelectorOperator, StringMap, TemplateDigest,
+    PodSpec, ReloaderFacts, SecurityFacts, SelectorOperator, StringMap, TemplateDigest,
 };
 
 slim! {
@@ -18,6 +18,8 @@ slim! {
         restarted_at: String,
         /// Not a field of the API.
         security: SecurityFacts,
+        /// Not a field of the API. Only a workload with an annotation of Reloader has it.
+        reloader: Option<Box<ReloaderFacts>>,
     }
 
     /// A pod template.

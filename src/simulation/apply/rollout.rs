@@ -54,7 +54,7 @@ pub(crate) fn same_template(one: &PodTemplate, other: &PodTemplate) -> bool {
 
 fn stored(template: &PodTemplate) -> Option<serde_json::Value> {
     let mut json = normalize_spec(&from_json(template).ok()?);
-    let ignored = serde_json::json!({"metadata": {"digest": null, "restartedAt": null, "security": null, "labels": {TEMPLATE_HASH: null}}});
+    let ignored = serde_json::json!({"metadata": {"digest": null, "restartedAt": null, "security": null, "reloader": null, "labels": {TEMPLATE_HASH: null}}});
     json_patch::merge(&mut json, &ignored);
     Some(json)
 }
