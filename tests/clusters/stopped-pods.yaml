@@ -4,6 +4,7 @@ nodeFields: {n1: {labels: {role: edge}}}
 run:
   app/db: {on: [n1], kind: StatefulSet}
   app/web: {on: [n1, n1, n2]}
+  app/pair: {on: [n1, n2], spec: {nodeSelector: {pool: removed}}}
   app/proxy: {on: [n1], kind: DaemonSet, spec: {nodeSelector: {role: edge}}}
   app/urgent: {on: [n1], requests: {cpu: '10'}, spec: {priorityClassName: high}, pod: {spec: {priority: 1000}}}
   infra/gate: {on: [n2], requests: {cpu: '10'}, service: {ports: [{port: 443}]}}
@@ -18,6 +19,11 @@ cases:
     ask: [rollout-preflight, --with, 'kubectl delete pod web-1-0 -n app']
     verdict: safe
     exit: 0
+  one of two pods is deleted, and its replacement fits nowhere:
+    ask: [rollout-preflight, --with, 'kubectl delete pod pair-1-0 -n app']
+    verdict: at-risk
+    exit: 1
+    findings: [replacement-pending: at-risk]
   a DaemonSet loses its only node:
     ask: [rollout-preflight, --with, 'kubectl label node n1 role-']
     verdict: unsafe

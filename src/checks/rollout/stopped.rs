@@ -93,7 +93,9 @@ impl Assessment<'_> {
             .filter(|pod| pod.is_ready() && old.contains(&pod.key()))
             .count();
 
-        let prediction = self.simulator.predict(&[Rollout::scale_up(workload)]);
+        let rollout = Rollout::scale_up(workload);
+        self.add_gaps(&rollout, if staying == 0 { Frequency::Always } else { Frequency::Never });
+        let prediction = self.simulator.predict(&[rollout]);
         self.gaps.extend(prediction.gaps);
         let ends: Vec<usize> = prediction
             .rollouts
@@ -160,6 +162,8 @@ impl Assessment<'_> {
         let mut findings = self.unserved_by(loss, &impact.outage);
         if staying == 0 {
             findings.extend(self.stopped_workload_finding(key, &impact));
+        } else if staying == 1 && key.kind != WorkloadKind::DaemonSet {
+            findings.extend(one_left_finding(key, &impact));
         }
         let at_best = if *happens == Frequency::Always { staying } else { before };
         findings.extend(quorum_finding(key, [staying, at_best], &impact));
@@ -268,6 +272,21 @@ impl Loss<'_> {
             ..finding.with_fact(fact).with_remedy(Remedy::new(remedy))
         }
     }
+}
+
+/// Reports a workload that is left with one Ready pod. `of_pods` has the outage of the others.
+fn one_left_finding(key: &WorkloadKey, of_pods: &WorkloadImpact) -> Option<Finding> {
+    let outage =
+        Outage { goes_down: Frequency::Never, stays_down: Frequency::Never, duration: None };
+    let grade =
+        WorkloadImpact { outage, one_left: of_pods.outage.stays_down, ..*of_pods }.grade(None)?;
+    let keeps = verb_for_certainty(grade.certainty, "keeps", "may keep");
+    let message = format!("{} {keeps} only one Ready pod, because no replacement starts", key.name);
+    Some(
+        grade
+            .finding(Code::ReplacementPending, workload_ref(key), message)
+            .with_consequence("the next disruption takes it down"),
+    )
 }
 
 fn describe_length(outage: &Outage) -> String {
