@@ -56,6 +56,15 @@
         kind: ValidatingAdmissionPolicy
         metadata: {name: owner}
         spec: {matchConstraints: {resourceRules: [{apiGroups: [apps, batch], apiVersions: [v1], operations: [CREATE], resources: ['*']}]}}
+- name: policy-on-bindings
+  needsServer: true
+  blocked:
+    objects:
+      - *newBinding
+      - apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: owner}
+        spec: {matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods/binding]}]}}
 - name: last-creation-error
   only: [drain, node-failure, restart, scale-up, drain-cure, audit-cure]
   kinds: [Deployment]

@@ -2,6 +2,7 @@
 //! rules, the last creation error, and the pods that run.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 
@@ -39,6 +40,8 @@ pub(crate) fn admit<'a>(snapshot: &'a Snapshot, new: &NewPod<'a, '_>) -> Admissi
     let IncomingPod { namespace, spec, .. } = new.pod;
     let mut admission = Admission { requests: requests::chain(new), ..Admission::default() };
     let of_quotas = admission.find_quotas(snapshot, new.pod);
+    // No dry run reaches the binding.
+    admission.add_policies(snapshot, new, Stage::Binding..=Stage::Binding);
     match new.dry_run {
         Some(CreationResult::Denied(denial)) => {
             return Admission { refusal: Some(denial.message.clone()), ..admission };
@@ -52,7 +55,7 @@ pub(crate) fn admit<'a>(snapshot: &'a Snapshot, new: &NewPod<'a, '_>) -> Admissi
     admission.add(of_quotas, false);
     if new.dry_run.is_none() {
         admission.add(pod_security::obstacle(snapshot, new), new.cause != Cause::Replacement);
-        admission.add_policies(snapshot, new);
+        admission.add_policies(snapshot, new, Stage::Workload..=Stage::Creation);
         admission.add(last_creation_error(snapshot, new), false);
     }
     if admission.refusal.is_some() {
@@ -141,12 +144,17 @@ impl<'a> Admission<'a> {
         }
     }
 
-    /// Adds the policies for the requests up to the pod's creation. One that a running pod has passed
+    /// Adds the policies for the requests of some stages. One that a running pod has passed
     /// is assumed to admit them again.
-    fn add_policies(&mut self, snapshot: &Snapshot, new: &NewPod<'_, '_>) {
+    fn add_policies(
+        &mut self,
+        snapshot: &Snapshot,
+        new: &NewPod<'_, '_>,
+        stages: RangeInclusive<Stage>,
+    ) {
         let requested = format!("new pods of namespace {}", new.pod.namespace);
         let find = |since| -> Vec<AdmissionObstacle> {
-            let requests = self.requests.iter().filter(|(stage, _)| *stage <= Stage::Creation);
+            let requests = self.requests.iter().filter(|(stage, _)| stages.contains(stage));
             requests
                 .flat_map(|(_, request)| {
                     policies::policies_since(snapshot, request, &requested, since)
@@ -155,6 +163,10 @@ impl<'a> Admission<'a> {
         };
 
         let mut matching = find(None);
+        // The creation reports an unread list, unless its dry run has passed.
+        if !stages.contains(&Stage::Creation) && !has_policy(&matching) {
+            return;
+        }
         if new.cause != Cause::Replacement && has_policy(&matching) {
             let untried = find(last_admission(snapshot, new));
             matching.retain(|obstacle| !untried.contains(obstacle));
