@@ -92,7 +92,7 @@ pub(crate) struct Prospects<'a> {
     pub never_ready: Option<NeverReady>,
 }
 
-pub(crate) fn assess<'a>(placement: &Placement<'a>, new: &NewPod<'a, '_>) -> Prospects<'a> {
+pub(crate) fn assess<'a, 's: 'a>(placement: &Placement<'s>, new: &NewPod<'a, '_>) -> Prospects<'a> {
     let snapshot = placement.snapshot();
     let mut unread_obstacle = None;
     if let Some((driver, missing)) = runnability::unread_inline_driver(snapshot, new.pod.spec) {

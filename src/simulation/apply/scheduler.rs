@@ -10,8 +10,9 @@ use typed_arena::Arena;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Condition, Pod, PodStatus};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::new_pod::{self, NewPod};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Occupant, Placement};
-use crate::kubernetes::workloads::replica_set;
+use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::eviction::model::{Effort, PodTemplates};
 use crate::simulation::eviction::{successor, trace};
@@ -105,8 +106,9 @@ fn bind_first_pods(baseline: &Baseline<'_>, seed: usize) -> Vec<(PodId, Pod)> {
             let Some(node) = pick_node(&placement, pod, seed) else { return true };
             placement.bind(node, Occupant::from_pod(pod));
             has_bound_pod.extend(controller_key(pod));
+            let starts = starts_on(&placement, pod, node);
             let mut pod = Pod::clone(pod);
-            bind(&mut pod, placement.node(node).name(), true);
+            bind(&mut pod, placement.node(node).name(), starts);
             bound.push((*id, pod));
             false
         });
@@ -122,13 +124,29 @@ fn pick_node(placement: &Placement<'_>, pod: &Pod, seed: usize) -> Option<NodeId
     nodes.iter().nth(seed.checked_rem(nodes.len())?)
 }
 
-/// Binds a pod to the given node if it fits there. It starts if the node is Ready.
+/// Binds a pod to the given node if it fits there.
 pub(super) fn bind_if_it_fits(placement: &Placement<'_>, pod: &mut Pod, node: &str) {
     if let Some(id) = placement.node_id(node)
         && scheduling::decide_on_node(placement, &IncomingPod::from_pod(pod), id) == Decision::Fits
     {
-        bind(pod, node, placement.node(id).node().is_ready());
+        let starts = placement.node(id).node().is_ready() && starts_on(placement, pod, id);
+        bind(pod, node, starts);
     }
+}
+
+fn starts_on(placement: &Placement<'_>, pod: &Pod, node: NodeId) -> bool {
+    let snapshot = placement.snapshot();
+    let key = workloads::workload_key(snapshot, pod)
+        .unwrap_or_else(|| WorkloadKey::new("Pod", &pod.metadata.namespace, &pod.metadata.name));
+    let prospects = new_pod::assess(
+        placement,
+        &NewPod::replacement(snapshot, &key, IncomingPod::from_pod(pod), &[]),
+    );
+    prospects.never_ready.is_none()
+        && !prospects
+            .obstacles
+            .iter()
+            .any(|obstacle| obstacle.certain && obstacle.nodes.contains(node))
 }
 
 fn bind(pod: &mut Pod, node: &str, starts: bool) {
