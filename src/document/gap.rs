@@ -3,6 +3,7 @@
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 use crate::document::finding::ObjectRef;
+use crate::kubernetes::pod_admission::AdmissionObstacle;
 
 /// A class of unknowns that the simulation assumes together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -95,6 +96,32 @@ impl Gap {
             subjects: GapSubjects::Stopped,
             step: None,
         }
+    }
+
+    /// Returns the open question of an obstacle, or fails with the message of a refusal.
+    pub(crate) fn of_obstacle(
+        obstacle: AdmissionObstacle,
+        class: GapClass,
+    ) -> Result<Self, String> {
+        let gap = match obstacle {
+            AdmissionObstacle::Refused(why) => return Err(why),
+            AdmissionObstacle::Unread { what, missing } => Self::unread(what, &missing),
+            AdmissionObstacle::Undecided { what, why, dry_run_tells } => {
+                Self { resolved_by_dry_run: dry_run_tells, ..Self::undecided(what, why) }
+            }
+        };
+        Ok(gap.with_class(class))
+    }
+
+    /// Returns the gaps in the admission of a new pod.
+    pub(crate) fn of_doubts(doubts: &[(AdmissionObstacle, bool)]) -> impl Iterator<Item = Self> {
+        doubts.iter().cloned().filter_map(|(obstacle, decisive)| {
+            Some(Self { decisive, ..Self::of_obstacle(obstacle, GapClass::Replacements).ok()? })
+        })
+    }
+
+    pub(crate) fn of_unread_driver((driver, missing): (&str, NotRead)) -> Self {
+        Self::unread(format!("which nodes have the driver {driver}"), &missing).decisive()
     }
 
     /// Returns a gap for each part of the assumed changes that was not checked.

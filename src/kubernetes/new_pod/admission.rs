@@ -9,7 +9,6 @@ use jiff::Timestamp;
 use crate::cluster::dry_run_results::CreationResult;
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::admission::AdmissionRequest;
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
 use crate::kubernetes::pod_admission::{
@@ -28,8 +27,9 @@ pub(crate) struct Admission<'a> {
     pub requests: Vec<(Stage, AdmissionRequest<'a>)>,
     /// The message with which the API server rejects the pod until the cluster is changed.
     pub refusal: Option<String>,
-    /// The open questions. None is decisive for a replacement, which is simulated with both answers.
-    pub gaps: Vec<Gap>,
+    /// The open questions, each with whether the verdict depends on it. It never does for a
+    /// replacement, which is simulated with both answers.
+    pub doubts: Vec<(AdmissionObstacle, bool)>,
     /// The quotas that count the pod.
     pub quotas: Vec<Quota<'a>>,
     pub charge: QuotaUsage,
@@ -59,7 +59,7 @@ pub(crate) fn admit<'a>(snapshot: &'a Snapshot, new: &NewPod<'a, '_>) -> Admissi
         admission.add(last_creation_error(snapshot, new), false);
     }
     if admission.refusal.is_some() {
-        admission.gaps.clear();
+        admission.doubts.clear();
     }
     admission
 }
@@ -135,11 +135,10 @@ impl<'a> Admission<'a> {
     /// Keeps the first refusal. An unread list never `decides`, because running pods have passed it.
     fn add(&mut self, obstacles: impl IntoIterator<Item = AdmissionObstacle>, decides: bool) {
         for obstacle in obstacles {
-            match obstacle.into_gap(GapClass::Replacements) {
-                Ok(gap) => {
-                    self.gaps.push(Gap { decisive: decides && gap.missing.is_none(), ..gap })
-                }
-                Err(refusal) => _ = self.refusal.get_or_insert(refusal),
+            match obstacle {
+                AdmissionObstacle::Refused(why) => _ = self.refusal.get_or_insert(why),
+                AdmissionObstacle::Unread { .. } => self.doubts.push((obstacle, false)),
+                AdmissionObstacle::Undecided { .. } => self.doubts.push((obstacle, decides)),
             }
         }
     }

@@ -10,8 +10,7 @@ mod requests;
 
 use crate::cluster::dry_run_results::CreationResult;
 use crate::cluster::objects::{Pod, PodTemplate, StringMap};
-use crate::cluster::snapshot::Snapshot;
-use crate::document::gap::Gap;
+use crate::cluster::snapshot::{NotRead, Snapshot};
 
 use super::readiness::{self, NeverReady};
 use super::scheduling::{IncomingPod, Placement};
@@ -87,22 +86,17 @@ pub(crate) struct Prospects<'a> {
     pub admission: Admission<'a>,
     /// The nodes that the scheduler accepts, but on which the pod does not run.
     pub obstacles: Vec<runnability::StartupObstacle>,
-    /// The unread list that may hide more such nodes.
-    pub unread_obstacle: Option<Gap>,
+    /// A CSI driver of the pod, and the unread list that shows which nodes lack it.
+    pub unread_driver: Option<(&'a str, NotRead)>,
     pub never_ready: Option<NeverReady>,
 }
 
 pub(crate) fn assess<'a, 's: 'a>(placement: &Placement<'s>, new: &NewPod<'a, '_>) -> Prospects<'a> {
     let snapshot = placement.snapshot();
-    let mut unread_obstacle = None;
-    if let Some((driver, missing)) = runnability::unread_inline_driver(snapshot, new.pod.spec) {
-        let what = format!("which nodes have the driver {driver}");
-        unread_obstacle = Some(Gap::unread(what, &missing).decisive());
-    }
     Prospects {
         admission: admit(snapshot, new),
         obstacles: runnability::obstacles(placement, new),
-        unread_obstacle,
+        unread_driver: runnability::unread_inline_driver(snapshot, new.pod.spec),
         never_ready: never_ready(snapshot, new),
     }
 }

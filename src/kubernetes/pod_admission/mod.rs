@@ -28,7 +28,6 @@ pub(crate) use self::service_account::{lacks_accounts, uses_custom_account};
 
 use crate::cluster::objects::PodSpec;
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::document::gap::{Gap, GapClass};
 
 /// A reason why creating a pod fails, or may fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,20 +48,6 @@ pub(crate) enum AdmissionObstacle {
         /// Whether `--dry-run=server` would answer it.
         dry_run_tells: bool,
     },
-}
-
-impl AdmissionObstacle {
-    /// Returns the open question, or fails with the message of a refusal.
-    pub(crate) fn into_gap(self, class: GapClass) -> Result<Gap, String> {
-        match self {
-            Self::Refused(why) => Err(why),
-            Self::Unread { what, missing } => Ok(Gap::unread(what, &missing).with_class(class)),
-            Self::Undecided { what, why, dry_run_tells } => Ok(Gap {
-                resolved_by_dry_run: dry_run_tells,
-                ..Gap::undecided(what, why).with_class(class)
-            }),
-        }
-    }
 }
 
 /// Returns the spec that the API server stores for a template. Applies requests defaulted from

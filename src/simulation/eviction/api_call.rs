@@ -26,7 +26,7 @@ impl ApiCall {
         class: GapClass,
     ) -> Vec<Gap> {
         let gaps: Result<Vec<Gap>, String> =
-            obstacles.into_iter().map(|obstacle| obstacle.into_gap(class)).collect();
+            obstacles.into_iter().map(|obstacle| Gap::of_obstacle(obstacle, class)).collect();
         // A certain rejection makes the other unknowns irrelevant.
         self.rejection = gaps.as_ref().err().cloned();
         let gaps = gaps.unwrap_or_default();

@@ -400,10 +400,12 @@ impl<'a> GroupModel<'a> {
     /// Adds what can stop the pods of one of [`Plan::parts`].
     fn add_prospects(&self, rollout: &mut RolloutModel<'a>, index: usize) {
         let (plan, part) = (rollout.plan, &rollout.plan.parts()[index]);
-        let Prospects { mut admission, obstacles, unread_obstacle, never_ready } =
+        let Prospects { mut admission, obstacles, unread_driver, never_ready } =
             self.assess_part(plan, part);
         if part.replicas > 0 {
-            self.gaps.borrow_mut().extend(admission.gaps.into_iter().chain(unread_obstacle));
+            self.gaps.borrow_mut().extend(
+                Gap::of_doubts(&admission.doubts).chain(unread_driver.map(Gap::of_unread_driver)),
+            );
         } else if part.old.is_empty() {
             admission.requests.retain(|(stage, _)| *stage < Stage::Creation);
         }

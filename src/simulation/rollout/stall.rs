@@ -187,7 +187,7 @@ impl GroupRun<'_> {
             _ => None,
         });
         let undeletable =
-            self.outdated(index).find_map(|it| self.webhook_blocker(it, Stage::Deletion));
+            self.outdated(index).find_map(|pod| self.webhook_blocker(pod, Stage::Deletion));
         let terminating = old_in(Phase::Terminating).map(|pod| {
             let node = self.model.pods[pod].pod.node_name.to_string();
             self.termination_stall(pod).unwrap_or(Stall::DeadNode { pod: name(pod), node })

@@ -151,15 +151,16 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         if self.owners.controllers[index].replacement_timing.is_none() {
             return StartRequests::default();
         }
-        let Admission { requests, refusal, gaps, quotas, charge } = &self.owners.admissions[index];
+        let Admission { requests, refusal, doubts, quotas, charge } =
+            &self.owners.admissions[index];
         let [mut creation, binding, status, endpoints] =
             [Stage::Creation, Stage::Binding, Stage::Status, Stage::Endpoints].map(|wanted| {
                 let of_stage = requests.iter().filter(|(stage, _)| *stage == wanted);
                 self.api_call(of_stage.map(|(_, request)| *request))
             });
 
-        (creation.rejection, creation.gap) = (refusal.clone(), gaps.first().cloned());
-        self.gaps.extend(gaps.iter().cloned());
+        (creation.rejection, creation.gap) = (refusal.clone(), Gap::of_doubts(doubts).next());
+        self.gaps.extend(Gap::of_doubts(doubts));
         quotas.iter().for_each(|quota| self.apply_quota(index, quota));
         StartRequests { creation, binding, status, endpoints, quota_usage: charge.clone() }
     }

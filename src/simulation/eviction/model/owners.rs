@@ -103,7 +103,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         admitted: Option<&'a PodSpec>,
     ) -> ControllerId {
         let mut controller = self.new_controller(index, workload, own_template, admitted);
-        let Prospects { admission, obstacles, unread_obstacle, never_ready } =
+        let Prospects { admission, obstacles, unread_driver, never_ready } =
             self.assess_replacement(index, &controller);
         controller.obstacles = obstacles;
         controller.never_ready = never_ready.or(controller.never_ready);
@@ -117,7 +117,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             self.gaps.insert(Gap::unread(what, &missing).with_class(GapClass::Nodes));
         }
         if !self.scope.candidates[index].is_victim {
-            self.gaps.extend(unread_obstacle);
+            self.gaps.extend(unread_driver.map(Gap::of_unread_driver));
             self.record_volume_gaps(&controller);
         }
         let id = self.controllers.add(controller);
