@@ -1,6 +1,7 @@
 //! Risks: the findings that share a cause, with one cure.
 
 use serde::{Serialize, Serializer};
+use std::collections::BTreeSet;
 
 use super::action::{PlanAction, PlanCommand};
 use super::audit::{EventKind, Problem};
@@ -508,10 +509,14 @@ fn share_clause(first: &Fix, other: &Fix) -> bool {
 /// Describes fixes in one clause for each kind of change.
 pub(crate) fn describe_fixes(fixes: &[&Fix]) -> String {
     let mut kinds: Vec<Vec<&Fix>> = Vec::new();
+    let mut seen = BTreeSet::new();
     for fix in fixes {
-        match kinds.iter_mut().find(|kind| share_clause(kind[0], fix)) {
-            Some(kind) if kind.iter().any(|it| it.id() == fix.id()) => {}
-            Some(kind) => kind.push(fix),
+        let position = kinds.iter().position(|kind| share_clause(kind[0], fix));
+        if !seen.insert((position.unwrap_or(kinds.len()), fix.id())) {
+            continue;
+        }
+        match position {
+            Some(position) => kinds[position].push(fix),
             None => kinds.push(vec![fix]),
         }
     }
