@@ -134,7 +134,7 @@ pub fn changed_fields(is_helm4: bool) -> Vec<Scenario> {
         ),
         (
             change("Pod Security refuses the pods", "agent", pod(json!({"hostPID": true}))),
-            "Pod Security",
+            "violates PodSecurity",
         ),
         (pending, "has no address"),
     ];
