@@ -49,7 +49,7 @@ const BASELINE_SYSCTLS: [(&str, u32); 12] = [
     ("net.ipv4.tcp_wmem", 32),
 ];
 
-/// The same for SELinux types (`check_seLinuxOptions.go`).
+/// SELinux types that `baseline` allows, each with its first minor version (`check_seLinuxOptions.go`).
 const BASELINE_SELINUX_TYPES: [(&str, u32); 5] = [
     ("", 0),
     ("container_t", 0),
