@@ -105,7 +105,7 @@ pub(crate) fn from_zero(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fi
     Ok(Fix {
         text: format!("scale {} up again", key.name),
         workload: Some(key.clone()),
-        actions: vec![PlanAction::Scale { targets: (&scale_target(snapshot, key)?).into(), replicas, current: None }],
+        actions: vec![PlanAction::Scale { targets: (&scale_target(snapshot, key)?).into(), replicas, current: Some(0) }],
         costs: vec![Cost::Trade("if its chart or manifest asks for more replicas, use that number. If it asks for 0, change it there, too".to_owned())],
         ..Fix::default()
     })
@@ -138,15 +138,17 @@ fn through_owner(
     if let Some(config_map) = scalable::proportional_autoscaler(snapshot, key) {
         return Err(Blocker::Proportional(config_map.to_owned()));
     }
-    let set =
-        |replicas| vec![PlanAction::Scale { targets: (&target).into(), replicas, current: None }];
+    let set = |current, replicas| {
+        vec![PlanAction::Scale { targets: (&target).into(), replicas, current }]
+    };
+    let desired = desired_replicas(snapshot, key);
     let change = match find_autoscaler(snapshot, key) {
         Some(scaler) => raise_minimum(scaler, replicas)?,
         None => Fix {
             text: format!("run {replicas} replicas of {}", target.name),
-            actions: set(replicas),
+            actions: set(desired, replicas),
             goals: vec![ChartGoal::Replicas(replicas)],
-            undo: set(desired_replicas(snapshot, key).unwrap_or(1)),
+            undo: set(Some(replicas), desired.unwrap_or(1)),
             costs: Vec::from_iter(conflict_of_workload(snapshot, key, OwnedField::Replicas)),
             ..Fix::default()
         },

@@ -90,7 +90,7 @@ fn is_mutating_command(command: &[String]) -> bool {
 
 /// Converts a command of the catalog. Each scale-up there adds one replica.
 fn to_action(command: &[String]) -> PlanAction {
-    if let [_, verb, reference, _, namespace, count] = command
+    if let [_, verb, reference, _, namespace, count, ..] = command
         && verb == "scale"
         && let Some(Ok(replicas)) = count.strip_prefix("--replicas=").map(str::parse::<i64>)
     {

@@ -11,7 +11,7 @@ cases:
     verdict: at-risk
     exit: 1
     document:
-      /fixes/0/commands/0: kubectl scale deployment/metrics -n kube-system --replicas=2
+      /fixes/0/commands/0: kubectl scale deployment/metrics -n kube-system --replicas=2 --current-replicas=1
       /workloads/0/drain: at-risk
       /workloads/0/rollout: safe
       /workloads/0/nodeFailure: at-risk

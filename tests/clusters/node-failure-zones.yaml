@@ -40,7 +40,7 @@ cases:
       /workloads/0/cause: "spread"
       /workloads/0/after: {"least": 1, "most": 1}
       /emergencySteps/2: "kubectl delete node b1"
-      /findings/0/remedy/command: kubectl scale deployment/spread -n app --replicas=3
+      /findings/0/remedy/command: kubectl scale deployment/spread -n app --replicas=3 --current-replicas=2
   a spread constraint that honors taints ignores the failed node:
     ask: [node-failure, b2]
     verdict: safe

@@ -36,7 +36,7 @@ cases:
     outcome: hangs
     exit: 1
     findings: [pdb-blocks-drain: unsafe]
-    document: {/drain/certainty: certain, /findings/0/remedy/command: kubectl scale clusters.postgresql.cnpg.io/orders -n single --replicas=2}
+    document: {/drain/certainty: certain, /findings/0/remedy/command: kubectl scale clusters.postgresql.cnpg.io/orders -n single --replicas=2 --current-replicas=1}
   CloudNativePG switches over a primary that has a replica:
     ask: [primary]
     reports: ["https://github.com/cloudnative-pg/cloudnative-pg/issues/10103"]
@@ -56,7 +56,7 @@ cases:
   a virtual machine without a PDB may or may not migrate:
     {ask: [machine], verdict: at-risk, outcome: finishes, exit: 1, document: {/drain/certainty: possible}}
   evicting a LeaderWorkerSet worker restarts its group:
-    {ask: [group], verdict: at-risk, outcome: finishes, exit: 1, document: {/findings/0/remedy/command: kubectl scale leaderworkerset/chat -n serving --replicas=2}}
+    {ask: [group], verdict: at-risk, outcome: finishes, exit: 1, document: {/findings/0/remedy/command: kubectl scale leaderworkerset/chat -n serving --replicas=2 --current-replicas=1}}
   a Vault server restarts sealed, so the next node has to wait:
     {ask: [vault], verdict: at-risk, outcome: finishes, exit: 1, document: {/after/nextNodeMayFollow: false}}
   a pod of a virtual cluster may be recreated:

@@ -27,7 +27,7 @@ pub(super) const CLOUD_NATIVE_PG: Operator = Operator {
         direct_owner: PodClass::OWNED.direct_owner,
         advice: &[Advice::without_peers(
             "add a second instance, which takes over before the first one stops",
-            "kubectl scale {argument}/{name} -n {namespace} --replicas=2",
+            "kubectl scale {argument}/{name} -n {namespace} --replicas=2 --current-replicas=1",
         )],
         ..PodClass::DATABASE
     }],
@@ -44,7 +44,7 @@ pub(super) const CLOUD_NATIVE_PG: Operator = Operator {
                 Advice::without_peers(
                     "add a second instance, so that the operator can switch over. Or accept \
                         the outage, and set enablePDB: false in {kind}/{name}",
-                    "kubectl scale {argument}/{name} -n {namespace} --replicas=2",
+                    "kubectl scale {argument}/{name} -n {namespace} --replicas=2 --current-replicas=1",
                 ),
                 Advice::without_peers(
                     "accept that the database is down until then: enablePDB: false in \

@@ -99,7 +99,7 @@ pub(super) const LEADER_WORKER_SET: Operator = Operator {
         scaling: ScalingMethod::Scale,
         advice: &[Advice::without_peers(
             "add a second group, which serves until then",
-            "kubectl scale {argument}/{name} -n {namespace} --replicas=2",
+            "kubectl scale {argument}/{name} -n {namespace} --replicas=2 --current-replicas=1",
         )],
         ..PodClass::OWNED
     }],

@@ -111,12 +111,13 @@ impl<'a> OwningResource<'a> {
     pub(super) fn scale_step(&self, replicas: usize) -> RemedyStep {
         let resource = format!("{}/{}", self.kubectl_type, self.name);
         let count = format!("--replicas={replicas}");
+        let condition = format!("--current-replicas={}", replicas - 1);
         RemedyStep {
             text: format!(
                 "cordon the node, have {self} run {replicas} replicas, wait until all are \
                     Ready, then drain"
             ),
-            command: ["kubectl", "scale", &resource, "-n", self.namespace, &count]
+            command: ["kubectl", "scale", &resource, "-n", self.namespace, &count, &condition]
                 .map(str::to_owned)
                 .to_vec(),
         }

@@ -177,7 +177,8 @@ fn database_advice_depends_on_peers() {
     let info = operator_info(&single_instance, "orders-1");
     assert_eq!((info.has_no_peer(), info.recreation()), (Some(true), Recreation::SameName));
     assert_eq!(info.describe_loss(), "the database is down until its only instance is back");
-    let more = "kubectl scale clusters.postgresql.cnpg.io/orders -n n --replicas=2";
+    let more =
+        "kubectl scale clusters.postgresql.cnpg.io/orders -n n --replicas=2 --current-replicas=1";
     assert_eq!(
         (command_line(&info.add_replica_step().unwrap()), command_line(&info.remedy_steps()[0])),
         (more.to_owned(), more.to_owned())
@@ -193,7 +194,10 @@ fn database_advice_depends_on_peers() {
         info.describe_recreation().ends_with("That takes about a minute")
             && info.describe_loss().contains("one instance less")
     );
-    assert!(command_line(&info.add_replica_step().unwrap()).ends_with("--replicas=3"));
+    assert!(
+        command_line(&info.add_replica_step().unwrap())
+            .ends_with("--replicas=3 --current-replicas=2")
+    );
     assert_eq!(operator_info(&with_replica, "orders-2").recreation(), Recreation::SameName);
 
     // An undercount would scale the database down.
@@ -225,13 +229,16 @@ fn a_group_is_lost_as_a_whole_and_scaled_as_one() {
     assert_eq!((info.has_no_peer(), info.recreation()), (Some(true), Recreation::WholeGroup));
     assert_eq!(
         command_line(&info.add_replica_step().unwrap()),
-        "kubectl scale leaderworkerset/chat -n n --replicas=2"
+        "kubectl scale leaderworkerset/chat -n n --replicas=2 --current-replicas=1"
     );
 
     let cluster = snapshot(&(one + &group_member("chat-1", "1") + &group_member("chat-1-1", "1")));
     let info = operator_info(&cluster, "chat-1");
     assert_eq!(info.has_no_peer(), Some(false));
-    assert!(command_line(&info.add_replica_step().unwrap()).ends_with("--replicas=3"));
+    assert!(
+        command_line(&info.add_replica_step().unwrap())
+            .ends_with("--replicas=3 --current-replicas=2")
+    );
 }
 
 #[test]
@@ -331,7 +338,7 @@ fn primary_pdb_is_final_only_without_a_standby() {
     assert_eq!(
         lines,
         [
-            "kubectl scale clusters.postgresql.cnpg.io/orders -n n --replicas=2",
+            "kubectl scale clusters.postgresql.cnpg.io/orders -n n --replicas=2 --current-replicas=1",
             r#"kubectl patch clusters.postgresql.cnpg.io orders -n n --type=merge -p {"spec":{"enablePDB":false}}"#
         ]
     );
