@@ -26,6 +26,16 @@ pub(super) fn restarts(snapshot: &Snapshot, account: &mut Account) -> BTreeSet<W
 
     for config in account.compared.iter().filter(|object| may_get_new_data(object)) {
         let name = format!("{} {}", config.key.kind, config.key.name);
+        if reloader.args.iter().any(|arg| arg.contains("-annotation")) {
+            let gap = Gap::undecided(
+                format!("which workloads Reloader restarts for {name}"),
+                "its flags rename the annotations that trigger it".to_owned(),
+            );
+            account.gaps.insert(
+                gap.with_step("run rollout-preflight for the workloads that read it".to_owned())
+                    .decisive(),
+            );
+        }
         for (key, meta) in workloads_in(snapshot, &config.key.namespace) {
             match facts_of(snapshot, &account.compared, &key, meta) {
                 Some(facts) if is_triggered(&facts, &config.new, reloads_all) => {
