@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::cluster::change_lookups::ObjectId;
-use crate::cluster::objects::config_kind;
+use crate::cluster::objects::config_sources;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 
 /// The fields of a pod spec that name an object, with its group, its kind, and whether it is
@@ -49,21 +49,16 @@ pub(crate) fn required(spec: &Value, namespace: &str) -> Vec<Reference> {
         let id = ObjectId::new(group, kind, namespace, spec[*field].as_str()?);
         Some(Reference { id, keys: Vec::new() })
     });
-    let (mut found, mut pending) = (Vec::from_iter(named), vec![spec]);
-    while let Some(value) = pending.pop() {
-        pending.extend(array_items(value));
-        for (field, child) in value.as_object().into_iter().flatten() {
-            match config_kind(field) {
-                Some(kind) => found.extend(config_reference(kind, namespace, child)),
-                None => pending.push(child),
-            }
-        }
-    }
-    found
+    let sources = config_sources(spec).into_iter();
+    named
+        .chain(
+            sources
+                .filter_map(|(kind, name, source)| config_reference(kind, namespace, name, source)),
+        )
+        .collect()
 }
 
-fn config_reference(kind: &str, namespace: &str, source: &Value) -> Option<Reference> {
-    let name = source["name"].as_str().or(source["secretName"].as_str())?;
+fn config_reference(kind: &str, namespace: &str, name: &str, source: &Value) -> Option<Reference> {
     let keys = array_items(&source["items"]).iter().chain([source]);
     // Every namespace has `kube-root-ca.crt`.
     (source["optional"] != true && name != "kube-root-ca.crt").then(|| Reference {

@@ -59,7 +59,7 @@ pub use start_times::*;
 pub use storage::*;
 pub use template_digest::{DigestedTemplate, TemplateDigest};
 pub(crate) use template_digest::{RESTARTED_AT, is_default as is_default_in_template};
-pub(crate) use template_facts::config_kind;
+pub(crate) use template_facts::config_sources;
 pub use template_facts::{ReloaderFacts, SecurityFacts};
 pub use volumes::*;
 pub use workload_kind::WorkloadKind;

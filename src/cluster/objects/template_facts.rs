@@ -78,25 +78,30 @@ impl ReloaderFacts {
     }
 
     pub(crate) fn new(of_workload: &StringMap, template: &Value) -> Self {
-        let (mut reads, mut pending) = (Vec::new(), vec![&template["spec"]]);
-        while let Some(value) = pending.pop() {
-            pending.extend(items(value));
-            for (field, source) in fields(value) {
-                match (
-                    config_kind(field),
-                    source["name"].as_str().or(source["secretName"].as_str()),
-                ) {
-                    (Some(kind), Some(name)) => reads.push(format!("{kind}/{name}")),
-                    _ => pending.push(source),
-                }
-            }
-        }
+        let sources = config_sources(&template["spec"]).into_iter();
+        let reads = sources.map(|(kind, name, _)| format!("{kind}/{name}")).collect();
         Self { annotations: reloader_annotations(of_workload, template), reads }
     }
 }
 
+/// Returns the kind and the name of each Secret and ConfigMap in a pod spec, with its reference.
+pub(crate) fn config_sources(spec: &Value) -> Vec<(&'static str, &str, &Value)> {
+    let (mut sources, mut pending) = (Vec::new(), vec![spec]);
+    while let Some(value) = pending.pop() {
+        pending.extend(items(value));
+        for (field, source) in fields(value) {
+            let name = source["name"].as_str().or(source["secretName"].as_str());
+            match config_kind(field).zip(name) {
+                Some((kind, name)) => sources.push((kind, name, source)),
+                None => pending.push(source),
+            }
+        }
+    }
+    sources
+}
+
 /// Returns the kind of the object that a field of a pod spec refers to.
-pub(crate) fn config_kind(field: &str) -> Option<&'static str> {
+fn config_kind(field: &str) -> Option<&'static str> {
     match field {
         "secret" | "secretRef" | "secretKeyRef" => Some("Secret"),
         "configMap" | "configMapRef" | "configMapKeyRef" => Some("ConfigMap"),
