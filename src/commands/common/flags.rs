@@ -45,7 +45,7 @@ pub struct WithFlags {
 #[derive(Args, Clone, Copy, Debug, Default)]
 #[command(next_help_heading = "Source")]
 pub struct DryRunFlag {
-    /// Send --with as dry runs: server or none
+    /// Dry-run --with and new pods: server or none
     ///
     /// Dry runs store nothing, but call admission webhooks. The default is server for
     /// rollout-preflight and for a Helm command, and none otherwise.
