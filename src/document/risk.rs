@@ -1,7 +1,8 @@
 //! Risks: the findings that share a cause, with one cure.
 
-use serde::{Serialize, Serializer};
 use std::collections::BTreeSet;
+
+use serde::{Serialize, Serializer};
 
 use super::action::{PlanAction, PlanCommand};
 use super::audit::{EventKind, Problem};

@@ -134,7 +134,11 @@ fn available_workloads(seen: &CurrentPreflight) -> BTreeSet<WorkloadKey> {
 mod tests {
     use super::*;
     use crate::checks::{new_finding, object_ref};
+    use crate::cluster::connect::flags::ConnectionFlags;
+    use crate::commands::execution::checks::{Question, assess_drain};
     use crate::document::finding::{Certainty, Severity};
+    use crate::kubernetes::drain::DrainFlags;
+    use crate::kubernetes::testing::snapshot;
 
     fn surprises(code: Code, kind: &str, name: &str, severity: Severity) -> bool {
         let finding = |name, severity| {
@@ -157,6 +161,31 @@ mod tests {
         assert!(!surprises(Code::SingleReplica, "Deployment", "shop", Severity::Info));
         assert!(surprises(Code::SingleReplica, "Deployment", "shop", Severity::AtRisk));
         assert!(surprises(Code::SingleReplica, "Deployment", "web", Severity::Unsafe));
+    }
+
+    #[test]
+    fn an_outage_is_a_breach_only_if_the_workload_was_to_stay_available() {
+        let cluster = snapshot(
+            "{apiVersion: v1, kind: Node, metadata: {name: a}}\n---\n\
+            {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: app, uid: u}, \
+                spec: {replicas: 1, selector: {matchLabels: {app: db}}}}\n---\n\
+            {apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: app, labels: {app: db}, \
+                ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: u, controller: true}]}, \
+                spec: {nodeName: a}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}",
+        );
+        let question = Question::new(
+            &ConnectionFlags::default(),
+            vec!["a".to_owned()],
+            DrainFlags::default(),
+            Vec::new(),
+        );
+        let document = assess_drain(&cluster, &question.request);
+        assert!(Agreement::to_findings(&[]).find_breach(&document).is_some());
+
+        let mut agreement = Agreement::to_findings(&document.findings);
+        assert_eq!(agreement.find_breach(&document), None);
+        agreement.available.insert(WorkloadKey::new("StatefulSet", "app", "db"));
+        assert_eq!(agreement.find_breach(&document).as_deref(), Some("db may have no Ready pod"));
     }
 
     #[test]

@@ -177,3 +177,21 @@ fn match_rules(
     };
     admission::matches_request(snapshot, &webhook, request)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_policy_is_in_force_once_it_and_its_binding_exist() {
+        let created = |year| -> Meta {
+            serde_yaml::from_str(&format!("creationTimestamp: '{year}-01-01T00:00:00Z'")).unwrap()
+        };
+        let (old, new, start) = (created(2020), created(2022), "2021-01-01T00:00:00Z".parse().ok());
+
+        assert!(was_in_force([&old, &old], start));
+        assert!(!was_in_force([&old, &new], start));
+        assert!(!was_in_force([&Meta::default(), &old], start));
+        assert!(!was_in_force([&old, &old], None));
+    }
+}

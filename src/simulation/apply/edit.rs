@@ -155,3 +155,30 @@ pub(crate) fn has_fields_of(value: &Value, other: &Value) -> bool {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn changes_digest(annotations: &Value) -> bool {
+        let object = Some(
+            json!({"spec": {"template": {"metadata": {"digest": "d", "annotations": annotations}}}}),
+        );
+        let mut edit = ObjectEdit {
+            kind: Kind::Deployment,
+            namespace: "app".into(),
+            name: "web".into(),
+            object: object.clone(),
+        };
+        edit.update_digest();
+        edit.object != object
+    }
+
+    #[test]
+    fn a_restart_alone_keeps_the_digest() {
+        assert!(!changes_digest(&json!({RESTARTED_AT: "now"})));
+        assert!(changes_digest(&json!({RESTARTED_AT: "now", "checksum": "2"})));
+    }
+}
