@@ -43,15 +43,16 @@ pub(crate) fn parse_model_pod(pod: &Pod) -> Option<ModelPod<'_>> {
         return None;
     }
     let instance_len = |(instance, number): (&'_ str, &'_ str)| {
-        let digits = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
+        // `f1234` is a random suffix.
+        let digits =
+            (1..=3).contains(&number.len()) && number.bytes().all(|byte| byte.is_ascii_digit());
         digits.then_some(instance.len())
     };
     let end = name.rsplit_once("-f").and_then(instance_len);
     let instance = &name[..end.unwrap_or(name.len())];
-    let is_random_suffix = |suffix: &str| {
-        suffix.len() == 5
-            && suffix.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
-    };
+    // Up to GPUStack 2.2.1, it has capitals (`gpustack/server/controllers.py`).
+    let is_random_suffix =
+        |suffix: &str| suffix.len() == 5 && suffix.bytes().all(|byte| byte.is_ascii_alphanumeric());
     let model = match instance.rsplit_once('-') {
         Some((model, suffix)) if is_random_suffix(suffix) && !model.is_empty() => model,
         _ => instance,
@@ -218,6 +219,8 @@ mod tests {
             ("Qwen3.5-9B-t6w1z", "Qwen3.5-9B Qwen3.5-9B-t6w1z false"),
             ("deepseek-r1-k3m9q-f0", "deepseek-r1 deepseek-r1-k3m9q true"),
             ("deepseek-r1-k3m9q-f12", "deepseek-r1 deepseek-r1-k3m9q true"),
+            ("qwen-aQ7Lc", "qwen qwen-aQ7Lc false"),
+            ("qwen-f1234", "qwen qwen-f1234 false"),
             ("made-by-hand", "made-by-hand made-by-hand false"),
         ] {
             assert_eq!(describe_model_pod(instance, "").as_deref(), Some(expected));
