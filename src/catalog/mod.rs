@@ -4,6 +4,7 @@
 //! - `drainers` describes the controllers that drain nodes.
 //! - `data_directories` lists the mount paths where applications keep their data.
 //! - `providers` lists the pods that others depend on.
+//! - `replicas` says how a workload serves, with the groups and roles of `models`.
 //! - `scalable` lists the applications that can run several pods, and `singletons` those that cannot.
 
 pub(crate) mod charts;
@@ -12,5 +13,6 @@ pub mod drainers;
 pub(crate) mod models;
 pub(crate) mod operators;
 pub(crate) mod providers;
+pub(crate) mod replicas;
 pub(crate) mod scalable;
 pub(crate) mod singletons;

@@ -2,20 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::catalog::models::{ReadyCount, ready_count, reported_workload};
+use crate::catalog::models::ReadyCount;
 use crate::catalog::operators::{self, Recreation};
+use crate::catalog::replicas::{Replicas, Wait};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::kubectl::CommandBuilder;
-use crate::document::preflight::{EvictionRow, PodAction, WorkloadLoss};
-use crate::gpustack::models;
+use crate::document::preflight::{EvictionRow, WorkloadLoss};
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::text::shell::shell_quote;
 
 /// Timeout of the wait commands. It is generous because loading a model can take a long time.
 const WAIT_TIMEOUT: &str = "--timeout=30m";
+
+const READY_REPLICAS_JSONPATH: &str = "--for=jsonpath={.status.readyReplicas}";
 
 /// Builds a command line that drains and uncordons each node in turn, once without and once with
 /// a pause for the work before each uncordon.
@@ -65,6 +67,8 @@ pub(crate) fn waits_between_nodes(
 struct WaitTargets {
     /// Workloads that `kubectl rollout status` supports.
     workloads: BTreeSet<WorkloadKey>,
+    /// Workloads of which only the leader is Ready.
+    leaders: BTreeSet<WorkloadKey>,
     /// Pods that are recreated under the same name.
     pods: BTreeSet<String>,
     /// Models that need more than the evicted pod, or whose pods get new names.
@@ -82,20 +86,19 @@ pub(crate) fn wait_commands<'r>(
 ) -> Vec<String> {
     let snapshot = cluster.snapshot();
     let mut moved: BTreeMap<&str, WaitTargets> = BTreeMap::new();
-    // A model pod that the drain skips is stopped by the reboot, and returns under the same name.
-    let is_stopped = |row: &&EvictionRow| {
-        row.action.removes_pod() || row.action == PodAction::Keep && is_model_pod(row, snapshot)
-    };
-    for row in evictions.filter(is_stopped) {
-        if let Some(model) = model_to_wait_for(row, snapshot, losses) {
-            let targets = moved.entry(&row.namespace).or_default();
-            // Its status may not show the eviction yet, so the new pod is awaited first.
-            targets.pods.extend(same_name_pod_ref(row, snapshot));
-            targets.models.insert(model);
-        } else if let Some(workload) = rollout_target(row, snapshot) {
-            moved.entry(&row.namespace).or_default().workloads.insert(workload);
-        } else if let Some(pod) = same_name_pod_ref(row, snapshot) {
-            moved.entry(&row.namespace).or_default().pods.insert(pod);
+    for row in evictions.filter(|row| row.action.removes_pod()) {
+        let targets = moved.entry(&row.namespace).or_default();
+        match (wait_for(row, snapshot, losses), rollout_target(row, snapshot)) {
+            // `model_wait` has them.
+            (Wait::Engines, _) => {}
+            (Wait::Status(count), _) => {
+                // Its status may not show the eviction yet, so the new pod is awaited first.
+                targets.pods.extend(same_name_pod_ref(row, snapshot));
+                targets.models.insert(count);
+            }
+            (Wait::Leader, workload) => targets.leaders.extend(workload),
+            (Wait::ReadyPods, Some(workload)) => _ = targets.workloads.insert(workload),
+            (Wait::ReadyPods, None) => targets.pods.extend(same_name_pod_ref(row, snapshot)),
         }
     }
     let mut commands = Vec::new();
@@ -104,7 +107,6 @@ pub(crate) fn wait_commands<'r>(
             |words: [&str; 2], objects: &[String]| wait_command(kubectl, namespace, words, objects);
         let (mut workloads, pods) = (Vec::new(), Vec::from_iter(moved.pods));
         for workload in moved.workloads {
-            const READY_REPLICAS_JSONPATH: &str = "--for=jsonpath={.status.readyReplicas}";
             let until = match (
                 ready_after_uncordon(losses, &workload),
                 ready_count_to_wait_for(cluster, drained, &workload),
@@ -120,6 +122,9 @@ pub(crate) fn wait_commands<'r>(
                 }
             };
             commands.push(wait(["wait", &until], &[workload.kubectl_ref()]));
+        }
+        for workload in moved.leaders {
+            commands.push(wait(["wait", READY_REPLICAS_JSONPATH], &[workload.kubectl_ref()]));
         }
         if !workloads.is_empty() {
             commands.push(wait(["rollout", "status"], &workloads));
@@ -148,23 +153,18 @@ fn wait_command(
     kubectl.command_line(words.chain(["-n", namespace, WAIT_TIMEOUT]))
 }
 
-/// Returns the count that the pod's model regains, unless some of its replicas never recover.
-fn model_to_wait_for(
-    row: &EvictionRow,
-    snapshot: &Snapshot,
-    losses: &[WorkloadLoss],
-) -> Option<ReadyCount> {
-    let pod = row.find_pod(snapshot)?;
-    let count = ready_count(snapshot, pod)?;
-    let workload = reported_workload(pod).or_else(|| workloads::workload_key(snapshot, pod))?;
-    let stays_short = |loss: &WorkloadLoss| {
-        loss.matches_workload(&workload) && loss.after_uncordon.most < loss.before
+/// Returns how to wait for a pod's workload. A count does not return if some replicas never recover.
+fn wait_for(row: &EvictionRow, snapshot: &Snapshot, losses: &[WorkloadLoss]) -> Wait {
+    let Some(replicas) = row.find_pod(snapshot).and_then(|pod| Replicas::of(snapshot, pod)) else {
+        return Wait::ReadyPods;
     };
-    (!losses.iter().any(stays_short)).then_some(count)
-}
-
-fn is_model_pod(row: &EvictionRow, snapshot: &Snapshot) -> bool {
-    row.find_pod(snapshot).is_some_and(|pod| models::parse_model_pod(pod).is_some())
+    let stays_short = |loss: &WorkloadLoss| {
+        loss.matches_workload(&replicas.key) && loss.after_uncordon.most < loss.before
+    };
+    match replicas.wait() {
+        Wait::Status(_) if losses.iter().any(stays_short) => Wait::ReadyPods,
+        wait => wait,
+    }
 }
 
 /// Returns `pod/NAME` if the pod is recreated under the same name.
@@ -178,7 +178,6 @@ fn same_name_pod_ref(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
         recreation,
         Some(Recreation::SameName | Recreation::AfterSwitchover | Recreation::AfterUncordon)
     );
-    let returns = returns || models::parse_model_pod(pod).is_some();
     (in_stateful_set || returns).then(|| format!("pod/{name}"))
 }
 

@@ -6,12 +6,14 @@
 //! (`gpustack/worker/serve_manager.py`).
 
 use crate::catalog::models::{Member, ModelPods};
+use crate::catalog::replicas::Replicas;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Pod, PodSpec, StringMap};
+use crate::cluster::objects::{DaemonSet, Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::finding::Remedy;
 use crate::document::preflight::name_with_role;
+use crate::kubernetes::health;
 
 /// Label that GPUStack sets on the pods it creates. The value is the instance name.
 pub(crate) const WORKLOAD_LABEL: &str = "runtime.gpustack.ai/workload";
@@ -111,13 +113,40 @@ fn gpustack_workload_name(pod: &Pod) -> Option<&str> {
 /// Returns whether the pod is a GPUStack worker, which starts models on its node. The operator's
 /// controller is also called "worker", but no DaemonSet owns it.
 pub(crate) fn is_worker(pod: &Pod) -> bool {
-    let labels = &pod.metadata.labels;
-    let looks_like_worker =
-        labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
-            || labels.contains_key("gpustack.io/runtime")
-            || pod.spec.containers.iter().any(|container| container.name == "gpustack-worker");
-    looks_like_worker
+    looks_like_worker(&pod.metadata.labels, &pod.spec)
         && pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
+}
+
+fn looks_like_worker(labels: &StringMap, spec: &PodSpec) -> bool {
+    labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
+        || labels.contains_key("gpustack.io/runtime")
+        || spec.containers.iter().any(|container| container.name == "gpustack-worker")
+}
+
+pub(crate) fn worker_sets(snapshot: &Snapshot) -> impl Iterator<Item = &DaemonSet> {
+    let sets = snapshot.daemon_sets.loaded().iter();
+    sets.filter(|set| {
+        looks_like_worker(&set.spec.template.metadata.labels, &set.spec.template.spec)
+    })
+}
+
+/// Returns whether the pod takes the requests of a model instance.
+pub(crate) fn is_primary(pod: &Pod) -> bool {
+    parse_model_pod(pod).is_some_and(|parsed| !parsed.follower)
+}
+
+/// Returns whether a model's pod lacks the worker through which the gateway reaches it (`proxy_mode`
+/// in `gpustack/config/config.py`). Without a DaemonSet, the workers run outside of the cluster.
+pub(crate) fn is_cut_off(snapshot: &Snapshot, pod: &Pod) -> bool {
+    if !is_primary(pod) {
+        return false;
+    }
+    let mut workers =
+        snapshot.pods.loaded_on_node(&pod.node_name).filter(|other| is_worker(other)).peekable();
+    if workers.peek().is_some() {
+        return !workers.any(|worker| health::is_serving(snapshot, worker));
+    }
+    worker_sets(snapshot).any(|set| snapshot.pods.in_namespace(&set.metadata.namespace).is_ok())
 }
 
 /// Returns the running GPUStack worker on a node, if any.
@@ -161,27 +190,19 @@ pub(crate) fn nodes_with_other_instances(
     pod: &Pod,
     excluded_nodes: &[&str],
 ) -> Result<Vec<String>, NotRead> {
-    let Some(model) = ModelPods::of(snapshot, pod) else { return Ok(Vec::new()) };
+    let Some(model) = Replicas::of(snapshot, pod) else { return Ok(Vec::new()) };
     snapshot.pods.in_namespace(&pod.metadata.namespace)?;
 
-    let is_up = |other: &Pod| other.key() != pod.key() && runs_outside(other, excluded_nodes);
-    let instances = model.serving_groups(model.role_of(pod), is_up);
-    let pods = instances.into_iter().flat_map(|instance| &instance.pods);
-    let primaries = pods.filter(|pod| parse_model_pod(pod).is_some_and(|pod| !pod.follower));
+    let is_lost = |other: &&Pod| {
+        other.key() == pod.key() || excluded_nodes.contains(&other.node_name.as_str())
+    };
+    let instances = model.answering().into_iter().filter(|pods| !pods.iter().any(is_lost));
+    let primaries = instances.flatten().filter(|pod| is_primary(pod));
     let mut nodes: Vec<String> =
         primaries.filter_map(|pod| pod.node()).map(str::to_owned).collect();
     nodes.sort();
     nodes.dedup();
     Ok(nodes)
-}
-
-/// Returns whether the pod is running, and not terminating, on a node that is not excluded.
-fn runs_outside(pod: &Pod, excluded_nodes: &[&str]) -> bool {
-    let node = pod.node().unwrap_or_default();
-    pod.status.phase == "Running"
-        && !pod.metadata.is_terminating()
-        && !node.is_empty()
-        && !excluded_nodes.contains(&node)
 }
 
 #[cfg(test)]
@@ -193,7 +214,7 @@ mod tests {
         format!(
             "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: gpustack-system, \
                 labels: {{runtime.gpustack.ai/workload: {instance}{more}}}}}, spec: {{nodeName: \
-                {node}}}, status: {{phase: Running}}}}\n---\n"
+                {node}}}, status: {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}}}\n---\n"
         )
     }
 
@@ -202,7 +223,7 @@ mod tests {
             "{{apiVersion: v1, kind: Pod, metadata: {{name: worker-{node}, namespace: \
                 gpustack-system, labels: {{{labels}}}, ownerReferences: [{{apiVersion: apps/v1, \
                 kind: DaemonSet, name: w, uid: u, controller: true}}]}}, spec: {{nodeName: \
-                {node}}}, status: {{phase: Running}}}}\n---\n"
+                {node}}}, status: {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}}}\n---\n"
         )
     }
 

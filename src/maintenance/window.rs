@@ -8,6 +8,7 @@ use std::collections::HashMap;
 
 use crate::catalog::models::restarted_with;
 use crate::cluster::objects::{OwnerReference, Pod};
+use crate::gpustack::models::parse_model_pod;
 
 use crate::document::drain_plan::TimeEstimate;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
@@ -27,9 +28,15 @@ pub(super) fn estimate_step_duration(
     let snapshot = cluster.snapshot();
     let mut starts = StartTimes { cluster, by_controller: HashMap::new() };
     let mut drains: HashMap<&str, DurationRange> = HashMap::new();
-    let (mut last_start, mut unknown_pods) = (None, 0);
+    // No object shows how long a model of GPUStack takes to load.
+    let (mut last_start, mut unknown_pods) = (None, document.models.len());
     for row in document.possibly_removed_pods() {
-        let Some(pod) = row.find_pod(snapshot).filter(|pod| !pod.is_finished()) else { continue };
+        let Some(pod) = row
+            .find_pod(snapshot)
+            .filter(|pod| !pod.is_finished() && parse_model_pod(pod).is_none())
+        else {
+            continue;
+        };
         let is_replaced = row.replacement.outcome != ReplacementOutcome::None;
         let start = if is_replaced { starts.estimate_pod_start_time(pod) } else { None };
         unknown_pods += usize::from(is_replaced && start.is_none());

@@ -7,42 +7,6 @@
 
 mod systems;
 
-/// Returns the other pods of a pod's group, if its operator deletes them when it loses the pod.
-pub(crate) fn restarted_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'a Pod> {
-    if !is_member(pod) || !replica_set::is_active(pod) {
-        return Vec::new();
-    }
-    match operators::identify_operator(snapshot, pod) {
-        Some(operator) if operator.restarts_whole_group() => group_peers(snapshot, pod),
-        _ => Vec::new(),
-    }
-}
-
-/// Returns what shows that a pod's model is whole again, or `None` if its system has no such field
-/// or nothing is Ready.
-pub(crate) fn ready_count(snapshot: &Snapshot, pod: &Pod) -> Option<ReadyCount> {
-    let (system, member) = identify(pod)?;
-    let field = system.ready_field.as_ref()?;
-    let model = ModelPods::of(snapshot, pod)?;
-    let is_complete = |group: &&Group<'_>| group.is_complete(Pod::is_ready);
-    let count = match field.counts {
-        Counted::CompleteGroups => model.groups.iter().filter(is_complete).count(),
-        Counted::CompleteSets => {
-            let mut sets: BTreeSet<&str> = model.groups.iter().map(|group| group.set).collect();
-            for broken in model.groups.iter().filter(|group| !is_complete(group)) {
-                sets.remove(broken.set);
-            }
-            sets.len()
-        }
-        Counted::ReadyPodsOfRole(role) => {
-            let has_role = |pod: &Pod| system.member(pod).is_some_and(|other| other.role == role);
-            model.pods().filter(|pod| has_role(pod) && pod.is_ready()).count()
-        }
-    };
-    let resource = format!("{}/{}", field.resource, member.model);
-    (count > 0).then_some(ReadyCount { resource, field: field.name, count })
-}
-
 #[cfg(test)]
 mod tests;
 
@@ -94,7 +58,7 @@ pub struct ModelPods<'a> {
 pub(crate) struct ReadyCount {
     /// The resource as `TYPE/NAME`.
     pub resource: String,
-    pub field: &'static str,
+    pub field: String,
     pub count: usize,
 }
 
@@ -190,6 +154,44 @@ impl<'a> ModelPods<'a> {
         self
     }
 
+    /// Returns what shows that a pod's model is whole again, or `None` if its system has no such field
+    /// or nothing is Ready.
+    pub(super) fn ready_count(&self, pod: &Pod) -> Option<ReadyCount> {
+        let (member, field) = (self.system.member(pod)?, self.system.ready_field.as_ref()?);
+        let is_complete = |group: &&Group<'_>| group.is_complete(Pod::is_ready);
+        let complete = self.groups.iter().filter(is_complete);
+        let mut path = field.name.to_owned();
+        let count = match field.counts {
+            Counted::CompleteGroups => complete.count(),
+            Counted::CompleteGroupsByRole { label } => {
+                let role = pod.metadata.labels.get_str(label)?;
+                path = format!("roles[?(@.name==\"{role}\")].{path}");
+                complete
+                    .filter(|group| {
+                        group
+                            .pods
+                            .iter()
+                            .any(|own| own.metadata.labels.get_str(label) == Some(role))
+                    })
+                    .count()
+            }
+            Counted::CompleteSets => {
+                let mut sets: BTreeSet<&str> = self.groups.iter().map(|group| group.set).collect();
+                for broken in self.groups.iter().filter(|group| !is_complete(group)) {
+                    sets.remove(broken.set);
+                }
+                sets.len()
+            }
+            Counted::ReadyPodsOfRole(role) => {
+                let has_role =
+                    |pod: &Pod| self.system.member(pod).is_some_and(|other| other.role == role);
+                self.pods().filter(|pod| has_role(pod) && pod.is_ready()).count()
+            }
+        };
+        let resource = format!("{}/{}", field.resource, member.model);
+        (count > 0).then_some(ReadyCount { resource, field: path, count })
+    }
+
     /// Returns all pods of the model.
     pub(crate) fn pods(&self) -> impl Iterator<Item = &'a Pod> {
         self.groups.iter().flat_map(|group| group.pods.iter().copied())
@@ -234,7 +236,7 @@ impl<'a> ModelPods<'a> {
     }
 
     /// Returns the groups of a role that serve while the pods for which `is_up` holds are up.
-    pub(crate) fn serving_groups(
+    pub(super) fn serving_groups(
         &self,
         role: Option<&str>,
         is_up: impl Fn(&'a Pod) -> bool,
@@ -271,7 +273,7 @@ impl<'a> ModelPods<'a> {
     }
 
     /// Estimates the start of a group of a role, which ends with that of its slowest pod.
-    pub(crate) fn startup(&self, snapshot: &Snapshot, role: Option<&str>) -> Option<StartupRange> {
+    pub(super) fn startup(&self, snapshot: &Snapshot, role: Option<&str>) -> Option<StartupRange> {
         startup::estimate_groups(snapshot, self.groups_of(role).map(|group| group.pods.as_slice()))
     }
 }
@@ -287,4 +289,15 @@ pub(crate) fn group_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod>
     let Some(model) = ModelPods::of(snapshot, pod) else { return Vec::new() };
     let pods = model.group_of(pod).into_iter().flat_map(|group| &group.pods);
     pods.copied().filter(|other| other.key() != pod.key()).collect()
+}
+
+/// Returns the other pods of a pod's group, if its operator deletes them when it loses the pod.
+pub(crate) fn restarted_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'a Pod> {
+    if !is_member(pod) || !replica_set::is_active(pod) {
+        return Vec::new();
+    }
+    match operators::identify_operator(snapshot, pod) {
+        Some(operator) if operator.restarts_whole_group() => group_peers(snapshot, pod),
+        _ => Vec::new(),
+    }
 }

@@ -36,6 +36,10 @@ pub(super) struct ReadyField {
 #[derive(Debug)]
 pub(super) enum Counted {
     CompleteGroups,
+    /// The field is in the entry of `status.roles` that this label of a pod names.
+    CompleteGroupsByRole {
+        label: &'static str,
+    },
     CompleteSets,
     ReadyPodsOfRole(&'static str),
 }
@@ -185,7 +189,11 @@ const MODEL_DEPLOYMENT: System = System {
     workload: ReportedAs::Owner,
     has_equal_groups: true,
     declares_roles: true,
-    ready_field: None,
+    ready_field: Some(ReadyField {
+        resource: "modeldeployments.worker.gpustack.ai",
+        name: "ready",
+        counts: Counted::CompleteGroupsByRole { label: "app.kubernetes.io/component" },
+    }),
 };
 
 /// gpustack/gpustack 2.3.0: `server/controllers.py`. Its scheduler decides for each instance how

@@ -45,6 +45,7 @@ mod requests;
 mod rows;
 pub(crate) mod sequence;
 pub(crate) mod serving;
+pub(crate) mod slow_starts;
 mod terminating;
 mod unavailable_webhooks;
 mod unschedulable;

@@ -282,6 +282,7 @@ impl DrainSummary {
                 CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
             escalate_joint_causes(trace, &mut findings);
             outages::assign_harm_and_duration(&mut findings, &losses);
+            super::slow_starts::raise_notes(&context, &mut findings);
             findings.append(&mut context.circumstances.dependent_outages);
             gaps.append(&mut context.circumstances.gaps);
             gaps.extend(super::requests::unread_services_gaps(&context));

@@ -1,18 +1,19 @@
 //! Follows a workload that lacks working pods to its root cause.
 
 use crate::catalog::providers::Provider;
+use crate::catalog::replicas::LeaderOnly;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::workload::Role;
 use crate::checks::saturating_i64;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::cluster::objects::{Deployment, Node, Pod, Toleration, WorkloadKind};
 use crate::document::origin::Fault;
-use crate::gpustack::components::{COMPONENT_LABEL, ComponentId, PART_OF_LABEL};
+use crate::gpustack::components::ComponentId;
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::pod_admission::last_attempt;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod};
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::kubernetes::{autoscaling, readiness, startup};
+use crate::kubernetes::{autoscaling, startup};
 
 use super::backends;
 use super::cause::RootCause;
@@ -96,15 +97,9 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
             || self.key.kind == WorkloadKind::DaemonSet && (is_system || pod.spec.host_network)
     }
 
-    /// Returns whether it is the leader Deployment of a cache, in which only the elected replica is
-    /// ever Ready.
-    pub(super) fn is_cache_leader(&self) -> bool {
-        let labels = self.deployment().map(|deployment| &deployment.spec.template.metadata.labels);
-        self.key.name.ends_with("-leader")
-            && labels.is_some_and(|labels| {
-                labels.get_str(PART_OF_LABEL) == Some("gpustack-operator-worker")
-                    && labels.get_str(COMPONENT_LABEL) != Some("operator")
-            })
+    /// Returns its election, if only its leader can be Ready and that pod is.
+    pub(super) fn ready_leader(&self) -> Option<LeaderOnly<'a>> {
+        if self.ready == 0 { None } else { LeaderOnly::of(self.facts.snapshot, &self.key) }
     }
 
     /// Returns whether it may have Ready pods that were not read.
@@ -164,8 +159,7 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
         let snapshot = self.facts.snapshot;
         let peers = startup::estimate(snapshot, self.pods.iter().copied());
         let peer_seconds = peers.map_or(0, |range| range.max);
-        let has_standbys = self.ready > 0 && self.is_cache_leader()
-            || readiness::lease_needed_for_readiness(snapshot, &self.pods).is_some();
+        let has_standbys = self.ready_leader().is_some();
 
         let pods = self.pods.iter().copied();
         pods.filter_map(|pod| Some((health::fault(snapshot, pod, peer_seconds)?, pod)))

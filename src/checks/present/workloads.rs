@@ -2,6 +2,7 @@
 
 use std::slice;
 
+use crate::catalog::replicas::Replicas;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref, saturating_i64, workload_ref};
 use crate::cluster::objects::{Pod, WorkloadKind};
@@ -11,6 +12,7 @@ use crate::document::origin::Fault;
 use crate::document::phrasing::singular_or_plural;
 use crate::document::placement::ReplicaState;
 use crate::gpustack::components::LossImpact;
+use crate::gpustack::models;
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -38,9 +40,43 @@ pub(crate) fn check_daemon_sets(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         pods.retain(|pod| {
             !pod.is_finished() && facts.node_of(pod).is_some_and(|node| node.is_ready())
         });
-        findings.extend(report(&WorkloadState::new(facts, &key, pods, None), false));
+        let state = WorkloadState::new(facts, &key, pods, None);
+        findings.extend(report(&state, false));
+        findings.extend(cut_off_models(&state));
     }
     findings
+}
+
+/// Reports the models that run only behind stuck workers of GPUStack.
+fn cut_off_models(workers: &WorkloadState<'_, '_>) -> Vec<Finding> {
+    let snapshot = workers.facts.snapshot;
+    let stuck = workers
+        .pods
+        .iter()
+        .filter(|pod| models::is_worker(pod) && health::fault(snapshot, pod, 0).is_some());
+    let behind = stuck.flat_map(|worker| snapshot.pods.loaded_on_node(&worker.node_name));
+    let mut down = Replicas::of_gpustack(snapshot, behind);
+    down.retain(|model| {
+        model.answering().is_empty() && snapshot.pods.in_namespace(&model.key.namespace).is_ok()
+    });
+    down.dedup_by_key(|model| model.key.clone());
+
+    let findings = down.iter().filter_map(|Replicas { key, .. }| {
+        let finding = new_finding(
+            Code::WorkloadDown,
+            Severity::Unsafe,
+            Certainty::Certain,
+            workload_ref(key),
+            format!("model {} does not answer", key.name),
+        )
+        .with_fact(format!(
+            "each of its replicas is behind a pod of {} that is down",
+            workers.key.name
+        ))
+        .with_consequence("by default, the gateway reaches a model through the worker of its node");
+        Some(workers.cause()?.explain(finding, slice::from_ref(key)))
+    });
+    findings.collect()
 }
 
 /// Reports the pods of Jobs, static pods and bare pods, which belong to no checked workload.
@@ -111,8 +147,9 @@ fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding
     };
     let mut degraded = describe(state, Code::ReplicasNotReady, Severity::AtRisk, message);
     if !cause.is_stuck {
-        let is_expected =
-            !has_replica_count || ready >= desired || *ready > 0 && state.is_cache_leader();
+        let is_expected = !has_replica_count
+            || ready >= desired
+            || state.ready_leader().is_some_and(|election| election.is_known);
         if is_expected {
             return Vec::new();
         }

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::catalog::models::{self, ModelPods};
+use crate::catalog::models::ModelPods;
+use crate::catalog::replicas;
 use crate::checks::{saturating_i64, workload_ref};
 use crate::cluster::objects::{Pod, Time};
 use crate::cluster::snapshot::Snapshot;
@@ -104,13 +105,10 @@ impl WatchedWorkloads {
             }
             let pods = pods.remove(key).unwrap_or_default();
             let (ready, unready): (Vec<&Pod>, Vec<&Pod>) =
-                pods.iter().partition(|pod| health::is_serving(current, pod));
-            let model = pods
-                .first()
-                .filter(|pod| models::reported_workload(pod).is_some())
-                .and_then(|pod| ModelPods::of(current, pod));
+                pods.iter().partition(|pod| replicas::answers(current, pod));
+            let model = pods.first().and_then(|pod| ModelPods::of(current, pod));
             let in_groups = model.and_then(|model| {
-                model.count_serving_in_all_roles(|pod| health::is_serving(current, pod))
+                model.count_serving_in_all_roles(|pod| replicas::answers(current, pod))
             });
             let to_evict =
                 ready.iter().filter(|pod| nodes.iter().any(|node| pod.node() == Some(node)));

@@ -34,6 +34,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use crate::catalog::models::ModelPods;
+use crate::catalog::replicas;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, NotRead};
@@ -493,11 +494,9 @@ impl<'a> Model<'a> {
 
     /// Estimates how long a new replica of a workload takes to become Ready.
     pub(crate) fn startup_of(&self, workload: &Workload<'a>) -> Option<StartupRange> {
-        if let Some(model) = &workload.model {
-            return model.startup(self.snapshot, workload.role);
-        }
+        let model = workload.model.as_deref().map(|model| (model, workload.role));
         let lost = workload.members.iter().map(|member| self.candidates[*member].pod);
-        startup::estimate(self.snapshot, lost.chain(workload.staying.iter().copied()))
+        replicas::startup_of(self.snapshot, model, lost.chain(workload.staying.iter().copied()))
     }
 
     /// Returns the workload that a controller belongs to.
