@@ -3,7 +3,9 @@
 use serde_json::{Value, json};
 
 use super::next_apply::{self, Edit};
+use crate::catalog::models::{LEADER_WORKER_SET_NAME, leader_worker_set, reported_workload};
 use crate::catalog::operators;
+use crate::catalog::replicas::{LeaderOnly, Replicas};
 use crate::cluster::objects::{
     IntOrPercent, OwnedField, PodDisruptionBudget, StringMap, WorkloadKind,
 };
@@ -15,8 +17,10 @@ use crate::document::helm_values::HelmSetting;
 use crate::document::object_change::UNMATCHED_LABEL;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values;
-use crate::kubernetes::selectors;
-use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
+use crate::kubernetes::workloads::{
+    self, WorkloadKey, desired_replicas, find_autoscaler, pod_template,
+};
+use crate::kubernetes::{eviction, selectors};
 
 use super::owner::{Owner, conflict};
 use super::{Blocker, Cost, Fix, FixContext, FixKind, patch};
@@ -256,6 +260,12 @@ pub(super) fn of_workload<'a>(
 /// Fails if it has or may have a PDB, because two fail every eviction.
 pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
     let snapshot = context.snapshot;
+    if !can_protect(snapshot, key) {
+        return Err(Blocker::NotApplicable);
+    }
+    if leader_worker_set(snapshot, key).is_some() {
+        return for_groups(snapshot, key).ok_or(Blocker::NotApplicable);
+    }
     let selector = match key.kind {
         WorkloadKind::StatefulSet => {
             snapshot.stateful_sets.find(&key.namespace, &key.name).map(|set| &set.spec.selector)
@@ -292,13 +302,57 @@ pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, 
     if !fix.values.is_empty() {
         fix.costs.extend(cost_of_rendered_budget(context, key));
     } else if !may_vote {
-        let policy = json!({"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}});
-        fix.actions.push(patch("pdb", &key.namespace, &key.name, policy));
+        fix.actions.push(release_unready_pods(key));
         if let Owner::Helm(_) = Owner::of_workload(context, key) {
             fix.costs.push(Cost::Trade("without unhealthyPodEvictionPolicy: AlwaysAllow, a chart's PDB holds pods that crash".to_owned()));
         }
     }
     Ok(fix)
+}
+
+/// Returns whether a PDB can make a drain wait for a replica. It cannot if only the leader is Ready, or
+/// if the workload is a part of another one's replica.
+pub(crate) fn can_protect(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+    let model = workloads::pods_of(snapshot, key).first().and_then(|pod| reported_workload(pod));
+    model.is_none_or(|model| model == *key) && LeaderOnly::of(snapshot, key).is_none()
+}
+
+/// Returns a PDB for all pods of a LeaderWorkerSet. They have several controllers, so it needs an
+/// integer `minAvailable`.
+fn for_groups(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Fix> {
+    let groups =
+        Replicas::of(snapshot, workloads::pods_of(snapshot, key).first()?)?.complete(|_| true);
+    let size = i64::try_from(groups.first()?.len()).ok()?;
+    let replicas = desired_replicas(snapshot, key).filter(|count| *count > 1)?;
+    let mut budgets = snapshot.budgets.in_namespace(&key.namespace).ok()?.iter();
+    if budgets.any(|budget| groups.iter().flatten().any(|pod| eviction::selects(budget, pod))) {
+        return None;
+    }
+
+    let WorkloadKey { namespace, name, .. } = key;
+    let selector = format!("--selector={LEADER_WORKER_SET_NAME}={name}");
+    let threshold = format!("--min-available={}", replicas.saturating_mul(size) - 1);
+    let create = ["create", "poddisruptionbudget", name, "-n", namespace, &selector, &threshold];
+    Some(Fix {
+        text: format!("add a PDB for all pods of {name} that allows one eviction at a time"),
+        actions: vec![
+            PlanAction::Kubectl(create.map(str::to_owned).to_vec()),
+            release_unready_pods(key),
+        ],
+        costs: vec![Cost::Trade(format!(
+            "when you scale {name}, set minAvailable to its number of pods minus one"
+        ))],
+        ..create_named(key, "poddisruptionbudget", name.clone(), &StringMap::new())
+    })
+}
+
+fn release_unready_pods(key: &WorkloadKey) -> PlanAction {
+    patch(
+        "pdb",
+        &key.namespace,
+        &key.name,
+        json!({"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}),
+    )
 }
 
 /// Returns the cost of a PDB that GPUStack's chart renders. Only NFD's lets unready pods go.

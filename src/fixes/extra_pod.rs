@@ -5,6 +5,7 @@
 //! So advice adds a pod only if the workload's own spec, or the catalog, gives evidence.
 
 use crate::catalog::data_directories::{EmptyDirSummary, summarize_empty_dirs};
+use crate::catalog::replicas::LeaderOnly;
 use crate::catalog::{scalable, singletons};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
@@ -12,6 +13,7 @@ use crate::cluster::objects::{Deployment, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
+use crate::gpustack::tenants::TenantOwner;
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
 use crate::kubernetes::{host_paths, surge};
 
@@ -51,7 +53,16 @@ pub(crate) fn can_add_pod(
     key: &WorkloadKey,
     method: ExtraPodMethod,
 ) -> Result<ExtraPodEvidence, Blocker> {
+    if key.kind.as_str() == TenantOwner::ModelDeployment.kind() {
+        return Err(Blocker::Operator {
+            owner: format!("spec.roles[].replicas of {} {}", key.kind, key.name),
+            field: "replicas",
+        });
+    }
     let replicas = desired_replicas(snapshot, key).ok_or(Blocker::NotScalable)?;
+    if LeaderOnly::of(snapshot, key).is_some() {
+        return Err(Blocker::OnlyLeaderReady);
+    }
     let deployment = check_may_overlap(snapshot, key)?;
     match (method, deployment) {
         _ if key.kind == WorkloadKind::StatefulSet => Err(Blocker::StatefulSet),

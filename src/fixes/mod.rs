@@ -117,8 +117,10 @@ pub(crate) enum Blocker {
     NotApplicable,
     #[error("it manages other pods, so a second one may compete for them")]
     OwnsPods,
-    #[error("its number of replicas cannot be changed")]
+    #[error("no command is known that gives it another replica")]
     NotScalable,
+    #[error("only its leader is Ready, so another pod would be a standby")]
+    OnlyLeaderReady,
     #[error("each replica has data of its own, so another one cannot replace it")]
     ClaimPerReplica,
     #[error("another replica would share its volume (claim {0})")]

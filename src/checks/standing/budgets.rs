@@ -266,7 +266,9 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let unprotected = facts
         .workloads
         .iter()
-        .filter(|workload| needs_budget(workload))
+        .filter(|workload| {
+            needs_budget(workload) && budget::can_protect(facts.snapshot, &workload.key)
+        })
         .filter(|workload| budgets.protecting(workload).next().is_none());
     unprotected
         .map(|workload| {

@@ -7,6 +7,7 @@ use foldhash::HashMap;
 
 use crate::catalog::models::{ModelPods, reported_workload};
 use crate::catalog::operators;
+use crate::catalog::replicas::LeaderOnly;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod, PodSpec, StringMap};
@@ -625,7 +626,12 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             }
         }
         for controller in self.controllers.iter_mut() {
-            controller.becomes_ready &= controller.never_ready.is_none();
+            let workload = &self.workloads[controller.workload];
+            // The replacement of a standby is a standby.
+            let keeps_leader = workload.ready_staying == 1
+                && workload.ready_before == 1
+                && LeaderOnly::of(self.scope.snapshot, &workload.key).is_some();
+            controller.becomes_ready &= controller.never_ready.is_none() && !keeps_leader;
         }
     }
 }
