@@ -91,6 +91,8 @@ impl Recovery {
 pub enum RecoveryCause {
     /// The pod is replaced when its toleration expires.
     Toleration,
+    /// Only the leader is Ready, and a standby takes over.
+    Takeover,
     /// The lost pod was not Ready.
     NotReady,
     /// A replacement of another workload preempts the pod.

@@ -21,6 +21,11 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         Cause::Toleration | Cause::NotReady => format!(
             "to replace {name} sooner, lower its tolerationSeconds for node.kubernetes.io/unreachable"
         ),
+        Cause::Takeover => {
+            return Remedy::no_fix(format!(
+                "accept the handover, because only the leader of {name} serves"
+            ));
+        }
         Cause::Preempted => format!("add capacity, or raise the priority of {name}"),
         Cause::Terminating | Cause::VolumeAttached if row.uses_longhorn => format!(
             "let Longhorn delete the pods of a dead node: set its {POD_DELETION_SETTING} to {DELETE_BOTH}"

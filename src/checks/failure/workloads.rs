@@ -2,6 +2,7 @@
 
 use crate::catalog::operators;
 use crate::catalog::providers;
+use crate::catalog::replicas::LeaderOnly;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::data::{self, LostPod};
 use crate::checks::impact::workload::Role;
@@ -13,6 +14,7 @@ use crate::document::node_failure::{Recovery, WorkloadRecovery};
 use crate::document::preflight::CountRange;
 use crate::document::seconds::DurationRange;
 use crate::gpustack::tenants;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{Owner, replica_set};
 use crate::simulation::eviction::failure::{Arrival, replacement_key};
 use crate::simulation::eviction::ids::{BackendId, WorkloadId};
@@ -198,6 +200,9 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
             ..recovery
         };
     }
+    if let Some(takeover) = taken_over(context, id, &recovery) {
+        (ends, recovery) = (vec![before; runs.len()], takeover);
+    }
     let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
     let goes_down = Frequency::of(runs, |end| before > 0 && count_survivors(model, end, id) == 0);
     Some(RecoveryRow {
@@ -207,6 +212,38 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         id: Some(id),
         final_ready_counts: ends,
         may_be_restored,
+    })
+}
+
+/// Returns the recovery of a workload that loses its leader, if a standby then becomes Ready.
+fn taken_over(
+    context: &FailureContext<'_>,
+    id: WorkloadId,
+    row: &WorkloadRecovery,
+) -> Option<WorkloadRecovery> {
+    let (snapshot, workload) = (context.snapshot, &context.model.workloads[id]);
+    let has_standby = workload.staying.iter().any(|pod| health::has_process(snapshot, pod));
+    if !row.goes_down() || !has_standby || context.failure.stops_control_plane {
+        return None;
+    }
+    let election = LeaderOnly::of(snapshot, &workload.key)?;
+    if !election.is_known && row.recovery != Recovery::Automatic {
+        return None;
+    }
+
+    // The old leader stays an endpoint until the failure is noticed.
+    let takeover = DurationRange::new(0, election.takeover_seconds())
+        + context.failure.startup[id].unwrap_or_default();
+    let seconds = Some(context.failure.detection.later_of(takeover));
+    Some(WorkloadRecovery {
+        after: CountRange { least: row.before, most: row.before },
+        recovery: Recovery::Automatic,
+        certainty: if election.is_known { Certainty::Certain } else { Certainty::Possible },
+        recovery_seconds: seconds,
+        downtime_seconds: seconds,
+        cause: RecoveryCause::Takeover,
+        why: "a standby takes over when the Lease expires".to_owned(),
+        ..row.clone()
     })
 }
 
