@@ -296,6 +296,13 @@ pub(crate) fn restarted_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'
     if !is_member(pod) || !replica_set::is_active(pod) {
         return Vec::new();
     }
+    // GPUStack's operator rebuilds a replica whole, but an elastic one changes its size instead.
+    if tenants::model_member(pod).is_some() {
+        let peers = group_peers(snapshot, pod);
+        let is_elastic =
+            peers.iter().chain([&pod]).any(|member| tenants::is_elastic_master(member));
+        return if is_elastic { Vec::new() } else { peers };
+    }
     match operators::identify_operator(snapshot, pod) {
         Some(operator) if operator.restarts_whole_group() => group_peers(snapshot, pod),
         _ => Vec::new(),

@@ -1,17 +1,19 @@
 //! The results of all simulation runs of a drain, and the queries that checks make on them.
 
+use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::rc::Rc;
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::preemption;
-use crate::kubernetes::scheduling::{self, IncomingPod};
+use crate::kubernetes::scheduling::{self, IncomingPod, Occupant, Placement};
 use crate::simulation::frequency::Frequency;
 
 use super::assumptions::Assumptions;
@@ -271,23 +273,33 @@ impl<'a> Trace<'a> {
 
     /// Returns whether a gated replacement would find a node if its gate were removed.
     pub(crate) fn placeable_once_admitted(&self, end: &RunState<'a>, index: ReplacementId) -> bool {
-        let Some(occupant) = end.as_occupant(&self.model, index) else {
-            return false;
-        };
-        if !end.admits(
-            &self.model,
-            &self.model.controllers[end.replacements[index].controller].start_requests.binding,
-        ) {
+        let (model, own) = (&self.model, &end.replacements[index]);
+        if !end.admits(model, &model.controllers[own.controller].start_requests.binding) {
             return false;
         }
-        let incoming = IncomingPod {
-            namespace: occupant.namespace,
-            labels: occupant.labels,
-            spec: occupant.spec,
-        };
-        scheduling::decide_all(&end.placement, &incoming)
-            .keys()
-            .any(|decision| RunState::is_feasible(&self.model, decision))
+
+        // Kueue admits the pods of a group together.
+        let mut placement = Cow::Borrowed(&end.placement);
+        for peer in own.replaces.iter().flat_map(|old| &model.candidates[*old].restarts) {
+            let mut all = end.replacements.with_ids();
+            let gated = all.find(|(_, new)| {
+                new.replaces == Some(*peer) && new.progress == ReplacementStage::Gated
+            });
+            if let Some(occupant) = gated.and_then(|(id, _)| end.as_occupant(model, id)) {
+                let Some(node) = self.feasible_node(&placement, &occupant) else { return false };
+                placement.to_mut().bind(node, occupant);
+            }
+        }
+        end.as_occupant(model, index)
+            .is_some_and(|occupant| self.feasible_node(&placement, &occupant).is_some())
+    }
+
+    fn feasible_node(&self, placement: &Placement<'a>, pod: &Occupant<'a>) -> Option<NodeId> {
+        let incoming = IncomingPod { namespace: pod.namespace, labels: pod.labels, spec: pod.spec };
+        let decisions = scheduling::decide_all(placement, &incoming);
+        let mut feasible =
+            decisions.iter().filter(|(decision, _)| RunState::is_feasible(&self.model, decision));
+        feasible.find_map(|(_, nodes)| nodes.iter().next())
     }
 }
 
