@@ -131,6 +131,12 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - leaderworkerset.x-k8s.io
+  resources:
+  - leaderworkersets
+  verbs:
+  - list
+- apiGroups:
   - longhorn.io
   resources:
   - replicas
@@ -153,6 +159,12 @@ rules:
   - policy
   resources:
   - poddisruptionbudgets
+  verbs:
+  - list
+- apiGroups:
+  - ray.io
+  resources:
+  - rayservices
   verbs:
   - list
 - apiGroups:

@@ -76,6 +76,8 @@ macro_rules! kind_table {
             InferencePool => inference_pools: InferencePool, ("inference.networking.k8s.io", "v1", "inferencepools", "InferencePool", true);
             /// The experimental API, which the Inference Extension removed in 1.5.
             AlphaInferencePool => alpha_inference_pools: InferencePool, ("inference.networking.x-k8s.io", "v1alpha2", "inferencepools", "InferencePool", true);
+            LeaderWorkerSet => leader_worker_sets: LeaderWorkerSet, ("leaderworkerset.x-k8s.io", "v1", "leaderworkersets", "LeaderWorkerSet", true);
+            RayService => ray_services: RayService, ("ray.io", "v1", "rayservices", "RayService", true);
         }
     };
 }
@@ -124,7 +126,7 @@ impl Kind {
 
     /// Returns the kinds whose changes are simulated.
     pub(crate) fn simulated() -> impl Iterator<Item = Self> {
-        Self::ALL.iter().copied().filter(|kind| !kind.is_route())
+        Self::ALL.iter().copied().filter(|kind| !kind.is_supplementary())
     }
 
     /// Returns whether a supported API server may not serve this kind, or an answer can do without it.
@@ -135,12 +137,12 @@ impl Kind {
         self.info().group == "resource.k8s.io"
             || matches!(self, Self::MutatingAdmissionPolicy | Self::MutatingAdmissionPolicyBinding)
             || self.is_custom_resource()
-            || self.is_route()
+            || self.is_supplementary()
     }
 
-    /// Returns whether the kind leads outside clients to pods. An answer can do without these kinds,
-    /// and changes to them are not simulated.
-    pub fn is_route(self) -> bool {
+    /// Returns whether the kind only adds detail to an answer, as routes and serving resources do. A
+    /// change of one is compared whole, and is not stored in the snapshot.
+    pub fn is_supplementary(self) -> bool {
         matches!(
             self,
             Self::Ingress
@@ -148,6 +150,8 @@ impl Kind {
                 | Self::GrpcRoute
                 | Self::InferencePool
                 | Self::AlphaInferencePool
+                | Self::LeaderWorkerSet
+                | Self::RayService
         )
     }
 
@@ -166,6 +170,8 @@ impl Kind {
                 | Self::GrpcRoute
                 | Self::InferencePool
                 | Self::AlphaInferencePool
+                | Self::LeaderWorkerSet
+                | Self::RayService
         )
     }
 

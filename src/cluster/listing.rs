@@ -10,7 +10,6 @@ use foldhash::HashMap;
 use super::coverage::{NotRead, NotReadReason, Scope};
 use super::derived_cache::DerivedCache;
 use super::kinds::Kind;
-use super::objects::InferencePool;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
     DeviceClass, EndpointSlice, EtcdMember, GatewayRoute, HorizontalPodAutoscaler, Ingress, Job,
@@ -20,6 +19,7 @@ use super::objects::{
     StorageClass, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, VolumeAttachment,
     WebhookConfiguration,
 };
+use super::objects::{InferencePool, LeaderWorkerSet, RayService};
 use super::pod_overlay::PodOverlay;
 use super::shared::Shared;
 
@@ -59,6 +59,7 @@ objects!(
     InferencePool,
     Ingress,
     Job,
+    LeaderWorkerSet,
     Lease,
     LimitRange,
     LonghornReplica,
@@ -72,6 +73,7 @@ objects!(
     PersistentVolumeClaim,
     PodDisruptionBudget,
     PriorityClass,
+    RayService,
     ReplicaSet,
     ResourceClaim,
     ResourceQuota,

@@ -155,7 +155,7 @@ impl Snapshot {
         // Older roles lack these kinds, and an assumption replaces them.
         let kinds = Kind::ALL.iter().filter(|kind| {
             !matches!(kind, Kind::NodePool | Kind::LonghornReplica | Kind::LonghornSetting)
-                && !kind.is_route()
+                && !kind.is_supplementary()
         });
         let outcomes = kinds.flat_map(|kind| self.objects.coverage(*kind));
         let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());

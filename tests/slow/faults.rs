@@ -403,6 +403,8 @@ fn explain_rbac_matches_the_listed_resources() {
         ("gateway.networking.k8s.io", "grpcroutes"),
         ("inference.networking.k8s.io", "inferencepools"),
         ("inference.networking.x-k8s.io", "inferencepools"),
+        ("leaderworkerset.x-k8s.io", "leaderworkersets"),
+        ("ray.io", "rayservices"),
     ] {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }

@@ -5,6 +5,7 @@
 //! roles only within a *set*, so a group also needs a complete group of each other role there.
 //! `systems.rs` has the labels of each system.
 
+pub(crate) mod ray;
 mod systems;
 
 #[cfg(test)]
@@ -99,13 +100,14 @@ impl<'a> ModelPods<'a> {
     /// Collects the pods of the model that a pod belongs to, or returns `None` if it belongs to none.
     pub(crate) fn of(snapshot: &'a Snapshot, pod: &Pod) -> Option<Self> {
         let (system, own) = identify(pod)?;
-        let mut members = Vec::new();
-        for other in snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter() {
-            let member = system.member(other).filter(|member| member.model == own.model);
-            if replica_set::is_active(other) {
-                members.extend(member.map(|member| (member, other)));
-            }
-        }
+        let neighbors = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
+        let all = neighbors.filter_map(|other| {
+            Some((system.member(other).filter(|member| member.model == own.model)?, other))
+        });
+        let (mut members, ended): (Vec<_>, Vec<_>) =
+            all.partition(|(_, pod)| replica_set::is_active(pod));
+        let are_groups_guessed = ray::group_workers(snapshot, &mut members);
+
         let roles = members.iter().map(|(member, _)| (member.role, member.subrole)).collect();
         let is_one_instance = members.iter().any(|(_, pod)| tenants::is_elastic_master(pod));
 
@@ -119,18 +121,23 @@ impl<'a> ModelPods<'a> {
         let is_reported = |pod: &Pod| workloads::workload_key(snapshot, pod) == reported;
         let counts_all = reported.is_none() || !members.iter().any(|(_, pod)| is_reported(pod));
         let mut sizes: BTreeMap<_, usize> = BTreeMap::new();
-        for ((_, role, _), pods) in &by_name {
-            sizes
-                .entry(*role)
-                .and_modify(|size| *size = pods.len().max(*size))
-                .or_insert(pods.len());
+        for ((set, role, _), pods) in &by_name {
+            for scope in [Some(*set), None] {
+                let size = sizes.entry((scope, *role)).or_default();
+                *size = pods.len().max(*size);
+            }
         }
-        let groups = by_name.into_iter().map(|((set, role, _), pods)| Group {
-            set,
-            role,
-            counted: pods.iter().map(|pod| i64::from(counts_all || is_reported(pod))).sum(),
-            lacks_pods: system.has_equal_groups && pods.len() < sizes[&role],
-            pods,
+        let groups = by_name.into_iter().map(|((set, role, group), pods)| {
+            // Sets have different sizes while a change reaches one after the other.
+            let has_lost_pod = ended.iter().any(|(member, _)| member.group == group);
+            let size = sizes[&(if has_lost_pod { None } else { Some(set) }, role)];
+            Group {
+                set,
+                role,
+                counted: pods.iter().map(|pod| i64::from(counts_all || is_reported(pod))).sum(),
+                lacks_pods: system.has_equal_groups && !are_groups_guessed && pods.len() < size,
+                pods,
+            }
         });
         let groups: Vec<Group<'a>> = groups.collect();
         let has_several_sets = groups.iter().any(|group| group.set != groups[0].set);

@@ -138,7 +138,7 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
 /// Returns the kinds that are absent from the files although objects refer to them, through an
 /// owner reference or a mounted PVC.
 pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
-    let absent = |kind: &Kind| !objects.covered(*kind, &Scope::Cluster);
+    let absent = |kind: &Kind| !kind.is_supplementary() && !objects.covered(*kind, &Scope::Cluster);
     let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
     let mut references: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
     for meta in Kind::ALL.iter().flat_map(|kind| objects.metas(*kind)) {

@@ -7,7 +7,7 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::kubernetes::{autoscaling, routes};
 
-/// Reads routes, NodePools, Longhorn's replicas and settings, and the Cluster Autoscaler's status. Expects that
+/// Reads routes, serving resources, NodePools, Longhorn's replicas and settings, and the Cluster Autoscaler's status. Expects that
 /// nodes, Deployments, Services, CRDs and volumes have been read.
 ///
 /// # Errors
@@ -21,6 +21,11 @@ pub(crate) async fn read(reader: &ApiReader, snapshot: &mut Snapshot) -> Result<
     let mut lists = Vec::from_iter(lists.into_iter().flatten());
     if !snapshot.services.loaded().is_empty() {
         lists.extend(routes::served_kinds(snapshot).map(|kind| (kind, Scope::Cluster)));
+    }
+    for kind in [Kind::LeaderWorkerSet, Kind::RayService] {
+        if snapshot.custom_resources.find("", &kind.resource()).is_some() {
+            lists.push((kind, Scope::Cluster));
+        }
     }
     reader.read(&lists, snapshot).await?;
     if autoscaling::may_hide_autoscaler(snapshot)

@@ -28,7 +28,7 @@ pub(crate) fn permissions() -> Permissions {
 
 /// Returns all kinds but the rare ones, which are listed only if the cluster shows signs of them.
 pub(crate) fn common_kinds() -> impl Iterator<Item = Kind> {
-    Kind::ALL.iter().copied().filter(|kind| !kind.is_custom_resource() && !kind.is_route())
+    Kind::ALL.iter().copied().filter(|kind| !kind.is_custom_resource() && !kind.is_supplementary())
 }
 
 /// Lists every kind cluster-wide, falling back to the relevant namespaces where that is forbidden.
@@ -77,7 +77,9 @@ pub(super) async fn read_add_ons(
         Kind::LonghornReplica,
         Kind::LonghornSetting,
     ];
-    for kind in add_ons.into_iter().chain(Kind::ALL.iter().copied().filter(|it| it.is_route())) {
+    for kind in
+        add_ons.into_iter().chain(Kind::ALL.iter().copied().filter(|it| it.is_supplementary()))
+    {
         if snapshot.objects.covered(Kind::Node, &Scope::Cluster)
             && !snapshot.objects.was_attempted(kind)
         {

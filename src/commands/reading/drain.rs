@@ -74,6 +74,8 @@ pub(crate) fn permissions() -> Permissions {
         Kind::GrpcRoute,
         Kind::InferencePool,
         Kind::AlphaInferencePool,
+        Kind::LeaderWorkerSet,
+        Kind::RayService,
     ];
     Permissions {
         kinds: kinds.into_iter().collect(),

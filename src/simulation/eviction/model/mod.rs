@@ -34,6 +34,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use crate::catalog::models::ModelPods;
+use crate::catalog::models::ray;
 use crate::catalog::replicas;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
@@ -50,7 +51,7 @@ use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::runnability::StartupObstacle;
 use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::scheduling::load::Load;
-use crate::kubernetes::startup::{self, StartupRange};
+use crate::kubernetes::startup::StartupRange;
 use crate::kubernetes::workloads::{Owner, ReplacementTiming, WorkloadKey};
 
 use self::{
@@ -475,6 +476,7 @@ impl<'a> Model<'a> {
         let mut assumed = Vec::new();
         for (id, workload) in self.workloads.with_ids() {
             let lost = workload.members.iter().map(|member| self.candidates[*member].pod);
+            assumed.extend(lost.clone().find_map(|pod| ray::assumption(self.snapshot, pod)));
             if self.controllers_of(id).any(Controller::has_unknown_operator)
                 && roles::run_different_containers(lost.chain(workload.staying.iter().copied()))
             {
