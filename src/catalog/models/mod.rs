@@ -21,7 +21,9 @@ use crate::kubernetes::startup::{self, StartupRange};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 
 use systems::{Counted, ReportedAs, SYSTEMS, System};
-pub(crate) use systems::{LEADER_WORKER_SET_GROUP, LEADER_WORKER_SET_NAME};
+pub(crate) use systems::{
+    LEADER_WORKER_SET_GROUP, LEADER_WORKER_SET_INDEX, LEADER_WORKER_SET_NAME,
+};
 
 /// The place of a pod in its model. An empty field does not apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -10,6 +10,7 @@ use crate::catalog::operators::{LabelRequirements, labels_match};
 
 pub(crate) const LEADER_WORKER_SET_NAME: &str = "leaderworkerset.sigs.k8s.io/name";
 pub(crate) const LEADER_WORKER_SET_GROUP: &str = "leaderworkerset.sigs.k8s.io/group-index";
+pub(crate) const LEADER_WORKER_SET_INDEX: &str = "leaderworkerset.sigs.k8s.io/worker-index";
 
 /// A system that serves one model from several pods.
 #[derive(Debug)]

@@ -6,6 +6,7 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::rollout::GroupSet;
 
 /// Returns the coverage of a rollout. The gap of one that an operator runs is not decisive.
 pub(crate) fn rollout_coverage(snapshot: &Snapshot, key: &WorkloadKey) -> Coverage {
@@ -24,8 +25,11 @@ pub(crate) fn rollout_coverage(snapshot: &Snapshot, key: &WorkloadKey) -> Covera
         }
     };
     // A LeaderWorkerSet moves the partition of its leaders, and replaces their workers.
-    if models::leader_worker_set(snapshot, key).is_some() {
-        return by_operator();
+    if let Some(set) = models::leader_worker_set(snapshot, key) {
+        return match GroupSet::of_leaders(snapshot, &WorkloadKey::new(kind, namespace, set)) {
+            Some(_) => Coverage::Simulated,
+            None => by_operator(),
+        };
     }
     let has_operator = |meta: &Meta| operators::owning_resource_of(snapshot, meta).is_some();
     match kind {

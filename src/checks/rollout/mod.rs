@@ -53,7 +53,7 @@ use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
+use crate::simulation::rollout::{GroupSet, Predicted, Rollout, Simulator, Step, Strategy};
 use std::mem::take;
 
 use super::impact::conclusion::{Conclusion, keep_worst_per_object};
@@ -154,11 +154,10 @@ pub(crate) fn assess(
         .findings
         .extend(not_created.iter().map(|(key, why)| findings::pods_not_created_finding(key, why)));
     if let Some(scope) = &options.each {
-        for key in workloads_in(&snapshot, scope, &mut assessment.gaps)
-            .iter()
-            .filter(|key| !taken.contains(key))
-        {
-            assessment.add_group(Vec::from_iter(Rollout::restart(&snapshot, key)));
+        for key in workloads_in(&snapshot, scope, &mut assessment.gaps).iter() {
+            let restart =
+                Rollout::restart(&snapshot, key).filter(|rollout| !taken.contains(&rollout.key()));
+            assessment.add_group(restart.into_iter().collect());
         }
         assessment.gaps.extend(operator_rollout_gaps(&snapshot, scope));
     }
@@ -227,8 +226,10 @@ pub(crate) fn workloads_in(
         }));
     }
     gaps.extend(missing_workloads_gap(snapshot, scope, &keys));
-    // These never restart on their own. `rollout_coverage` has their gap.
-    keys.retain(|key| leader_worker_set(snapshot, key).is_none());
+    // The leaders stand for their LeaderWorkerSet. If it was not read, `rollout_coverage` has the gap.
+    keys.retain(|key| {
+        leader_worker_set(snapshot, key).is_none() || GroupSet::of_leaders(snapshot, key).is_some()
+    });
     keys
 }
 

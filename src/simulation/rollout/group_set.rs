@@ -5,14 +5,20 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalog::models::LEADER_WORKER_SET_GROUP;
-use crate::cluster::objects::{DeploymentStrategy, Meta, Pod, PodTemplate, WorkloadKind};
+use crate::catalog::models::{
+    LEADER_WORKER_SET_GROUP, LEADER_WORKER_SET_INDEX, LEADER_WORKER_SET_NAME, leader_worker_set,
+};
+use crate::cluster::objects::{
+    Deployment, DeploymentStrategy, LeaderWorkerSet, Meta, Pod, PodTemplate, StatefulSet,
+    WorkloadKind,
+};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::accelerators;
 use crate::kubernetes::scheduling::{self, Placement};
 use crate::kubernetes::surge;
+use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 
-use super::plan::{Plan, Rollout, Strategy, count, renamed};
+use super::plan::{MAX_REPLICAS, Plan, Rollout, Strategy, Workload, count, renamed};
 
 /// A LeaderWorkerSet or a RayService.
 #[derive(Clone, Debug)]
@@ -75,6 +81,18 @@ pub(super) struct Layout<'a> {
 }
 
 impl Part {
+    fn restart(owner: &Meta, set: &StatefulSet, size: usize) -> Self {
+        let mut deployment = Deployment { metadata: owner.clone(), ..Deployment::default() };
+        deployment.spec.template = set.spec.template.clone();
+        let workload = Workload::Deployment(deployment);
+        Self {
+            rollout: Rollout::update(Some(workload.clone()), workload),
+            label: None,
+            size,
+            least: size,
+        }
+    }
+
     pub(crate) fn has_label(&self, pod: &Pod) -> bool {
         let label = self.label.as_ref();
         label.is_some_and(|(name, value)| pod.metadata.labels.get_str(name) == Some(value))
@@ -82,6 +100,48 @@ impl Part {
 }
 
 impl GroupSet {
+    /// Builds the LeaderWorkerSet whose leaders a StatefulSet runs. Returns `None` if it was not read, or
+    /// if its pods get claims or affinities that their templates lack.
+    pub(crate) fn of_leaders(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
+        let name = leader_worker_set(snapshot, key).filter(|name| *name == key.name)?;
+        let LeaderWorkerSet { metadata, spec } =
+            snapshot.leader_worker_sets.find(&key.namespace, name)?;
+        let leaders = snapshot.stateful_sets.find(&key.namespace, name)?;
+        let pods = workloads::pods_of(snapshot, key);
+        if !leaders.spec.volume_claim_templates.is_empty()
+            || pods.first()?.spec.affinity != leaders.spec.template.spec.affinity
+        {
+            return None;
+        }
+
+        // The StatefulSet of a group's workers has the name of its leader.
+        let workers = pods
+            .iter()
+            .find_map(|leader| snapshot.stateful_sets.find(&key.namespace, &leader.metadata.name));
+        let size = workers.map_or(0, |set| count(stateful_set::desired_replicas(set)));
+        let replicas = stateful_set::desired_replicas(leaders);
+        if count(replicas).saturating_mul(size.saturating_add(1)) > MAX_REPLICAS {
+            return None;
+        }
+        let rolling_update = spec.rollout_strategy.rolling_update_configuration.clone();
+        Some(Self {
+            kind: "LeaderWorkerSet".into(),
+            metadata: metadata.clone(),
+            selector: (LEADER_WORKER_SET_NAME, name.to_owned()),
+            replicas,
+            strategy: DeploymentStrategy { rolling_update, ..DeploymentStrategy::default() },
+            update: GroupUpdate::ByIndex {
+                waits_for_leader: spec.startup_policy == "LeaderReady",
+                old_size: size + 1,
+            },
+            leader: Part {
+                label: Some((LEADER_WORKER_SET_INDEX, "0".to_owned())),
+                ..Part::restart(metadata, leaders, 1)
+            },
+            workers: vec![Part::restart(metadata, workers.unwrap_or(leaders), size)],
+        })
+    }
+
     pub(super) fn parts(&self) -> impl Iterator<Item = &Part> {
         std::iter::once(&self.leader).chain(&self.workers)
     }

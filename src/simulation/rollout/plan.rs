@@ -209,7 +209,10 @@ impl Workload {
 impl Rollout {
     /// Builds the rollout of `kubectl rollout restart`, or of a new image.
     pub(crate) fn restart(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
-        let workload = Workload::find(snapshot, key)?;
+        let workload = match GroupSet::of_leaders(snapshot, key) {
+            Some(set) => Workload::Groups(Box::new(set)),
+            None => Workload::find(snapshot, key)?,
+        };
         Some(Self::update(Some(workload.clone()), workload))
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::catalog::models::LEADER_WORKER_SET_NAME;
+use crate::catalog::models::{LEADER_WORKER_SET_INDEX, LEADER_WORKER_SET_NAME};
 use crate::cluster::objects::from_json;
 use crate::document::gap::Gap;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
@@ -13,7 +13,6 @@ use crate::simulation::rollout::{GroupSet, GroupUpdate, Part, Replaces, Rollout,
 
 use super::{MAX_PODS, Reaction, Update, fields};
 
-const WORKER_INDEX_LABEL: &str = "leaderworkerset.sigs.k8s.io/worker-index";
 const REVISION_LABEL: &str = "leaderworkerset.sigs.k8s.io/template-revision-hash";
 
 /// The fields of the spec whose change replaces all groups.
@@ -133,7 +132,7 @@ fn group_set(update: &Update<'_>, replicas: i64) -> Option<GroupSet> {
         },
         leader: Part {
             rollout: update.template_rollout(old_leader, leader)?,
-            label: Some((WORKER_INDEX_LABEL, "0".to_owned())),
+            label: Some((LEADER_WORKER_SET_INDEX, "0".to_owned())),
             size: 1,
             least: 1,
         },
