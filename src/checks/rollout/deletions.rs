@@ -9,6 +9,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::phrasing::{pluralize, singular_or_plural};
 use crate::kubernetes::workloads::{self, WorkloadKey, find_autoscaler};
+use crate::simulation::rollout::daemon_set::selects;
 use crate::simulation::rollout::{Rollout, Workload};
 
 use super::{Assessment, Deletion, DeletionCause, LoweredReplicas, LoweringCause, Usage};
@@ -174,7 +175,7 @@ impl Assessment<'_> {
         all.filter(|key| !self.ready_pod_nodes_before_change(key).is_empty()).collect()
     }
 
-    fn abandoned_nodes(&self, rollout: &Rollout) -> Vec<String> {
+    pub(super) fn abandoned_nodes(&self, rollout: &Rollout) -> Vec<String> {
         if rollout.key().kind != WorkloadKind::DaemonSet {
             return Vec::new();
         }
@@ -188,19 +189,40 @@ impl Assessment<'_> {
 
     /// Reports the nodes on which a DaemonSet's pod is deleted, and not replaced.
     pub(super) fn abandoned_nodes_finding(&self, rollout: &Rollout) -> Option<Finding> {
-        let nodes = self.abandoned_nodes(rollout);
+        Self::lost_nodes_finding(&rollout.key(), &self.abandoned_nodes(rollout))
+    }
+
+    /// Reports the DaemonSets that no longer select a node, because its labels have changed.
+    pub(super) fn add_relabeled_nodes(&mut self) {
+        let pairs = self
+            .snapshot
+            .nodes
+            .loaded()
+            .iter()
+            .filter_map(|new| Some((self.original.nodes.find("", &new.metadata.name)?, new)));
+        let changed: Vec<_> =
+            pairs.filter(|(old, new)| old.metadata.labels != new.metadata.labels).collect();
+        for set in self.snapshot.daemon_sets.loaded() {
+            let key = WorkloadKey::new("DaemonSet", &set.metadata.namespace, &set.metadata.name);
+            let lost = changed.iter().filter(|(old, new)| selects(set, old) && !selects(set, new));
+            let mut nodes: Vec<String> = lost.map(|(old, _)| old.metadata.name.clone()).collect();
+            nodes.retain(|node| self.ready_pod_nodes_before_change(&key).contains(node));
+            self.findings.extend(Self::lost_nodes_finding(&key, &nodes));
+        }
+    }
+
+    fn lost_nodes_finding(key: &WorkloadKey, nodes: &[String]) -> Option<Finding> {
         if nodes.is_empty() {
             return None;
         }
-        let key = rollout.key();
-        let message = format!("{} no longer runs on {}", key.name, join_names(&nodes));
+        let message = format!("{} no longer runs on {}", key.name, join_names(nodes));
         let remedy =
             "let it select those nodes and tolerate their taints, or use --accept replicas-lowered";
         let mut finding = new_finding(
             Code::ReplicasLowered,
             Severity::AtRisk,
             Certainty::Certain,
-            workload_ref(&key),
+            workload_ref(key),
             message,
         )
         .with_fact("its template does not select them, or does not tolerate one of their taints")

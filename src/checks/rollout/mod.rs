@@ -94,6 +94,8 @@ struct Assessment<'a> {
     releases: &'a [HelmRun],
     /// The namespace and name of each Service behind a webhook or an API that loses its endpoints.
     unserved: BTreeSet<(String, String)>,
+    /// The nodes from which the change removes GPUStack's worker.
+    lost_workers: BTreeSet<String>,
     rows: Vec<RolloutRow>,
     findings: Vec<Finding>,
     gaps: BTreeSet<Gap>,
@@ -136,6 +138,8 @@ pub(crate) fn assess(
         assessment.add_lowered(&lowered, &stopped);
         assessment.add_removed_ordinals();
         assessment.add_stopped_pods(&stopped);
+        assessment.add_relabeled_nodes();
+        assessment.add_lost_workers(&rollouts);
         assessment.add_lost_endpoints(&rollouts, &stopped);
         assessment.add_new_callers(&configured, !custom.is_empty());
         assessment.add_awaited(&Vec::from_iter(taken.iter().cloned()));
@@ -257,6 +261,7 @@ impl<'a> Assessment<'a> {
             options,
             releases,
             unserved,
+            lost_workers: BTreeSet::new(),
             rows,
             findings,
             gaps,

@@ -1,19 +1,23 @@
-//! Reports the models that are cut off while GPUStack's workers restart.
+//! Reports the models that are cut off while GPUStack's workers restart, or because a worker is removed.
 //!
 //! By default the gateway reaches a model through the worker of its node (gpustack/gpustack 2.3.0:
 //! `proxy_mode` in `config/config.py`, and `model_instance_registry` in `gateway/utils.py`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::replicas::Replicas;
 use crate::checks::impact::Outage;
 use crate::checks::impact::workload::{Role, WorkloadImpact};
 use crate::checks::{join_names, saturating_i64, workload_ref};
+use crate::cluster::objects::DaemonSet;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::finding::Finding;
+use crate::document::finding::{Finding, Remedy};
 use crate::document::harm::{Harm, Importance};
-use crate::gpustack::models::{self, MODEL_KIND};
+use crate::gpustack::models;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
+use crate::simulation::rollout::daemon_set::selects;
 use crate::simulation::rollout::{Predicted, Rollout};
 
 use super::Assessment;
@@ -32,6 +36,24 @@ impl WorkerRollout<'_> {
     fn most_down(&self) -> usize {
         self.predicted.before.saturating_sub(self.predicted.lowest)
     }
+}
+
+/// Returns the nodes that take the requests of each model and role.
+fn answering_nodes(snapshot: &Snapshot) -> BTreeMap<(WorkloadKey, Option<&str>), BTreeSet<&str>> {
+    let all =
+        Replicas::of_gpustack(snapshot, snapshot.pods.loaded().iter()).into_iter().map(|model| {
+            let primaries =
+                model.answering().into_iter().flatten().filter(|pod| models::is_primary(pod));
+            ((model.key, model.role), primaries.filter_map(|pod| pod.node()).collect())
+        });
+    all.collect()
+}
+
+/// Returns the nodes that a DaemonSet of workers selects.
+fn worker_nodes(snapshot: &Snapshot) -> BTreeSet<String> {
+    let selected = models::worker_sets(snapshot)
+        .flat_map(|set| snapshot.nodes.loaded().iter().filter(|node| selects(set, node)));
+    selected.map(|node| node.metadata.name.clone()).collect()
 }
 
 impl Assessment<'_> {
@@ -56,18 +78,71 @@ impl Assessment<'_> {
             return Vec::new();
         }
 
-        // Requests go to the first pod of an instance, and not to its followers.
-        let mut nodes_by_model: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
-        for pod in self.original.pods.loaded().filter(|pod| pod.status.phase == "Running") {
-            if models::parse_model_pod(pod).is_some_and(|model| !model.follower)
-                && let Some((name, role)) = models::name_and_role(self.original, pod)
-            {
-                let key = WorkloadKey::new(MODEL_KIND, &pod.metadata.namespace, name);
-                nodes_by_model.entry((key, role)).or_default().extend(pod.node());
+        let mut models = answering_nodes(self.original);
+        models
+            .values_mut()
+            .for_each(|nodes| nodes.retain(|node| !self.lost_workers.contains(*node)));
+        models.iter().filter_map(|(key, nodes)| self.cut_off_model(key, nodes, &workers)).collect()
+    }
+
+    /// Records the nodes that lose their worker, and reports the models that run only there.
+    pub(super) fn add_lost_workers(&mut self, rollouts: &[Rollout]) {
+        if models::worker_sets(self.original).next().is_none() {
+            return;
+        }
+        let mut lost = worker_nodes(self.original);
+        let mut kept = worker_nodes(self.snapshot);
+        for rollout in rollouts {
+            let is_replaced = |set: &DaemonSet| set.metadata == *rollout.workload.metadata();
+            let others: Vec<_> =
+                models::worker_sets(self.snapshot).filter(|set| !is_replaced(set)).collect();
+            for name in self.abandoned_nodes(rollout) {
+                if self
+                    .snapshot
+                    .nodes
+                    .find("", &name)
+                    .is_some_and(|node| !others.iter().any(|set| selects(set, node)))
+                {
+                    kept.remove(&name);
+                }
             }
         }
-        let models = nodes_by_model.iter();
-        models.filter_map(|(key, nodes)| self.cut_off_model(key, nodes, &workers)).collect()
+        lost.retain(|node| !kept.contains(node));
+
+        // GPUStack moves the instances of a silent worker after 5 min, if another has room.
+        let stays_down = if kept.is_empty() { Frequency::Always } else { Frequency::Sometimes };
+        for ((key, _), nodes) in answering_nodes(self.original) {
+            if !nodes.is_empty() && nodes.iter().all(|node| lost.contains(*node)) {
+                self.findings.extend(self.lost_model(&key, &nodes, stays_down));
+            }
+        }
+        self.lost_workers = lost;
+    }
+
+    fn lost_model(
+        &self,
+        key: &WorkloadKey,
+        nodes: &BTreeSet<&str>,
+        stays_down: Frequency,
+    ) -> Option<Finding> {
+        let replicas = saturating_i64(nodes.len());
+        let role = Role::new(self.original, &self.installs, key, replicas, None);
+        let outage = Outage { goes_down: Frequency::Always, stays_down, duration: None };
+        let grade =
+            WorkloadImpact::of_outage(role, replicas, outage).grade(self.options.max_downtime)?;
+
+        let names: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
+        let message = format!(
+            "model {} stops answering, because GPUStack's worker is removed from {}",
+            key.name,
+            join_names(&names)
+        );
+        let finding = grade
+            .finding(Code::DependencyOutage, workload_ref(key), message)
+            .with_fact("GPUStack moves it after 5 min, if another worker has room")
+            .with_consequence("by default, the gateway reaches a model through the worker of its node")
+            .with_remedy(Remedy::new("keep the worker there, or move the model first (drain-preflight -o wide has the commands)"));
+        Some(Finding { harm: Harm::of_outage(Importance::Ordinary, false, None), ..finding })
     }
 
     fn cut_off_model(
