@@ -2,10 +2,12 @@
 
 use crate::cluster::objects::Node;
 use crate::cluster::objects::WorkloadKind;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
-use crate::document::finding::ObjectRef;
+use crate::document::finding::{ObjectRef, Remedy};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
-use crate::kubernetes::workloads::{WorkloadKey, pod_template};
+use crate::kubernetes::selectors;
+use crate::kubernetes::workloads::{self, WorkloadKey, pod_template};
 
 use super::{Applicability, Cost, Fix, FixContext, FixKind};
 
@@ -61,6 +63,31 @@ pub(crate) fn candidates(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix>
         fits.then(|| label(&node.metadata.name, labels))
     });
     fixes.take(MAX_NODES).collect()
+}
+
+/// Returns the step for a workload that requires a label which no node has, not even those of its pods.
+pub(crate) fn stale_selector_step(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Remedy> {
+    let (spec, nodes) = (&pod_template(snapshot, key)?.spec, snapshot.nodes.all().ok()?);
+    if nodes.iter().any(|node| selectors::selects_node(spec, node)) {
+        return None;
+    }
+    let own = &workloads::pods_of(snapshot, key)
+        .iter()
+        .find_map(|pod| snapshot.nodes.find("", pod.node()?))?
+        .metadata;
+    let (label, values) = selectors::required_node_labels(spec).find(|(label, values)| {
+        own.labels.get_str(label).is_none_or(|value| !values.is_empty() && !values.contains(&value))
+    })?;
+    let required = if values.is_empty() {
+        label.to_owned()
+    } else {
+        format!("{label}={}", values.join(" or "))
+    };
+    let actual = own.labels.get_str(label).unwrap_or("no such label");
+    Some(Remedy::new(format!(
+        "update the node selector of {}, or restore the label. It requires {required}, but {} now has {actual}",
+        key.name, own.name
+    )))
 }
 
 fn label(node: &str, labels: Vec<String>) -> Fix {

@@ -2,7 +2,7 @@
 //! `k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go`).
 
 use crate::cluster::objects::{
-    LabelSelector, Node, NodeAffinity, NodeSelector, NodeSelectorTerm, SelectorOperator,
+    LabelSelector, Node, NodeAffinity, NodeSelector, NodeSelectorTerm, PodSpec, SelectorOperator,
     SelectorRequirement, StringMap,
 };
 
@@ -312,6 +312,36 @@ fn is_name(text: &str) -> bool {
         && text
             .bytes()
             .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.'))
+}
+
+/// Returns whether a node matches the node selector and the required node affinity of a pod.
+pub(crate) fn selects_node(spec: &PodSpec, node: &Node) -> bool {
+    let required = &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
+    contains_labels(&spec.node_selector, &node.metadata.labels)
+        && required.as_ref().is_none_or(|selector| matches_node(selector, node))
+}
+
+/// Returns the labels that a pod asks of its node, each with its values. No value stands for any.
+pub(crate) fn required_node_labels(spec: &PodSpec) -> impl Iterator<Item = (&str, Vec<&str>)> {
+    let required = &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
+    let expressions = required
+        .iter()
+        .flat_map(|selector| &selector.node_selector_terms)
+        .flat_map(|term| &term.match_expressions);
+    let of_affinity = expressions
+        .filter(|expression| {
+            matches!(expression.operator, SelectorOperator::In | SelectorOperator::Exists)
+        })
+        .map(|expression| {
+            (
+                expression.key.as_str(),
+                expression.values.iter().map(|value| value.as_str()).collect(),
+            )
+        });
+    spec.node_selector
+        .iter()
+        .map(|(label, value)| (label.as_str(), vec![value.as_str()]))
+        .chain(of_affinity)
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use crate::catalog::providers::{DELETE_BOTH, POD_DELETION_SETTING};
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
+use crate::fixes::node_label;
 use crate::gpustack::models::{self, MODEL_KIND};
 
 use super::FailureContext;
@@ -45,6 +46,14 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
             format!("replicate the data of {name}, or use storage that other nodes can reach")
         }
         Cause::Spread => format!("set nodeTaintsPolicy: Honor in the spread constraints of {name}"),
+        Cause::Unschedulable
+            if let Some(step) = node_label::stale_selector_step(
+                context.snapshot,
+                &super::severity::key_of(row),
+            ) =>
+        {
+            return step;
+        }
         Cause::Unschedulable => format!("add a node like the failed one, in its zone, for {name}"),
         Cause::NotRunning => format!("remove what keeps a new pod of {name} from running"),
         Cause::Quota => {

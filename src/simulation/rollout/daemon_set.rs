@@ -20,10 +20,7 @@ const TOLERATED: [(&str, &str); 6] = [
 
 /// Returns whether the DaemonSet's node selector and node affinity match a node.
 pub(crate) fn selects(set: &DaemonSet, node: &Node) -> bool {
-    let spec = &set.spec.template.spec;
-    let required = &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
-    selectors::contains_labels(&spec.node_selector, &node.metadata.labels)
-        && required.as_ref().is_none_or(|it| selectors::matches_node(it, node))
+    selectors::selects_node(&set.spec.template.spec, node)
 }
 
 /// Returns whether the controller creates a pod on a node.
