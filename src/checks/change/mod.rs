@@ -11,6 +11,7 @@ mod direction;
 mod lookup;
 mod mounts;
 mod network;
+mod nfd;
 mod operators;
 mod permissions;
 pub(crate) mod references;
@@ -287,6 +288,7 @@ pub(crate) fn assess(facts: &ChangeFacts<'_>) -> FieldReport {
     mounts::check(facts, &mut report);
     permissions::check(facts, &mut report);
     network::check(facts, &mut report);
+    nfd::check(facts, &mut report);
     operators::check(facts, &mut report);
     budgets::check(facts, &mut report);
     report
