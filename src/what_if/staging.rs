@@ -176,7 +176,8 @@ impl<'a> Staging<'a> {
 
     fn finish(mut self) -> Result<Change, String> {
         let reloaded = reloader::restarts(&self.snapshot, &mut self.account);
-        self.edited.extend(reloaded.into_iter().map(|key| (key, true)));
+        let upgraded = super::serving::restarted_by_upgrade(self.original, &self.snapshot);
+        self.edited.extend(reloaded.into_iter().chain(upgraded).map(|key| (key, true)));
 
         let (mut rollouts, mut unchanged, mut not_created) = (Vec::new(), Vec::new(), Vec::new());
         for (key, restart) in std::mem::take(&mut self.edited) {

@@ -41,7 +41,11 @@ pub(super) fn check(facts: &ChangeFacts<'_>, report: &mut FieldReport) {
 
     if known.is_empty() {
         let why = "a new version of an operator may change the pods that it runs";
-        report.assume("the new operator does not restart {}", &resources_with_pods(facts), why);
+        report.assume(
+            "the new operator does not restart {}",
+            &resources_with_pods(facts, &images),
+            why,
+        );
     }
 }
 
@@ -79,8 +83,9 @@ fn workloads_of(
     facts.before.pods.loaded().filter(|pod| pod.is_ready()).filter_map(describe).collect()
 }
 
-/// Names the custom resources that own pods, and whose API group the change defines or may write.
-fn resources_with_pods(facts: &ChangeFacts<'_>) -> Vec<String> {
+/// Names the custom resources that own pods, and whose API group the change defines or may write,
+/// or one of the replaced `images` names.
+fn resources_with_pods(facts: &ChangeFacts<'_>, images: &[&str]) -> Vec<String> {
     let mut groups = BTreeSet::new();
     for object in facts.objects.iter().map(|object| &object.new) {
         let rules = array_items(&object["rules"]).iter().filter(|rule| {
@@ -96,9 +101,40 @@ fn resources_with_pods(facts: &ChangeFacts<'_>) -> Vec<String> {
     let owners = owned
         .flat_map(|kind| facts.before.objects.metas(kind))
         .filter_map(|meta| meta.controller());
-    let custom =
-        owners.filter(|owner| owner.group().contains('.') && groups.contains(owner.group()));
+    let restarted: Vec<_> = facts
+        .restarted
+        .iter()
+        .filter_map(|key| operators::workload_metadata(facts.before, key)?.controller())
+        .collect();
+    let custom = owners.filter(|owner| {
+        owner.group().contains('.')
+            && !restarted.contains(owner)
+            && (groups.contains(owner.group())
+                || images.iter().any(|image| is_operator_of(image, owner.group())))
+    });
     let names: BTreeSet<String> =
         custom.map(|owner| format!("{} {}", owner.kind, owner.name)).collect();
     names.into_iter().collect()
+}
+
+/// Returns whether an image such as `kserve/kserve-controller` seems to reconcile `serving.kserve.io`.
+fn is_operator_of(image: &str, group: &str) -> bool {
+    let words: Vec<&str> = image.split(['/', '-', ':']).collect();
+    words.iter().any(|word| matches!(*word, "controller" | "manager" | "operator"))
+        && group.split('.').rev().skip(1).any(|part| {
+            part != "k8s" && words.iter().any(|word| word.trim_start_matches("kube") == part)
+        })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_operator_of;
+
+    #[test]
+    fn an_operator_has_a_part_of_its_group_in_its_image() {
+        assert!(is_operator_of("kserve/kserve-controller:v1", "serving.kserve.io"));
+        assert!(is_operator_of("kuberay/operator:v1", "ray.io"));
+        assert!(!is_operator_of("kserve/agent:v1", "serving.kserve.io"));
+        assert!(!is_operator_of("kuberay/operator:v1", "serving.kserve.io"));
+    }
 }

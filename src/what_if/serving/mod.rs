@@ -16,6 +16,7 @@ use crate::cluster::change_lookups::ObjectId;
 use crate::cluster::objects::{Deployment, Meta, from_json};
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::document::gap::Gap;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::edit::ObjectEdit;
 use crate::simulation::rollout::{Rollout, Workload};
 
@@ -83,6 +84,30 @@ pub(super) fn predict(
     let stored = manifests.stored(snapshot, manifest);
     let shows_removals = stored.is_some() || manifests.previous_manifest(manifest).is_some();
     predict(&Update { snapshot, id, old: &old, new: stored.unwrap_or(manifest), shows_removals })
+}
+
+/// Returns the predictors that an upgrade of KServe restarts. Version 0.17 adds a variable to each
+/// (kserve/kserve be2cb412f).
+pub(super) fn restarted_by_upgrade(before: &Snapshot, after: &Snapshot) -> Vec<WorkloadKey> {
+    if !matches!((kserve_minor(before), kserve_minor(after)), (Some(..17), Some(17..))) {
+        return Vec::new();
+    }
+    let predictors = after.deployments.loaded().iter().filter(|Deployment { metadata, .. }| {
+        metadata.controller().is_some_and(|owner| owner.group() == "serving.kserve.io")
+            && metadata.labels.get_str("component") == Some("predictor")
+    });
+    predictors.map(WorkloadKey::from_deployment).collect()
+}
+
+fn kserve_minor(snapshot: &Snapshot) -> Option<u32> {
+    let mut containers = snapshot
+        .deployments
+        .loaded()
+        .iter()
+        .flat_map(|deployment| &deployment.spec.template.spec.containers);
+    containers.find_map(|container| {
+        container.image.split_once("kserve-controller:v0.")?.1.split('.').next()?.parse().ok()
+    })
 }
 
 impl Update<'_> {
