@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::owner::Owner;
-use crate::catalog::{operators, scalable};
+use crate::catalog::{models, operators, scalable};
 use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Remedy;
@@ -245,8 +245,15 @@ pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blo
     let name = &key.name;
     let info =
         pods_of(snapshot, key).next().and_then(|it| operators::identify_operator(snapshot, it));
-    if let Some(step) = info.and_then(|it| it.add_replica_step()) {
+    if let Some(step) = info.as_ref().and_then(|info| info.add_replica_step()) {
         return Remedy::new(step.text);
+    }
+    if let Some(owner) = info.and_then(|info| info.owning_resource)
+        && pods_of(snapshot, key).any(models::has_one_replica)
+    {
+        return Remedy::no_fix(format!(
+            "plan for the outages of {name}: {owner} has a workerSpec, and so runs one replica"
+        ));
     }
     let is_server =
         matches!(serving::identify_component(snapshot, key), Some(ServingComponent::Server { .. }));

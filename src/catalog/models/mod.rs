@@ -74,6 +74,11 @@ pub(crate) fn is_member(pod: &Pod) -> bool {
     identify(pod).is_some()
 }
 
+/// Returns whether a pod belongs to a KServe predictor with a `workerSpec`, which cannot be scaled.
+pub(crate) fn has_one_replica(pod: &Pod) -> bool {
+    systems::KSERVE.member(pod).is_some()
+}
+
 /// Returns the workload under which a pod's model is reported, if that may not be the pod's own.
 pub(crate) fn reported_workload(pod: &Pod) -> Option<WorkloadKey> {
     let (system, member) = identify(pod)?;

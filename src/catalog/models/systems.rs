@@ -148,7 +148,7 @@ const KUBERAY: System = System {
 
 /// kserve/kserve 0.20.0: `reconcilers/deployment/deployment_reconciler.go`. With a `workerSpec`,
 /// the head and all workers are one replica. Only such pods have a generation.
-const KSERVE: System = System::of_labels(
+pub(super) const KSERVE: System = System::of_labels(
     Labels {
         required: &[("isvc.generation", ""), ("component", "predictor")],
         model: "serving.kserve.io/inferenceservice",

@@ -176,26 +176,37 @@ pub(super) const GROVE: Operator = Operator {
 const RAY_CLUSTER: CustomResource =
     CustomResource { group: "ray.io", kind: "RayCluster", kubectl_type: "raycluster" };
 
+const RAY_HEAD: PodClass = PodClass {
+    resources: &[RAY_CLUSTER],
+    role: &[("ray.io/node-type", "head")],
+    recreation: Recreation::NewName,
+    loses_work: true,
+    advice: &[Advice::always(
+        "before the drain, set gcsFaultToleranceOptions in {kind}/{name}. A RayJob starts \
+                    over on a new cluster with spec.backoffLimit",
+        "kubectl edit {argument}/{name} -n {namespace}",
+    )],
+    ..PodClass::OWNED.with_loss(
+        "running jobs are lost. Without GCS fault tolerance the new head \
+                ends the workers, too",
+    )
+};
+
 /// ray-project/kuberay: `ray-operator/controllers/ray/raycluster_controller.go`,
 /// `ray-operator/apis/ray/v1/raycluster_types.go` and `rayjob_types.go`.
 pub(super) const KUBERAY: Operator = Operator {
     name: "KubeRay",
     pods: &[
+        // The next cluster of a RayService would lack an edit of this one.
         PodClass {
-            resources: &[RAY_CLUSTER],
-            role: &[("ray.io/node-type", "head")],
-            recreation: Recreation::NewName,
-            loses_work: true,
+            role: &[("ray.io/node-type", "head"), ("ray.io/serve", "")],
             advice: &[Advice::always(
-                "before the drain, set gcsFaultToleranceOptions in {kind}/{name}. A RayJob starts \
-                    over on a new cluster with spec.backoffLimit",
-                "kubectl edit {argument}/{name} -n {namespace}",
+                "set gcsFaultToleranceOptions in the rayClusterConfig of the RayService that owns {kind}/{name}. That starts a new cluster",
+                "",
             )],
-            ..PodClass::OWNED.with_loss(
-                "running jobs are lost. Without GCS fault tolerance the new head \
-                ends the workers, too",
-            )
+            ..RAY_HEAD
         },
+        RAY_HEAD,
         PodClass {
             resources: &[RAY_CLUSTER],
             role: &[("ray.io/worker-group-replica-name", "")],

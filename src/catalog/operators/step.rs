@@ -113,10 +113,7 @@ impl<'a> OwningResource<'a> {
         let count = format!("--replicas={replicas}");
         let condition = format!("--current-replicas={}", replicas - 1);
         RemedyStep {
-            text: format!(
-                "cordon the node, have {self} run {replicas} replicas, wait until all are \
-                    Ready, then drain"
-            ),
+            text: format!("run {replicas} replicas of {self}, on different nodes"),
             command: ["kubectl", "scale", &resource, "-n", self.namespace, &count, &condition]
                 .map(str::to_owned)
                 .to_vec(),

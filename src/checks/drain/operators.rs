@@ -62,7 +62,11 @@ pub(crate) fn add_replica_remedy(
 ) -> Option<Remedy> {
     info.owning_resource.as_ref()?;
     let advised = || info.remedy_steps().into_iter().next().filter(|_| info.is_known());
-    Some(match info.add_replica_step().or_else(advised) {
+    let scale_up = info.add_replica_step().map(|mut step| {
+        step.text = format!("cordon the node, {}, wait until all are Ready, then drain", step.text);
+        step
+    });
+    Some(match scale_up.or_else(advised) {
         Some(step) => remedy_from_step(kubectl, step),
         None => Remedy::no_fix("drain when a short outage is acceptable"),
     })

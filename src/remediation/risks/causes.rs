@@ -9,7 +9,7 @@ use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::risk::Cause;
-use crate::fixes::{FixContext, exemption, lasting};
+use crate::fixes::{Blocker, FixContext, exemption, lasting};
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -172,7 +172,8 @@ fn cause_of_outage(snapshot: &Snapshot, event: EventInfo<'_>, problem: &Problem)
     if event.kind == EventKind::Rollout {
         let stays_single = || {
             key.kind == WorkloadKind::StatefulSet
-                || lasting::more_replicas(FixContext::new(snapshot, None), &key).is_err()
+                // An owner can add replicas, but the strategy would stop those, too.
+                || lasting::more_replicas(FixContext::new(snapshot, None), &key).is_err_and(|blocker| !matches!(blocker, Blocker::Operator { .. } | Blocker::AutoscalerOwned(_)))
         };
         return match workloads::pod_template(snapshot, &key) {
             None => Cause::Other(problem.code),

@@ -156,6 +156,15 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
                 "no change prevents that. If {node} dies, make sure that it is off, then taint it out-of-service"
             );
         }
+        let labels = context.snapshot.nodes.find("", node).map(|node| &node.metadata.labels);
+        if labels.is_some_and(|labels| labels.contains_key("karpenter.sh/nodepool")) {
+            cure.costs.push("With the feature gate NodeRepair, Karpenter replaces a dead node by itself. That is not simulated".to_owned());
+            if is_inevitable {
+                cure.text = format!(
+                    "if {node} dies and Karpenter's NodeRepair does not replace it, make sure that it is off, then taint it out-of-service"
+                );
+            }
+        }
     }
     cure
 }
