@@ -146,6 +146,13 @@ pub struct FailedNode {
     pub after_repair: Vec<PlanCommand>,
 }
 
+impl FailedNode {
+    /// Returns whether one of its pods is not replaced without help.
+    pub(crate) fn needs_action(&self) -> bool {
+        self.waiting.iter().any(|pod| pod.needs_action)
+    }
+}
+
 /// A pod on a failed node that is still to be replaced.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

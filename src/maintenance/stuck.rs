@@ -115,9 +115,14 @@ pub(crate) fn assess(
         nodes.push(held_node_row(snapshot, node, hold, state, drain));
     }
     let failed_nodes = unreachable_nodes_with_pods(snapshot, &nodes, options);
-    findings.extend(
-        failed_nodes.iter().filter_map(|it| current::blocked_pods_finding(&it.node, &it.waiting)),
-    );
+    for blocked in failed_nodes
+        .iter()
+        .filter_map(|failed| current::blocked_pods_finding(&failed.node, &failed.waiting))
+    {
+        if findings.iter().all(|known| known.key() != blocked.key()) {
+            findings.push(blocked);
+        }
+    }
     findings.extend(workloads_waiting_for_nodes(snapshot, options));
     findings.extend(leftovers::findings(snapshot, &options.kubectl, |_| true));
     findings.extend(leftovers::taint_finding(snapshot, &options.kubectl));
@@ -171,8 +176,8 @@ fn workloads_waiting_for_nodes(snapshot: &Snapshot, options: &ViewOptions) -> Ve
     findings
 }
 
-/// Returns the unreachable nodes that still have pods to replace. For a node that is being drained,
-/// the plans for that drain apply instead.
+/// Returns the unreachable nodes that still have pods to replace. The plan for a stuck drain
+/// is enough, unless a pod needs to be released.
 fn unreachable_nodes_with_pods(
     snapshot: &Snapshot,
     held: &[HeldNode],
@@ -181,9 +186,12 @@ fn unreachable_nodes_with_pods(
     let baseline = LazyCell::new(|| Baseline::new(snapshot));
     let failed = snapshot.nodes.loaded().iter().filter(|node| current::has_failed(node));
     let names = failed.map(|node| &node.metadata.name);
-    let names = names
-        .filter(|name| held.iter().all(|it| it.node != **name || it.state != HeldState::Stuck));
-    names.filter_map(|name| current::failed_node(&baseline, name, &options.kubectl)).collect()
+    let is_drained =
+        |name: &str| held.iter().any(|held| held.node == name && held.state == HeldState::Stuck);
+    names
+        .filter_map(|name| current::failed_node(&baseline, name, &options.kubectl))
+        .filter(|failed| failed.needs_action() || !is_drained(&failed.node))
+        .collect()
 }
 
 /// Builds the drain request of the controller that is draining this node, or of kubectl by default.

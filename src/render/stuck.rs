@@ -173,6 +173,14 @@ fn push_node_sentence(sentences: &mut Vec<String>, nodes: &[String], one: &str, 
 
 fn to_do_text(doc: &StuckNodes) -> Option<String> {
     let stuck = || doc.nodes.iter().filter(|node| node.state == HeldState::Stuck);
+    if let Some(node) =
+        stuck().find(|held| doc.failed_nodes.iter().any(|failed| failed.node == held.node))
+    {
+        return Some(format!(
+            "restart {}, or make sure that it is off and release its pods (commands below).",
+            node.node
+        ));
+    }
     if stuck().any(|node| !node.ways.is_empty()) {
         let first = plans::repair_prefix(&doc.findings).unwrap_or_default();
         return Some(format!("{first}run the commands below. The drain then continues."));
