@@ -53,7 +53,7 @@ use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{GroupSet, Predicted, Rollout, Simulator, Step, Strategy};
+use crate::simulation::rollout::{GroupSet, Predicted, Rollout, Simulator, Stall, Step, Strategy};
 use std::mem::take;
 
 use super::impact::conclusion::{Conclusion, keep_worst_per_object};
@@ -313,6 +313,9 @@ impl<'a> Assessment<'a> {
                 self.findings.extend(self.scale_up_claim_finding(rollout));
                 continue;
             }
+            if self.may_fit_on_unread_node(rollout, predicted) {
+                continue;
+            }
             // Waiting for a new node is better than a fix that takes the workload down.
             let key = rollout.key();
             let fix =
@@ -346,6 +349,15 @@ impl<'a> Assessment<'a> {
         self.findings.append(&mut facts.dependent_outages);
         self.gaps.append(&mut facts.gaps);
         self.gaps.extend(prediction.gaps);
+    }
+
+    /// Returns whether a rollout stalls only on the nodes that its pods name. `add_gaps` reports the others.
+    fn may_fit_on_unread_node(&self, rollout: &Rollout, predicted: &Predicted) -> bool {
+        self.snapshot.nodes.all().is_err()
+            && rollout.key().kind != WorkloadKind::DaemonSet
+            && predicted.stalls == Frequency::Sometimes
+            && predicted.goes_down != Frequency::Always
+            && matches!(predicted.worst.stall, Some(Stall::HostPort { .. } | Stall::NoNode { .. }))
     }
 
     fn check_requests(&mut self, rollout: &Rollout, predicted: &Predicted) {

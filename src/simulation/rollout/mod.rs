@@ -239,7 +239,11 @@ impl<'a> Simulator<'a> {
         let plans = self.plans(rollouts);
         let model = GroupModel::new(self, &plans);
         let run = GroupRun::simulate(&model, seed);
-        let results = (0..plans.len()).map(|index| (run.result(index), run.final_pods(index)));
+        let results = (0..plans.len()).map(|index| {
+            let mut result = run.result(index);
+            result.stall = result.stall.or_else(|| run.doubted_node(index));
+            (result, run.final_pods(index))
+        });
         (results.collect(), model.gaps.take())
     }
 

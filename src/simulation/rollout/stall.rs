@@ -365,6 +365,21 @@ impl GroupRun<'_> {
             .or_else(|| self.webhook_blocker(index, Stage::Status))
     }
 
+    /// Returns why a new pod may not start on the node that it got. Most runs assume that it does.
+    pub(super) fn doubted_node(&self, rollout: usize) -> Option<Stall> {
+        self.model.rollouts[rollout].new.clone().find_map(|index| {
+            let node = self.pods[index].node?;
+            let mut obstacles = self.model.start_of(index)?.obstacles.iter();
+            let obstacle = obstacles
+                .find(|obstacle| !obstacle.only_as_last_resort && obstacle.nodes.contains(node))?;
+            Some(Stall::NotRunning(format!(
+                "on {}, {}",
+                self.placement.node(node).name(),
+                obstacle.why
+            )))
+        })
+    }
+
     /// Checks for a Multi-Attach error (`pkg/controller/volume/attachdetach/reconciler`).
     fn volume_blocker(&self, index: usize, node: NodeId) -> Option<Stall> {
         let pod = &self.model.pods[index];
