@@ -13,13 +13,13 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::models::{MigrationStep, ModelFate, ServedModel};
 use crate::fixes::repair;
 use crate::gpustack::{migration, models};
-use crate::kubernetes::drain::{DrainRefusal, FilterResult};
+use crate::kubernetes::drain::{DrainRefusal, DrainerRule, FilterResult};
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::Candidate;
 
 use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[DrainCheck] = &[check_evicted_models];
+pub(super) const CHECKS: &[DrainCheck] = &[check_evicted_models, check_driver_users];
 
 /// Returns the models on the drained nodes, in drain order.
 pub(crate) fn model_rows(context: &CheckContext<'_>) -> Vec<ServedModel> {
@@ -73,6 +73,40 @@ fn check_evicted_models(context: &CheckContext<'_>) -> Vec<Finding> {
     let rows = model_rows(context);
     let nodes = (0..model.nodes.len()).map(|position| model.node_name(position));
     nodes.flat_map(|node| findings_for_node(context, node, &rows)).flatten().collect()
+}
+
+/// Reports the models that the GPU operator does not evict, because they have their GPUs through the
+/// environment (NVIDIA/k8s-operator-libs#150).
+fn check_driver_users(context: &CheckContext<'_>) -> Vec<Finding> {
+    let model = &context.trace.model;
+    if model.flags.drainer_rule != Some(DrainerRule::Accelerated) {
+        return Vec::new();
+    }
+    let kept = model.candidates.iter().filter(|candidate| {
+        matches!(candidate.filter_result, FilterResult::Keep(_))
+            && !candidate.is_victim
+            && !candidate.pod.is_finished()
+    });
+    let findings = kept.filter_map(|candidate| {
+        let (name, node) =
+            (models::parse_model_pod(candidate.pod)?.model, model.node_of(candidate));
+        let message = format!("{name} is not evicted, and may keep the driver of {node} in use");
+        let finding = new_finding(
+            Code::PodAwaited,
+            Severity::AtRisk,
+            Certainty::Possible,
+            super::pods::pod_ref(candidate),
+            message,
+        )
+        .on_node(node)
+        .with_fact("its pod requests no GPU, and has it through the environment")
+        .with_consequence("the old driver cannot be unloaded, so the upgrade of the node fails")
+        .with_remedy(Remedy::new(format!(
+            "first move the models off {node} (`drain-preflight {node} -o wide` has the commands)"
+        )));
+        Some(finding)
+    });
+    findings.collect()
 }
 
 fn findings_for_node(
