@@ -34,6 +34,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
 use crate::gpustack::install::{self, Installations};
+use crate::gpustack::models::MODEL_KIND;
 use crate::kubernetes::drain::{self, FilterResult};
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::{control_plane, workloads};
@@ -210,7 +211,8 @@ impl Planner<'_> {
         }
         // A reboot also stops the models that GPUStack serves on the node.
         let models = document.reboot.findings.iter().filter(|finding| {
-            finding.code == Code::SingleReplica && finding.severity > Severity::Info
+            (finding.code == Code::SingleReplica || finding.object.kind == MODEL_KIND)
+                && finding.severity > Severity::Info
         });
         let models: Vec<Finding> = models.cloned().collect();
         if !models.is_empty() {

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use crate::catalog::models::group_peers;
+use crate::checks::impact::routers;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::control_plane::Reboot;
@@ -320,6 +321,8 @@ pub(crate) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot
             reboot.findings.push(finding);
         }
     }
+    let pods = rows.iter().filter_map(|row| context.snapshot.pods.find(&row.namespace, &row.pod));
+    reboot.findings.extend(routers::findings(context.snapshot, pods));
     crate::checks::results::sort_findings(&mut reboot.findings);
     Reboot { verdict: Verdict::from_findings(&reboot.findings), findings: reboot.findings }
 }

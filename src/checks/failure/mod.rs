@@ -23,6 +23,7 @@ use std::time::Duration;
 
 use foldhash::HashMap;
 
+use crate::checks::impact::routers;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
@@ -101,6 +102,8 @@ impl<'a> FailureContext<'a> {
         findings.extend(workloads::lost_data_findings(self));
         findings.extend(services::findings(self, &facts, accept));
         findings.extend(control_plane::findings(self));
+        let lost = self.nodes.iter().flat_map(|node| self.snapshot.pods.loaded_on_node(node));
+        findings.extend(routers::findings(self.snapshot, lost));
         findings.append(&mut facts.dependent_outages);
         gaps.append(&mut facts.gaps);
         gaps.extend(services::unread_services_gaps(self));

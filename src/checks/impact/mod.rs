@@ -18,6 +18,7 @@ pub(crate) mod data;
 pub(crate) mod dependencies;
 pub(crate) mod event;
 pub(crate) mod requests;
+pub(crate) mod routers;
 pub(crate) mod workload;
 
 use crate::checks::new_finding;
