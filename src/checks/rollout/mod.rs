@@ -14,6 +14,7 @@ mod dependencies;
 mod findings;
 mod models;
 mod outages;
+mod s3_mounts;
 pub(crate) mod search;
 mod side_effects;
 mod stateful_sets;
@@ -307,6 +308,7 @@ impl<'a> Assessment<'a> {
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
             self.add_gaps(rollout, predicted.goes_down);
             self.add_victims(rollout, predicted);
+            self.add_broken_mounts(rollout, predicted);
             self.findings.extend(self.timeout_finding(rollout, predicted, prediction.is_contended));
             if !rollout.replaces_pods() && predicted.stalls == Frequency::Never {
                 self.findings.extend(findings::preemption_finding(rollout, predicted));

@@ -98,6 +98,10 @@ slim! {
         cluster_id as "clusterID": String,
         /// The name of a CephFS file system.
         fs_name: String,
+        /// The FUSE program of csi-s3. Empty means geesefs.
+        mounter: String,
+        /// `--no-systemd` if geesefs has that flag. Older snapshots lack it.
+        options via MounterOptions: String,
     }
 
     /// A Longhorn Replica (`longhorn/longhorn-manager`, `k8s/pkg/apis/longhorn/v1beta2/replica.go`).
@@ -252,5 +256,21 @@ pub struct PodDeletionPolicy(pub String);
 impl From<String> for PodDeletionPolicy {
     fn from(value: String) -> Self {
         Self(if value.starts_with("delete-") { value } else { String::new() })
+    }
+}
+
+/// The flags of a mounter. All but one are dropped, because they may hold keys.
+#[derive(serde::Deserialize)]
+#[serde(transparent)]
+struct MounterOptions(String);
+
+impl From<MounterOptions> for String {
+    fn from(options: MounterOptions) -> Self {
+        options
+            .0
+            .split_whitespace()
+            .find(|flag| *flag == "--no-systemd")
+            .unwrap_or_default()
+            .to_owned()
     }
 }
