@@ -2,6 +2,9 @@
 
 use serde::Serialize;
 
+/// The shell functions that move models, for the printed steps and for the script of `drain-plan`.
+pub(crate) const MIGRATION_FUNCTIONS: &str = include_str!("migration.sh");
+
 /// The effect of a drain on a model's pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

@@ -1,89 +1,59 @@
-//! Shell commands that move models off a node without downtime, using GPUStack's API.
-//!
-//! Follows `gpustack/routes/{workers,models,model_instances}.py` in GPUStack 2.2. A server
-//! documents its own API at `/docs`. Kubernetes is not involved: `kubectl drain` cannot move these
-//! pods.
+//! The steps that move models off a node without downtime. They use GPUStack's API, because
+//! `kubectl drain` cannot move these pods.
 
+use crate::document::models::{MIGRATION_FUNCTIONS, MigrationStep};
 use crate::text::shell::shell_quote;
 
-/// A step's description and its commands, in execution order.
-pub(crate) type StepWithCommands = (&'static str, Vec<String>);
-
-/// Adds a replica to each model, and saves the old number of those where that succeeded.
-///
-/// Models with roles are skipped. Their `replicas` is an on/off switch: the server rejects 2, and 0
-/// deletes the whole group (`gpustack/validation/pd/roles.py` in GPUStack 2.3).
-const SCALE_UP_SCRIPT: &str = "saved=; for m in $models; do n=$(api \"$S/v2/models/$m\" | jq -e \
-    'select(.roles|length==0).replicas') && api \"$S/v2/models/$m\" | jq \".replicas=$n+1\" | api \
-    -o /dev/null -X PUT \"$S/v2/models/$m\" -d @- && saved=\"$saved $m:$n\" || echo \"model $m got \
-    no extra replica, and will be interrupted\"; done";
-
-/// Restores the saved numbers. Subtracting one would switch off a model whose scale-up had failed.
-const RESTORE_SCRIPT: &str = "for s in $saved; do api \"$S/v2/models/${s%:*}\" | jq \
-    \".replicas=${s#*:}\" | api -o /dev/null -X PUT \"$S/v2/models/${s%:*}\" -d @-; done";
-
-/// Builds the command that turns maintenance mode on or off.
-///
-/// The PUT drops omitted fields, so the labels are sent again. `${id:?}` stops the shell if the id
-/// is empty, because the API would otherwise respond with all workers.
-fn maintenance_mode_command(on: bool) -> String {
-    format!(
-        "api \"$S/v2/workers/${{id:?}}\" | jq '{{name,labels,maintenance:{{enabled:{on},message:\"\
-            reboot\"}}}}' | api -o /dev/null -X PUT \"$S/v2/workers/${{id:?}}\" -d @-"
-    )
-}
-
-/// Returns the steps for maintaining a node, including the given drain and uncordon commands.
-pub(crate) fn steps(node: &str, drain: String, uncordon: String) -> Vec<StepWithCommands> {
+/// Returns the steps for maintaining a node, with the command lines that drain and uncordon it.
+pub(crate) fn steps(node: &str, drain: &str, uncordon: &str) -> Vec<MigrationStep> {
+    let node = shell_quote(node);
+    let step = |text: &str, commands| MigrationStep { text: text.to_owned(), commands };
     vec![
-        (
-            "Fill in GPUStack's address and an API key with the permission Platform Management",
-            vec![
-                "S=https://GPUSTACK K=API-KEY".to_owned(),
-                "api() { curl -fsS -H \"Authorization: Bearer $K\" -H 'Content-Type: \
-                    application/json' \"$@\"; }"
-                    .to_owned(),
-                format!(
-                    "id=$(api \"$S/v2/workers?name=\"{} | jq '.items[0].id // empty')",
-                    shell_quote(node)
-                ),
-            ],
+        step(
+            "Set GPUSTACK_SERVER_URL and GPUSTACK_API_KEY (Platform Management). Then define these functions, which need curl and jq",
+            definitions(),
         ),
-        ("Enter maintenance mode: GPUStack starts nothing new there", vec![maintenance_mode_command(true)]),
-        (
-            "Run one replica more of each model there",
-            vec![
-                "models=$(api \"$S/v2/model-instances?worker_id=${id:?}\" | jq '[.items[].model_id]|unique[]')"
-                    .to_owned(),
-                SCALE_UP_SCRIPT.to_owned(),
-            ],
+        step(
+            "Enter maintenance mode, run each model on another worker first, and drain. If it stops, fix the cause and run it again",
+            vec![format!("gs_enter {node} && (gs_move {node} true) && {drain}")],
         ),
-        (
-            "Repeat this until the new replicas are running",
-            vec![
-                "for m in $models; do api \"$S/v2/models/$m/instances\" | jq -c \
-                    '.items[]|{name,worker_name,state}'; done"
-                    .to_owned(),
-            ],
+        step(
+            "After the work, or to give up, uncordon and restore the maintenance mode and the replicas",
+            vec![format!("{uncordon} && gs_leave {node}")],
         ),
-        ("Go back to the old number: those in maintenance end first", vec![RESTORE_SCRIPT.to_owned()]),
-        ("Drain", vec![drain]),
-        ("After the work, uncordon", vec![uncordon]),
-        ("Leave maintenance mode", vec![maintenance_mode_command(false)]),
     ]
 }
 
+/// Returns each definition on one line.
+fn definitions() -> Vec<String> {
+    let lines: Vec<&str> =
+        MIGRATION_FUNCTIONS.lines().map(str::trim).filter(|line| !line.starts_with('#')).collect();
+    lines
+        .split(|line| line.is_empty())
+        .filter(|paragraph| !paragraph.is_empty())
+        .map(|paragraph| paragraph.join(" "))
+        .collect()
+}
+
+#[cfg(unix)]
 #[cfg(test)]
 mod tests {
+    use std::process::Command;
+
     use super::steps;
 
     #[test]
-    fn unknown_worker_causes_no_writes() {
-        let steps = steps("gpu 1", "drain".to_owned(), "uncordon".to_owned());
-        let commands: Vec<String> = steps.into_iter().flat_map(|(_, commands)| commands).collect();
-        assert!(commands[2].contains("name=\"'gpu 1'"), "{}", commands[2]);
-        for command in commands.iter().filter(|command| command.contains("id")).skip(1) {
-            assert!(!command.contains("$id") && command.contains("${id:?}"), "{command}");
-        }
+    fn an_unknown_worker_causes_no_write_and_no_drain() {
+        let curl = r#"curl() { cat > /dev/null; echo "curl $*" >&2; }; jq() { return 5; }"#;
+        let steps = steps("gpu 1", "echo drained", "true");
+        let script =
+            [curl.to_owned(), steps[0].commands.join("\n"), steps[1].commands.concat()].join("\n");
+        let variables = [("GPUSTACK_SERVER_URL", "server/"), ("GPUSTACK_API_KEY", "secret")];
+        let output = Command::new("sh").args(["-xc", &script]).envs(variables).output().unwrap();
+
+        let trace = String::from_utf8(output.stderr).unwrap();
+        assert!(!output.status.success() && output.stdout.is_empty());
+        assert!(trace.contains("server/v2/workers?name=gpu 1"), "{trace}");
+        assert!(!trace.contains("PUT") && !trace.contains("secret"), "{trace}");
     }
 }

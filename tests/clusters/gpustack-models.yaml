@@ -34,7 +34,7 @@ cases:
     verdict: safe
     outcome: finishes
     exit: 0
-    document: {/reboot/findings/0/code: single-replica, /reboot/verdict: at-risk, /moving/1/text: "Enter maintenance mode: GPUStack starts nothing new there"}
+    document: {/reboot/findings/0/code: single-replica, /reboot/verdict: at-risk, /moving/2/commands/0: kubectl uncordon gpu-1 && gs_leave gpu-1}
   a model with a replica on another node has no outage:
     ask: [gpu-2, --force]
     verdict: at-risk
@@ -42,7 +42,7 @@ cases:
     exit: 1
     findings: [replacement-returns: at-risk]
     absent: [single-replica]
-    document: {/models/0/replicasOn: [gpu-3], /models/0/model: llama, /reboot/verdict: safe}
+    document: {/models/0/replicasOn: [gpu-3], /models/0/model: llama, /reboot/verdict: safe, /moving/2/commands/0: kubectl uncordon gpu-2 && gs_leave gpu-2}
   draining the nodes of both replicas causes an outage:
     {ask: [gpu-2, gpu-3, --force], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk, single-replica: at-risk]}
   a model is not restarted on a node without a worker:

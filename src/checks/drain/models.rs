@@ -242,12 +242,8 @@ fn is_non_gpustack_pod(candidate: &Candidate<'_>) -> bool {
 pub(crate) fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Remedy {
     let model = &context.trace.model;
     let others = || model.candidates.iter().filter(|candidate| is_non_gpustack_pod(candidate));
-    let mut flags: Vec<String> = context
-        .flag_args
-        .iter()
-        .filter(|word| *word != "--force" && !word.starts_with("--pod-selector="))
-        .cloned()
-        .collect();
+    let mut flags = flags_without_models(context);
+    let selector = flags.pop();
     let refused = others().filter_map(|candidate| match candidate.filter_result {
         FilterResult::Refuse(reason) => Some(reason.override_flag()),
         _ => None,
@@ -262,13 +258,7 @@ pub(crate) fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Reme
     }
     let forced = override_flags.contains(DrainRefusal::Unmanaged.override_flag());
     flags.extend(override_flags.into_iter().map(str::to_owned));
-    let user_selector =
-        context.flag_args.iter().find_map(|word| word.strip_prefix("--pod-selector="));
-    let selector = match user_selector {
-        Some(user_selector) => format!("{user_selector},{}", models::NON_GPUSTACK_SELECTOR),
-        None => models::NON_GPUSTACK_SELECTOR.to_owned(),
-    };
-    flags.push(format!("--pod-selector={selector}"));
+    flags.extend(selector);
     let nodes = (0..model.nodes.len()).map(|position| model.node_name(position).to_owned());
     let words: Vec<String> = nodes.chain(flags).collect();
     let lost =
@@ -317,7 +307,7 @@ pub(crate) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot
                 Some(_) => "GPUStack starts it there again by itself".to_owned(),
                 None => "no GPUStack worker on the node starts it again".to_owned(),
             })
-            .with_remedy(move_remedy(&rows, "move it first, by GPUStack's API".to_owned()));
+            .with_remedy(move_remedy(&rows, format!("move it first: `drain-preflight {node} -o wide` has the commands, and the script of drain-plan does it with MOVE_MODELS=1")));
             reboot.findings.push(finding);
         }
     }
@@ -327,27 +317,41 @@ pub(crate) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot
     Reboot { verdict: Verdict::from_findings(&reboot.findings), findings: reboot.findings }
 }
 
-/// Returns the steps that move models without downtime, for the first node that hosts a model's
-/// only replica.
+/// Returns the steps that move the models of one node, preferably one with a model's only replica.
 pub(crate) fn migration_steps(
     context: &CheckContext<'_>,
     rows: &[ServedModel],
 ) -> Vec<MigrationStep> {
-    let Some(row) = rows.iter().find(|row| row.is_only_replica() && row.role.is_none()) else {
+    let movable = rows.iter().filter(|row| row.role.is_none());
+    let Some(ServedModel { node, .. }) = movable.min_by_key(|row| !row.is_only_replica()) else {
         return Vec::new();
     };
-    let flags = context
+
+    // The pods of moved models may still be terminating, and those of split models stay.
+    let drain = context.kubectl.script(repair::drain(
+        std::iter::once(node).chain(&flags_without_models(context)).map(String::as_str),
+    ));
+    let uncordon = context.kubectl.script(repair::uncordon([node]));
+    let mut steps = migration::steps(node, &drain.to_string(), &uncordon.to_string());
+    let split: Vec<_> = rows.iter().filter(|row| row.node == *node && row.role.is_some()).collect();
+    if !split.is_empty() {
+        steps[1].text.push_str(&format!(". It does not move {}", join_model_names(&split)));
+    }
+    steps
+}
+
+/// Returns the flags of the drain, without `--force` and with a selector that skips the model pods.
+fn flags_without_models(context: &CheckContext<'_>) -> Vec<String> {
+    let (selectors, mut flags): (Vec<String>, Vec<String>) = context
         .flag_args
         .iter()
-        .filter(|word| *word != "--force" && !word.contains(models::NON_GPUSTACK_SELECTOR));
-    let drain = repair::drain(std::iter::once(&row.node).chain(flags).map(String::as_str));
-    let steps = migration::steps(
-        &row.node,
-        context.kubectl.script(drain).to_string(),
-        context.kubectl.script(repair::uncordon([&row.node])).to_string(),
-    );
-    steps
-        .into_iter()
-        .map(|(text, commands)| MigrationStep { text: text.to_owned(), commands })
-        .collect()
+        .filter(|word| *word != "--force")
+        .cloned()
+        .partition(|word| word.starts_with("--pod-selector="));
+    flags.push(match selectors.into_iter().next() {
+        Some(selector) if selector.contains(models::NON_GPUSTACK_SELECTOR) => selector,
+        Some(selector) => format!("{selector},{}", models::NON_GPUSTACK_SELECTOR),
+        None => format!("--pod-selector={}", models::NON_GPUSTACK_SELECTOR),
+    });
+    flags
 }
