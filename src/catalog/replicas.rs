@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Lease, Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::models::ModelCount;
 use crate::gpustack::components::{COMPONENT_LABEL, ComponentId, PART_OF_LABEL};
 use crate::gpustack::models::{self as gpustack, MODEL_KIND};
 use crate::kubernetes::startup::{self, StartupRange};
@@ -123,6 +124,18 @@ impl<'a> Replicas<'a> {
     pub(crate) fn startup(&self) -> Option<StartupRange> {
         let model = self.model.as_ref().map(|model| (model, self.role));
         startup_of(self.snapshot, model, self.answering().into_iter().flatten())
+    }
+
+    /// Returns the argument of [`Wait::Engines`] for the replicas that answer now.
+    pub(crate) fn model_count(&self) -> ModelCount {
+        ModelCount {
+            namespace: self.key.namespace.clone(),
+            model: gpustack::parse_model_pod(self.pod)
+                .map_or(self.key.name.as_str(), |parsed| parsed.model)
+                .to_owned(),
+            replicas: self.answering().len(),
+            has_answered: false,
+        }
     }
 
     pub(crate) fn wait(&self) -> Wait {

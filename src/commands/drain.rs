@@ -4,6 +4,7 @@
 //! `job` does the work, also for one step of a `script`. `undo` ends a run of an earlier process.
 
 mod job;
+mod models;
 mod report;
 mod script;
 mod undo;
@@ -28,11 +29,13 @@ use crate::commands::execution::confirmation::{
 };
 use crate::commands::execution::executable_plan::ExecutablePlan;
 use crate::commands::execution::journal::{CordonRule, Ending};
+use crate::commands::execution::model_wait::WaitOptions;
 use crate::commands::execution::stop::Stop;
 use crate::commands::execution::{check_report_format, parse_timeout, print_report};
 use crate::document::accepted::AcceptRule;
 use crate::document::drain_report::RealDrainOutcome;
 use crate::document::finding::Verdict;
+use crate::document::models::ModelCount;
 use crate::document::phrasing::{capitalize_clause, with_period};
 use crate::text::shell::escape_command;
 
@@ -50,7 +53,7 @@ use self::script::ScriptFlags;
 )]
 pub struct DrainArgs {
     /// Nodes to drain
-    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac"], conflicts_with = "selector")]
+    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac", "wait_until_loaded"], conflicts_with = "selector")]
     pub nodes: Vec<String>,
 
     /// Drain the nodes with these labels
@@ -74,6 +77,19 @@ pub struct DrainArgs {
     /// The default is 5m, and longer while a pod is starting or stopping.
     #[arg(long, value_parser = parse_timeout, value_name = "DURATION")]
     pub stuck_after: Option<Duration>,
+
+    /// Only wait until GPUStack's models answer
+    ///
+    /// Give NAMESPACE/MODEL=REPLICAS, and separate several with commas. It waits for up to an hour,
+    /// or for --stuck-after.
+    #[arg(long, value_name = "MODELS", value_delimiter = ',', conflicts_with_all = ["nodes", "selector", "restore", "undo", "dry_run", "output"])]
+    pub wait_until_loaded: Vec<ModelCount>,
+
+    /// Wait this long for a model that cannot be asked
+    ///
+    /// Without it, you confirm the load. With --yes or without a terminal, the default is 20m.
+    #[arg(long, value_parser = parse_timeout, value_name = "DURATION")]
+    pub load_time: Option<Duration>,
 
     /// kubectl drain's flags.
     #[command(flatten)]
@@ -103,6 +119,11 @@ pub struct DrainArgs {
 }
 
 impl DrainArgs {
+    fn wait_options(&self) -> WaitOptions {
+        let is_attended = (!self.yes || self.script.ask) && can_prompt();
+        WaitOptions { load_time: self.load_time, stuck_after: self.stuck_after, is_attended }
+    }
+
     fn question(&self, connection: &ConnectionFlags) -> Result<Question, Failure> {
         let mut question = Question::new(
             connection,
@@ -126,12 +147,13 @@ impl DrainArgs {
 pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     let question = args.question(connection)?;
     if args.explain_rbac {
-        return rbac::print_for_drain(
+        rbac::print_for_drain(
             "drain",
             &question.request.flags,
             args.restore || args.undo,
             connection,
-        );
+        )?;
+        return rbac::print_proxy_note();
     }
     if args.drain.dry_run.is_some() {
         let document = question.ask().await?.document;
@@ -139,6 +161,9 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         return Ok(u8::from(document.verdict != Verdict::Safe));
     }
 
+    if !args.wait_until_loaded.is_empty() {
+        return models::wait(args, connection).await;
+    }
     check_report_format(&args.output)?;
     require_kubectl()?;
     exit_unchanged_on_signal();
@@ -168,7 +193,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         plan: plan.as_ref(),
         after_failed_evictions: Some(Ending::Restore),
         after_success: if args.restore { Ending::Restore } else { Ending::Keep },
-        stuck_after: args.stuck_after,
+        wait: args.wait_options(),
     };
     let (report, exit) = job.run(run, current).await;
     print_report(&report, &args.output, exit)

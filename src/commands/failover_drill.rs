@@ -26,6 +26,7 @@ use crate::commands::execution::confirmation::{
     print_summary,
 };
 use crate::commands::execution::journal::{CordonRule, Ending};
+use crate::commands::execution::model_wait::WaitOptions;
 use crate::commands::execution::restore::RestoreGuard;
 use crate::commands::execution::stop::Stop;
 use crate::commands::execution::watch::{DrainMonitor, Stage};
@@ -320,7 +321,15 @@ impl Drill<'_> {
         let Self { reader, guard, lease, max_gap, probes, monitor, takeover } = self;
         let started = Instant::now();
         let drain = async {
-            evictions::run(guard, monitor, Ending::Revert, None, &mut Vec::new()).await?;
+            evictions::run(
+                guard,
+                monitor,
+                Ending::Revert,
+                None,
+                WaitOptions::default(),
+                &mut Vec::new(),
+            )
+            .await?;
             if takeover.borrow().to.is_none() {
                 log_progress("drained; waiting until another replica leads");
             }

@@ -9,6 +9,7 @@ use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Remedy, Verdict};
 use crate::document::header::Header;
+use crate::document::models::ServedModel;
 use crate::document::plan::Plan;
 use crate::document::preflight::CountRange;
 use crate::document::preflight::DrainCall;
@@ -107,8 +108,14 @@ pub struct PlanStep {
     pub api_away: bool,
     /// Two shell lines: one prepares and drains the nodes, and one ends their maintenance.
     pub commands: Vec<String>,
-    /// Commands that wait until the evicted workloads are Ready again.
+    /// Commands that wait until the evicted workloads are Ready again, and GPUStack's models answer.
     pub waits: Vec<String>,
+    /// The one of `waits` that is for models. A script counts their replicas when it runs.
+    #[serde(skip)]
+    pub model_wait: Option<String>,
+    /// The models that have no replica on another node.
+    #[serde(skip)]
+    pub only_replicas: Vec<ServedModel>,
     /// A simulated plan that avoids some outages of this step by restarts or extra replicas;
     /// absent if none helps. `verdict` and `commands` include it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -165,6 +172,9 @@ pub struct BlockedNode {
     /// Other objects that block the drain, each with its reason.
     #[serde(skip)]
     pub other_blockers: BTreeMap<ObjectRef, String>,
+    /// Whether kubectl refuses the node, and it has models of GPUStack.
+    #[serde(skip)]
+    pub refuses_models: bool,
     /// The suggested fix.
     pub remedy: Remedy,
     /// Simulated plans that drain the node, best first; absent if none was searched for or found.

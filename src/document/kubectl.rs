@@ -85,6 +85,14 @@ impl CommandBuilder {
         words.join(" ")
     }
 
+    /// Returns the command line that waits until models answer.
+    pub(crate) fn command_to_await_models(&self, counts: &str) -> String {
+        let mut words =
+            vec!["kubectl gpustack-ha drain --wait-until-loaded".to_owned(), shell_quote(counts)];
+        words.extend(self.flags.iter().cloned());
+        words.join(" ")
+    }
+
     /// Returns a command line that repeats the current preflight with `--dry-run=server`. If the
     /// current command is not a preflight, the line runs one for `node`.
     pub(crate) fn command_to_rerun_with_dry_run(&self, node: &str) -> String {

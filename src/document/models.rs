@@ -1,6 +1,11 @@
 //! Models that GPUStack serves from the drained nodes.
 
+use std::fmt;
+use std::str::FromStr;
+
 use serde::Serialize;
+
+use super::object_change::is_name;
 
 /// The shell functions that move models, for the printed steps and for the script of `drain-plan`.
 pub(crate) const MIGRATION_FUNCTIONS: &str = include_str!("migration.sh");
@@ -84,4 +89,60 @@ pub struct MigrationStep {
     pub text: String,
     /// Commands to run, in order.
     pub commands: Vec<String>,
+}
+
+/// The replicas of a model to wait for, written as `NAMESPACE/MODEL=REPLICAS`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ModelCount {
+    pub namespace: String,
+    /// The name of its instances, without their suffix.
+    pub model: String,
+    pub replicas: usize,
+    /// Whether an engine of it has answered, so that silence means that it is not loaded.
+    pub has_answered: bool,
+}
+
+const ANSWERED: &str = ":answered";
+
+impl fmt::Display for ModelCount {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { namespace, model, replicas, has_answered } = self;
+        write!(
+            formatter,
+            "{namespace}/{model}={replicas}{}",
+            if *has_answered { ANSWERED } else { "" }
+        )
+    }
+}
+
+impl FromStr for ModelCount {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        const EXPECTED: &str = "write it as NAMESPACE/MODEL=REPLICAS";
+        let (namespace, rest) =
+            text.split_once('/').filter(|(namespace, _)| is_name(namespace)).ok_or(EXPECTED)?;
+        let (model, count) = rest.split_once('=').ok_or(EXPECTED)?;
+        Ok(Self {
+            namespace: namespace.to_owned(),
+            model: model.to_owned(),
+            replicas: count.trim_end_matches(ANSWERED).parse().map_err(|_| EXPECTED)?,
+            has_answered: count.ends_with(ANSWERED),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ModelCount;
+
+    #[test]
+    fn a_count_is_parsed_as_it_is_written() {
+        for text in ["ml/Qwen3.5=2", "ml/qwen=1:answered"] {
+            assert_eq!(text.parse::<ModelCount>().unwrap().to_string(), text);
+        }
+        for text in ["qwen=1", "/qwen=1", "ml/qwen", "ml/qwen=-1"] {
+            assert!(text.parse::<ModelCount>().is_err(), "{text}");
+        }
+    }
 }

@@ -454,6 +454,13 @@ pub struct DrainCall {
     pub waits: Vec<Vec<String>>,
 }
 
+impl DrainCall {
+    /// Returns whether it can drain a node with GPUStack's models, whose pods have no controller.
+    pub(crate) fn may_pass_models(&self) -> bool {
+        self.flags.iter().any(|flag| flag == "--force" || flag.starts_with("--pod-selector="))
+    }
+}
+
 /// The state of the cluster after the drain and before any uncordon.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

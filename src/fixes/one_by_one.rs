@@ -26,6 +26,7 @@ const READY_REPLICAS_JSONPATH: &str = "--for=jsonpath={.status.readyReplicas}";
 /// take down more of their pods than predicted.
 pub(crate) fn command_line_for_nodes(
     kubectl: &CommandBuilder,
+    snapshot: &Snapshot,
     nodes: &[String],
     flags: &[String],
     waits: &[Vec<String>],
@@ -35,13 +36,19 @@ pub(crate) fn command_line_for_nodes(
     for (index, node) in nodes.iter().enumerate() {
         let drain = ["drain", node.as_str()].into_iter().chain(flags.iter().map(String::as_str));
         commands.push(kubectl.command_line(drain));
-        pauses.push((commands.len(), node));
+        let models = model_wait(kubectl, snapshot, &nodes[index..=index]);
+        // The engines still answer until a reboot begins.
+        let until = if models.is_some() { ", wait until it is up again" } else { "" };
+        pauses.push((commands.len(), format!("Work on {node}{until}, then press Enter")));
         commands.push(kubectl.command_line(["uncordon", node]));
         commands.extend(waits.get(index).into_iter().flatten().cloned());
+        if index + 1 < nodes.len() {
+            commands.extend(models);
+        }
     }
     let unattended = commands.join(" && ");
-    for (index, node) in pauses.into_iter().rev() {
-        let prompt = shell_quote(&format!("Work on {node}, then press Enter"));
+    for (index, prompt) in pauses.into_iter().rev() {
+        let prompt = shell_quote(&prompt);
         commands.insert(index, format!("echo {prompt} && read -r _"));
     }
     (unattended, commands.join(" && "))
@@ -60,6 +67,22 @@ pub(crate) fn waits_between_nodes(
         wait_commands(kubectl, &nodes[..next], evicted, losses, cluster)
     });
     waits.collect()
+}
+
+/// Builds the command that waits until GPUStack's models on some nodes answer again. A reboot also
+/// stops those that the drain skips.
+pub(crate) fn model_wait(
+    kubectl: &CommandBuilder,
+    snapshot: &Snapshot,
+    nodes: &[String],
+) -> Option<String> {
+    let models = Replicas::of_gpustack(
+        snapshot,
+        nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node)),
+    );
+    let counts = models.iter().map(Replicas::model_count).filter(|count| count.replicas > 0);
+    let counts: Vec<String> = counts.map(|count| count.to_string()).collect();
+    (!counts.is_empty()).then(|| kubectl.command_to_await_models(&counts.join(",")))
 }
 
 /// The objects to wait for in one namespace.
@@ -301,7 +324,7 @@ mod tests {
         let kubectl = CommandBuilder::default();
         let waits = waits_between_nodes(&kubectl, &nodes, &rows, &[], &Baseline::new(&cluster));
         assert_eq!(
-            command_line_for_nodes(&kubectl, &nodes, &flags, &waits).0,
+            command_line_for_nodes(&kubectl, &cluster, &nodes, &flags, &waits).0,
             "kubectl drain a --force && kubectl uncordon a \
                 && kubectl rollout status deployment/api deployment/web statefulset/db -n app --timeout=30m \
                 && kubectl wait --for=create pod/kafka-1 -n app --timeout=30m \

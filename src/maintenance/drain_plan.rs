@@ -243,6 +243,16 @@ impl Planner<'_> {
         let is_finished = |row: &EvictionRow| {
             row.find_pod(self.sequence.current_state().snapshot()).is_some_and(Pod::is_finished)
         };
+        let state = self.sequence.current_state();
+        let mut waits = fixes::one_by_one::wait_commands(
+            kubectl,
+            &nodes,
+            document.evictions.iter(),
+            &document.losses,
+            state,
+        );
+        let model_wait = fixes::one_by_one::model_wait(kubectl, state.snapshot(), &nodes);
+        waits.extend(model_wait.clone());
         PlanStep {
             number,
             verdict: prepared.verdict,
@@ -275,13 +285,14 @@ impl Planner<'_> {
                 |plan| plan.remaining_findings.clone(),
             ),
             plan,
-            waits: fixes::one_by_one::wait_commands(
-                kubectl,
-                &nodes,
-                document.evictions.iter(),
-                &document.losses,
-                self.sequence.current_state(),
-            ),
+            waits,
+            model_wait,
+            only_replicas: document
+                .models
+                .iter()
+                .filter(|row| row.is_only_replica())
+                .cloned()
+                .collect(),
             nodes,
         }
     }
@@ -610,6 +621,8 @@ fn blocked_node_row(node: String, document: &DrainPreflight) -> BlockedNode {
         blockers.filter(|finding| cause.is_none_or(|cause| cause.object != finding.object));
     BlockedNode {
         node,
+        refuses_models: document.drain.outcome == DrainOutcome::Refused
+            && !document.models.is_empty(),
         other_blockers: others
             .map(|finding| (finding.object.clone(), finding.message.clone()))
             .collect(),

@@ -47,6 +47,10 @@ impl Report for DrainPlan {
         });
         page.add_section("To tick", [Block::TicketOnly(tasks.collect())]);
         page.add_section("Blocked", [blocked_table(&self.blocked, wide).into()]);
+        if self.blocked.iter().any(|node| node.refuses_models) {
+            let text = "To plan the nodes that serve models, add '--pod-selector=!runtime.gpustack.ai/workload'. The script then waits for each load.";
+            page.add_section("", [Prose::text(text).into()]);
+        }
         page.add_section("Fixes", fix_blocks(&self.blocked));
         for node in &self.blocked {
             page.add_section(
@@ -365,7 +369,7 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String>
     });
     let model_note = (!step.models.is_empty()).then(|| {
         let models = abbreviated_list(&step.models, max_names);
-        format!("then wait until GPUStack says that {models} is running again: Ready is too early")
+        format!("then wait for the load of {models}: Ready is too early")
     });
     let etcd_note = step
         .checks_etcd_members

@@ -14,6 +14,7 @@ use crate::document::accepted::AcceptRule;
 use crate::document::action::{PlanAction, PlanCommand, WaitCondition, WorkloadTargets};
 use crate::document::drain_plan::{DrainPlan, PlanStep, TO_DO_TAINT};
 use crate::document::header::Header;
+use crate::document::models::MIGRATION_FUNCTIONS;
 use crate::document::phrasing::pluralize;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainCall;
@@ -27,7 +28,9 @@ const SCRIPT_TEMPLATE: &str = include_str!("plan_script.sh");
 pub(crate) fn script(plan: &DrainPlan) -> String {
     let read_at = plan.header.observed_at.as_deref();
     let nodes: usize = plan.steps.iter().map(|step| step.nodes.len()).sum();
-    let definitions = [functions(plan), node_definitions(plan), plan_function(plan)].concat();
+    let definitions =
+        [functions(plan), node_definitions(plan), model_functions(plan), plan_function(plan)]
+            .concat();
     let lines = [
         "#!/bin/sh".to_owned(),
         format!(
@@ -45,6 +48,9 @@ pub(crate) fn script(plan: &DrainPlan) -> String {
         "# It stops before a step that has become worse than planned. With STOP_ON=unsafe, it only"
             .to_owned(),
         "# stops before one that is unsafe.".to_owned(),
+        "#".to_owned(),
+        "# With MOVE_MODELS=1, GPUSTACK_SERVER_URL and GPUSTACK_API_KEY, it first moves a model of GPUStack".to_owned(),
+        "# that has no other replica. LOAD_TIME is the wait for a model whose engines it cannot ask.".to_owned(),
         "set -eu".to_owned(),
         String::new(),
         format!("RUN={}", run_id(read_at, &definitions)),
@@ -114,7 +120,7 @@ pub(super) fn plugin_function(
     // With `EXEC` set, kubectl replaces its shell, so that a signal reaches it directly.
     text.push_str(&format!(
         "# ha PHASE NODE...: the plugin checks the cluster again, and records each change on the node.\n\
-         ha() {{ ${{EXEC-}} kubectl gpustack-ha drain --phase \"$@\" --yes \"--run=$RUN\"{flags} {drain} ${{STUCK_AFTER:+\"--stuck-after=$STUCK_AFTER\"}}; }}\n"
+         ha() {{ ${{EXEC-}} kubectl gpustack-ha drain --phase \"$@\" --yes \"--run=$RUN\"{flags} {drain} ${{STUCK_AFTER:+\"--stuck-after=$STUCK_AFTER\"}} ${{LOAD_TIME:+\"--load-time=$LOAD_TIME\"}}; }}\n"
     ));
     (text, Connection { flags, shown })
 }
@@ -148,6 +154,15 @@ fn functions(plan: &DrainPlan) -> String {
     text
 }
 
+/// Defines the functions for GPUStack's models, if a step can have any.
+fn model_functions(plan: &DrainPlan) -> String {
+    if plan.call.may_pass_models() {
+        ["MODELS=1\n\n", MIGRATION_FUNCTIONS, include_str!("plan_models.sh")].concat()
+    } else {
+        "MODELS=\n".to_owned()
+    }
+}
+
 pub(super) fn quote_all(words: &[String]) -> String {
     words.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" ")
 }
@@ -179,6 +194,9 @@ fn plan_function(plan: &DrainPlan) -> String {
         text.push_str(&format!("  # Step {}, evictions: {}.\n", step.number, step.evictions));
         text.push_str(&carried.update(step));
         text.push_str(&step_call(step, &kubectl));
+        if plan.call.may_pass_models() {
+            text.push_str(&format!("  await_models {}\n", quote_all(&step.nodes)));
+        }
     }
     for node in &plan.blocked {
         let line = format!("left out: {} ({})", node.node, node.why);
@@ -244,6 +262,11 @@ impl InheritedState {
             if survives_word_splitting(name) && self.down.insert(name.clone()) {
                 text.push_str(&format!("  DOWN=\"$DOWN {name}\"\n"));
             }
+        }
+        for row in step.only_replicas.iter().filter(|row| survives_word_splitting(&row.model)) {
+            // A split model cannot be moved.
+            let list = if row.role.is_some() { "DOWN" } else { "SINGLE" };
+            text.push_str(&format!("  {list}=\"${list} {}\"\n", row.model));
         }
         text
     }
@@ -366,7 +389,9 @@ fn step_call(step: &PlanStep, kubectl: &str) -> String {
             step '{members}' {nodes}\n  fi\n",
         step.number,
     );
-    for (index, wait) in step.waits.iter().enumerate() {
+    for (index, wait) in
+        step.waits.iter().filter(|wait| Some(*wait) != step.model_wait.as_ref()).enumerate()
+    {
         if index == 0 {
             text.push_str("  say 'waiting until what was evicted is Ready again'\n");
         }

@@ -78,6 +78,7 @@ finish() {
   trap '' INT TERM HUP
   set +e
   if [ -n "$CHILD" ]; then kill "$CHILD" 2> /dev/null && wait "$CHILD" 2> /dev/null; fi
+  [ -z "$MODELS" ] || release_models || [ "$code" != 0 ] || code=1
   # This also undoes what a killed run has left in a step that is done.
   # shellcheck disable=SC2086
   [ -z "$NODES" ] || ha stop $NODES || [ "$code" != 0 ] || code=1
@@ -272,13 +273,14 @@ step() {
   elif [ -z "$UNSAFE_UNPREPARED" ]; then
     allowed preflight "$@"
   fi
+  if [ "${STOP_ON-}" = unsafe ]; then tolerated=at-risk; else tolerated=safe; fi
+  [ -z "$MODELS" ] || protect_models "$@"
   STEP="$*"
   if [ -n "$moving$growing$SCALES" ]; then
     # shellcheck disable=SC2046,SC2086
     run $SCALES ha prepare "$@" --tolerate=unsafe $(flags scale-up "$growing") $(flags restart "$moving")
     allowed as_planned "$@"
   fi
-  if [ "${STOP_ON-}" = unsafe ]; then tolerated=at-risk; else tolerated=safe; fi
   # shellcheck disable=SC2046
   run ha evict "$@" "--tolerate=$tolerated" $(flags expect "$EXPECTED") $(flags expect-down "$DOWN")
   saved=$(uid_and_record "$1")

@@ -163,13 +163,24 @@ fn one_by_one(nodes: &[String], call: &DrainCall, expected: &str) -> Vec<String>
         comment("Without a terminal, nothing waits for the work."),
         "[ -t 0 ] || read() { :; }".to_owned(),
     ];
+    let until = if call.may_pass_models() { ", wait until it is up again" } else { "" };
     for (index, name) in nodes.iter().enumerate() {
         let (node, prompt) =
-            (shell_quote(name), shell_quote(&format!("Work on {name}, then press Enter")));
+            (shell_quote(name), shell_quote(&format!("Work on {name}{until}, then press Enter")));
+        if call.may_pass_models() {
+            lines.push(format!(
+                "\nmodels=$(ha count-models {node})\nha check-models {node} --tolerate=at-risk"
+            ));
+        }
         lines.push(format!(
             "\nha evict {node}{expected}\necho {prompt}\nread -r _\nha uncordon {node}"
         ));
         lines.extend(call.waits.get(index).into_iter().flatten().map(command_line));
+        if call.may_pass_models() && index + 1 < nodes.len() {
+            lines.push(
+                r#"[ -z "$models" ] || ha wait --ask "--wait-until-loaded=$models""#.to_owned(),
+            );
+        }
     }
     lines
 }

@@ -95,8 +95,13 @@ pub(crate) fn assess(
         &document.losses,
         &start,
     );
-    let (unattended, with_pauses) =
-        one_by_one::command_line_for_nodes(kubectl, nodes, flag_args, &document.call.waits);
+    let (unattended, with_pauses) = one_by_one::command_line_for_nodes(
+        kubectl,
+        snapshot,
+        nodes,
+        flag_args,
+        &document.call.waits,
+    );
     (document.drain_command, document.drain_with_pauses) = (unattended, Some(with_pauses));
     document
 }

@@ -26,6 +26,7 @@ mod fault;
 mod json;
 mod list;
 mod paths;
+mod pod_proxy;
 mod refusal;
 pub(crate) mod release;
 mod request;

@@ -130,6 +130,18 @@ pub(crate) fn print_dry_run_note() -> Result<u8, Failure> {
     ))
 }
 
+/// Prints the optional permission of the wait for models. No role grants it, because it reaches every pod.
+///
+/// # Errors
+/// Fails if stdout cannot be written.
+pub(crate) fn print_proxy_note() -> Result<u8, Failure> {
+    exit_code_after_write(writeln!(
+        io::stdout().lock(),
+        "# Optional: get for pods/proxy, in the namespaces of GPUStack's models, lets it ask whether they\n\
+        # have loaded. Without it, it asks you, or waits for --load-time."
+    ))
+}
+
 /// A permission that a command needs to change the cluster: the API group, resources and verbs.
 type Grant = (&'static str, &'static [&'static str], &'static [&'static str]);
 

@@ -1,13 +1,12 @@
 //! Runs a drain that the user has agreed to.
 
-use std::time::Duration;
-
 use crate::cluster::signals::Signal;
 use crate::commands::execution::agreement::Agreement;
 use crate::commands::execution::checks::CurrentPreflight;
 use crate::commands::execution::confirmation::print_summary;
 use crate::commands::execution::executable_plan::ExecutablePlan;
 use crate::commands::execution::journal::{CordonRule, Ending};
+use crate::commands::execution::model_wait::WaitOptions;
 use crate::commands::execution::restore::{RestoreGuard, Run};
 use crate::commands::execution::stop::Stop;
 use crate::commands::execution::watch::DrainMonitor;
@@ -30,14 +29,14 @@ pub(super) struct Job<'a> {
     /// `None` if the job evicts nothing.
     pub after_failed_evictions: Option<Ending>,
     pub after_success: Ending,
-    pub stuck_after: Option<Duration>,
+    pub wait: WaitOptions,
 }
 
 impl Job<'_> {
     /// Returns the report and the exit code.
     pub(super) async fn run(&self, run: Run, current: CurrentPreflight) -> (DrainReport, u8) {
         let mut report = report::initial(&current);
-        let mut monitor = DrainMonitor::new(current, self.stuck_after);
+        let mut monitor = DrainMonitor::new(current, self.wait.stuck_after);
         let guard = RestoreGuard::install(run, Ending::Stop);
 
         let mut result = guard.until_signal(self.prepare(&guard, &mut monitor, &mut report)).await;
@@ -49,6 +48,7 @@ impl Job<'_> {
                     &mut monitor,
                     fallback,
                     self.announced_outages,
+                    self.wait,
                     &mut report.commands,
                 ))
                 .await;

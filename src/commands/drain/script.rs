@@ -15,13 +15,17 @@ use crate::document::object_change::{Field, ObjectChange, PlanObject, is_name};
 use crate::document::preparation::PreparationStep;
 
 use super::job::Job;
-use super::{DrainArgs, report, undo};
+use super::{DrainArgs, models, report, undo};
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct ScriptFlags {
     /// The step to run
     #[arg(long, hide = true, requires_all = ["run", "yes"], conflicts_with_all = ["dry_run", "selector"])]
     pub phase: Option<Phase>,
+
+    /// Ask the user about a load that cannot be confirmed
+    #[arg(long, hide = true, requires = "phase")]
+    pub ask: bool,
 
     /// The id of the script
     #[arg(long, hide = true, requires = "phase", value_parser = parse_run)]
@@ -60,6 +64,13 @@ pub(super) struct ScriptFlags {
     tolerate: Option<Verdict>,
 }
 
+impl ScriptFlags {
+    /// Returns `None` if the script tolerates any outage.
+    fn announced_outages(&self) -> Option<&[String]> {
+        (self.tolerate <= Some(Verdict::Safe)).then_some(&self.expect_down)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(super) enum Phase {
     /// Prepare without a cordon
@@ -68,6 +79,12 @@ pub(super) enum Phase {
     Prepare,
     /// Cordon and evict
     Evict,
+    /// Print the replicas of the models on the nodes
+    CountModels,
+    /// Check that those models answer on other nodes
+    CheckModels,
+    /// Wait for --wait-until-loaded
+    Wait,
     /// Lift the cordon
     Uncordon,
     /// Leave the cordon and the changes to the user
@@ -83,6 +100,14 @@ pub(super) async fn run(args: &DrainArgs, question: Question, phase: Phase) -> R
         Phase::Change | Phase::Prepare | Phase::Evict => {
             return run_job(args, question, phase).await;
         }
+        Phase::CountModels => {
+            return models::count(args, &question.connection, &args.script.was_cordoned).await;
+        }
+        Phase::CheckModels => {
+            return models::check(args, &question.connection, args.script.announced_outages())
+                .await;
+        }
+        Phase::Wait => return models::wait(args, &question.connection).await,
         Phase::Uncordon => Ending::Uncordon,
         Phase::Keep => Ending::Keep,
         Phase::Stop => Ending::Stop,
@@ -109,7 +134,7 @@ async fn run_job(args: &DrainArgs, question: Question, phase: Phase) -> Result<u
             flags.expect_verdict.unwrap_or(Verdict::AtRisk),
             flags.tolerate.unwrap_or(Verdict::Safe),
         ),
-        announced_outages: (flags.tolerate <= Some(Verdict::Safe)).then_some(&flags.expect_down),
+        announced_outages: flags.announced_outages(),
         steps: &[
             flags.prepare.clone(),
             changes_then_waits(&flags.scale_up),
@@ -119,7 +144,7 @@ async fn run_job(args: &DrainArgs, question: Question, phase: Phase) -> Result<u
         plan: None,
         after_failed_evictions: (phase == Phase::Evict).then_some(Ending::Stop),
         after_success: Ending::Pause,
-        stuck_after: args.stuck_after,
+        wait: args.wait_options(),
     };
     let (report, exit) = job.run(run, current).await;
     if exit != 0 {

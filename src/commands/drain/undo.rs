@@ -57,8 +57,7 @@ pub(super) async fn run(
     let result = await_earlier_runs(&reader, &snapshot, &run)
         .await
         .and_then(|()| close(run, &snapshot, ending, args.undo));
-    result
-        .map_err(|stop| Failure { exit_code: stop.exit, ..Failure::unreadable(stop.because, None) })
+    result.map_err(Failure::from)
 }
 
 /// Returns those of `nodes` that have the record of a script.

@@ -3,15 +3,18 @@
 use std::collections::BTreeSet;
 
 use crate::document::drain_report::RealDrainOutcome;
+use crate::document::models::{ModelCount, ModelFate};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::agreement::Agreement;
+use super::checks::CurrentPreflight;
 use super::journal::Ending;
-use super::log_progress;
+use super::model_wait::{ModelWait, WaitOptions};
 use super::restore::RestoreGuard;
 use super::stop::Stop;
 use super::watch::{DrainMonitor, Stage};
+use super::{engines, log_progress};
 
 /// Drains the nodes, and adds each command to `commands`. A single `kubectl drain` would not wait
 /// for the replacements, and would continue with the next node after an error. A script passes the
@@ -21,10 +24,11 @@ pub(crate) async fn run(
     monitor: &mut DrainMonitor,
     fallback: Ending,
     announced: Option<&[String]>,
+    wait: WaitOptions,
     commands: &mut Vec<String>,
 ) -> Result<(), Stop> {
     let request = monitor.current.request.clone();
-    let mut evicted = BTreeSet::new();
+    let (mut evicted, mut models) = (BTreeSet::new(), ModelWait::new(wait));
     // The report needs a state even if the cluster goes away.
     monitor.poll().await?;
     let agreement = Agreement::to_outages(&monitor.current, announced);
@@ -32,12 +36,20 @@ pub(crate) async fn run(
         // The last preflight is current only for the first node.
         if index > 0 || agreement.find_breach(&monitor.current.document).is_some() {
             await_replacements(&evicted, &agreement, guard, monitor).await?;
+            while !models.poll(&monitor.current.reader).await? {
+                monitor.tick(guard, Stage::Evictions).await?;
+            }
             let mut question = monitor.current.question.clone();
             question.request.nodes = vec![node.clone()];
             question.check_again(guard, &agreement).await?;
             monitor.poll().await?;
         }
         monitor.check(Stage::Evictions)?;
+        let counts = if index + 1 < request.nodes.len() {
+            count_evicted_models(&monitor.current, node).await?
+        } else {
+            Vec::new()
+        };
 
         let words = [&["drain".to_owned(), node.clone()], request.flag_args.as_slice()].concat();
         let mut child = guard.spawn_drain(&words, fallback)?;
@@ -60,8 +72,30 @@ pub(crate) async fn run(
             ));
         }
         evicted.extend(monitor.current.workloads_on(node));
+        models.start(counts);
     }
     Ok(())
+}
+
+/// Counts the replicas to wait for, of the models that GPUStack restarts on the cordoned node.
+async fn count_evicted_models(
+    current: &CurrentPreflight,
+    node: &String,
+) -> Result<Vec<ModelCount>, Stop> {
+    let restarted = || {
+        current
+            .document
+            .models
+            .iter()
+            .filter(|row| row.node == *node && row.fate == ModelFate::Returns)
+    };
+    if restarted().next().is_none() {
+        return Ok(Vec::new());
+    }
+    let nodes = std::slice::from_ref(node);
+    let mut models = engines::on_nodes(&current.reader, nodes).await?;
+    models.retain(|model| restarted().any(|row| row.model == model.name));
+    Ok(models.iter().map(|model| model.count_returning(nodes)).collect())
 }
 
 async fn await_replacements(

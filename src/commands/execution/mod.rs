@@ -4,15 +4,17 @@
 //! runs its `preparation`, checks again, and starts its `evictions`. `watch` and `workloads` poll
 //! the cluster meanwhile. Every other write goes through the `journal`, which records it in a
 //! `node_record` first, and sends it as a conditional patch of `objects`. The guard in `restore`
-//! closes the journal however the process ends.
+//! closes the journal however the process ends. Between nodes, `model_wait` asks the `engines`.
 
 pub(crate) mod agreement;
 pub(crate) mod checks;
 pub(crate) mod child;
 pub(crate) mod confirmation;
+pub(crate) mod engines;
 pub(crate) mod evictions;
 pub(crate) mod executable_plan;
 pub(crate) mod journal;
+pub(crate) mod model_wait;
 mod node_record;
 mod objects;
 pub(crate) mod preparation;

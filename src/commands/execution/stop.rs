@@ -33,3 +33,9 @@ impl From<Signal> for Stop {
         Self { outcome: RealDrainOutcome::Interrupted, because, exit: signal.exit_code() }
     }
 }
+
+impl From<Stop> for Failure {
+    fn from(stop: Stop) -> Self {
+        Self { exit_code: stop.exit, ..Self::unreadable(stop.because, None) }
+    }
+}

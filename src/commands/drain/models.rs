@@ -1,0 +1,70 @@
+//! The steps for GPUStack's models before and after a reboot. They change nothing.
+
+use std::io::{self, Write};
+
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::live::ApiReader;
+use crate::cluster::snapshot::Scope;
+use crate::commands::common::failure::Failure;
+use crate::commands::execution::model_wait::ModelWait;
+use crate::commands::execution::stop::Stop;
+use crate::commands::execution::{engines, log_progress};
+use crate::commands::reading;
+use crate::document::models::ModelCount;
+
+use super::DrainArgs;
+
+async fn connect(connection: &ConnectionFlags) -> Result<ApiReader, Failure> {
+    Ok(reading::connect_and_read(connection, &[(Kind::Node, Scope::Cluster)]).await?.0)
+}
+
+/// Prints the value of `--wait-until-loaded` for after the work on the nodes.
+pub(super) async fn count(
+    args: &DrainArgs,
+    connection: &ConnectionFlags,
+    stay_cordoned: &[String],
+) -> Result<u8, Failure> {
+    let cordoned: Vec<String> =
+        args.nodes.iter().filter(|node| stay_cordoned.contains(node)).cloned().collect();
+    let models = engines::on_nodes(&connect(connection).await?, &args.nodes).await?;
+    let counts: Vec<String> =
+        models.iter().map(|model| model.count_returning(&cordoned).to_string()).collect();
+    writeln!(io::stdout(), "{}", counts.join(","))
+        .map_err(|error| Failure::unreadable(format!("cannot write the answer: {error}"), None))?;
+    Ok(0)
+}
+
+/// Waits for a model whose other replicas are still loading. Fails if one has none, unless it is `announced`.
+pub(super) async fn check(
+    args: &DrainArgs,
+    connection: &ConnectionFlags,
+    announced: Option<&[String]>,
+) -> Result<u8, Failure> {
+    let (reader, nodes) = (connect(connection).await?, &args.nodes);
+    let mut loading = Vec::new();
+    for model in engines::on_nodes(&reader, nodes).await? {
+        let (name, serving) = (&model.name, model.serving().count());
+        if serving == 0 || model.serving().any(|engine| !engine.is_on(nodes)) {
+            continue;
+        }
+        if model.engines.iter().any(|engine| !engine.is_on(nodes)) {
+            loading.push(ModelCount { replicas: serving + 1, ..model.count });
+        } else if announced.is_none_or(|names| names.contains(name)) {
+            log_progress(&format!(
+                "{name} has no other replica: after a reboot, it does not answer until it has loaded"
+            ));
+        } else {
+            return Err(Stop::new(format!("{name} has no replica on another node, which the plan did not expect. Add one, or plan again")).into());
+        }
+    }
+    ModelWait::new(args.wait_options()).run(&reader, loading).await?;
+    Ok(0)
+}
+
+pub(super) async fn wait(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+    ModelWait::new(args.wait_options())
+        .run(&connect(connection).await?, args.wait_until_loaded.clone())
+        .await?;
+    Ok(0)
+}
