@@ -60,7 +60,8 @@ impl ApiReader {
         self.read_scopes(wanted, into).await
     }
 
-    async fn read_scopes(
+    /// Works like [`Self::read`], without a progress line.
+    pub(crate) async fn read_scopes(
         &self,
         wanted: &[(Kind, Scope)],
         into: &mut Snapshot,

@@ -28,8 +28,13 @@ pub(super) async fn count(
     let cordoned: Vec<String> =
         args.nodes.iter().filter(|node| stay_cordoned.contains(node)).cloned().collect();
     let models = engines::on_nodes(&connect(connection).await?, &args.nodes).await?;
-    let counts: Vec<String> =
-        models.iter().map(|model| model.count_returning(&cordoned).to_string()).collect();
+    let mut counts = Vec::new();
+    for model in models {
+        let mut count = model.count_returning(&cordoned);
+        // `check` waits for that replica, so it answers before the reboot.
+        count.replicas += usize::from(model.is_loading_elsewhere(&args.nodes));
+        counts.push(count.to_string());
+    }
     writeln!(io::stdout(), "{}", counts.join(","))
         .map_err(|error| Failure::unreadable(format!("cannot write the answer: {error}"), None))?;
     Ok(0)
@@ -48,7 +53,7 @@ pub(super) async fn check(
         if serving == 0 || model.serving().any(|engine| !engine.is_on(nodes)) {
             continue;
         }
-        if model.engines.iter().any(|engine| !engine.is_on(nodes)) {
+        if model.is_loading_elsewhere(nodes) {
             loading.push(ModelCount { replicas: serving + 1, ..model.count });
         } else if announced.is_none_or(|names| names.contains(name)) {
             log_progress(&format!(

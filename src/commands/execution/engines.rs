@@ -53,6 +53,12 @@ impl ProbedModel {
             .filter(|engine| engine.reply == Reply::Answers || !self.count.has_answered)
     }
 
+    /// Returns whether only replicas on these nodes answer, while one elsewhere is loading.
+    pub(crate) fn is_loading_elsewhere(&self, nodes: &[String]) -> bool {
+        self.serving().all(|engine| engine.is_on(nodes))
+            && !self.engines.iter().all(|engine| engine.is_on(nodes))
+    }
+
     /// Counts the replicas that return while the `cordoned` nodes stay so.
     pub(crate) fn count_returning(&self, cordoned: &[String]) -> ModelCount {
         let stays_pending =
@@ -91,7 +97,7 @@ pub(crate) async fn ask(
     }
     let mut now = Snapshot { source: SnapshotSource::Live, ..Snapshot::default() };
     reader
-        .read(&[(Kind::Node, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)], &mut now)
+        .read_scopes(&[(Kind::Node, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)], &mut now)
         .await?;
     let mut namespaces: BTreeSet<String> =
         models::worker_sets(&now).map(|set| set.metadata.namespace.to_string()).collect();
@@ -107,7 +113,7 @@ async fn read_pods(
     scopes: impl Iterator<Item = Scope>,
 ) -> Result<(), Failure> {
     let lists: Vec<_> = scopes.map(|scope| (Kind::Pod, scope)).collect();
-    reader.read(&lists, snapshot).await?;
+    reader.read_scopes(&lists, snapshot).await?;
     let covered = lists.iter().try_for_each(|(_, scope)| snapshot.pods.covered(scope));
     covered.map_err(|missing| Failure::unreadable(missing.to_string(), None))
 }
