@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Lease, Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::WaitCondition;
 use crate::document::models::ModelCount;
 use crate::gpustack::components::{COMPONENT_LABEL, ComponentId, PART_OF_LABEL};
 use crate::gpustack::models::{self as gpustack, MODEL_KIND};
@@ -76,6 +77,25 @@ pub(crate) fn startup_of<'p>(
         Some((model, role)) => model.startup(snapshot, role),
         None => startup::estimate(snapshot, peers),
     }
+}
+
+/// Returns the timeout of a wait for these workloads: twice the slowest start, and at least 10 minutes.
+/// A rollout may start one pod after the other.
+pub(crate) fn wait_minutes<'k>(
+    snapshot: &Snapshot,
+    keys: impl IntoIterator<Item = &'k WorkloadKey>,
+    condition: WaitCondition,
+) -> u32 {
+    let seconds = |key| {
+        let pods = workloads::pods_of(snapshot, key);
+        let starts = if condition == WaitCondition::RolledOut {
+            u32::try_from(pods.len()).ok()?
+        } else {
+            1
+        };
+        Some(Replicas::of(snapshot, pods.first()?)?.startup()?.max.saturating_mul(starts + 1))
+    };
+    keys.into_iter().filter_map(seconds).max().unwrap_or(0).div_ceil(600).max(1) * 10
 }
 
 impl<'a> Replicas<'a> {

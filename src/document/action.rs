@@ -13,9 +13,6 @@ use crate::kubernetes::scheduling::DisplayTaint;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::escape;
 
-/// Timeout of every wait, so that a pasted block ends even if a pod never becomes Ready.
-const WAIT_TIMEOUT: &str = "--timeout=10m";
-
 const READ_ONLY_VERBS: [&str; 3] = ["get", "describe", "logs"];
 
 /// One step of a plan, or of a finding's remedy.
@@ -71,6 +68,7 @@ pub enum PlanAction {
     Wait {
         targets: WorkloadTargets,
         condition: WaitCondition,
+        minutes: u32,
     },
     /// A drain that comes before the plan's own, or a dry run of it, as a command line.
     Drain(String),
@@ -261,7 +259,7 @@ impl PlanAction {
             Self::WaitDetached(names) => cluster_scoped_argv(
                 ["wait", "volumeattachment"],
                 names,
-                &["--for=delete", WAIT_TIMEOUT],
+                &["--for=delete", "--timeout=10m"],
             ),
             Self::DeleteNodes(nodes) => cluster_scoped_argv(["delete", "node"], nodes, &[]),
             Self::Annotate { object, key, value: Some(value) } => {
@@ -275,16 +273,17 @@ impl PlanAction {
                 &[&format!("--selector={selector}"), "--max-unavailable=1"],
             ),
             Self::Delete(object) => object.argv_for_verb("delete", &["--ignore-not-found"]),
-            Self::Wait { targets, condition: WaitCondition::ReadyReplicas(replicas) } => {
+            Self::Wait { targets, condition: WaitCondition::ReadyReplicas(replicas), minutes } => {
                 let until = format!("--for=jsonpath={{.status.readyReplicas}}={replicas}");
-                targets.argv(&["wait"], &[&until, WAIT_TIMEOUT])
+                targets.argv(&["wait"], &[&until, &format!("--timeout={minutes}m")])
             }
             // The API server omits the field while it is zero.
-            Self::Wait { targets, condition: WaitCondition::AnyReady } => {
-                targets.argv(&["wait"], &["--for=jsonpath={.status.readyReplicas}", WAIT_TIMEOUT])
-            }
-            Self::Wait { targets, condition: WaitCondition::RolledOut } => {
-                targets.argv(&["rollout", "status"], &[WAIT_TIMEOUT])
+            Self::Wait { targets, condition: WaitCondition::AnyReady, minutes } => targets.argv(
+                &["wait"],
+                &["--for=jsonpath={.status.readyReplicas}", &format!("--timeout={minutes}m")],
+            ),
+            Self::Wait { targets, condition: WaitCondition::RolledOut, minutes } => {
+                targets.argv(&["rollout", "status"], &[&format!("--timeout={minutes}m")])
             }
             Self::Inspect(args) | Self::Kubectl(args) => args.clone(),
             Self::Run(words) => words.strip_prefix(&["kubectl".to_owned()])?.to_vec(),

@@ -58,7 +58,7 @@ impl PreparationStep {
                     selector: selector.clone(),
                 }]
             }
-            PlanAction::Wait { targets, condition } => {
+            PlanAction::Wait { targets, condition, .. } => {
                 for_each(targets, |object| match *condition {
                     WaitCondition::ReadyReplicas(replicas) => Self::AwaitReady { object, replicas },
                     WaitCondition::AnyReady => Self::AwaitReady { object, replicas: 1 },

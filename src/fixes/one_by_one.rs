@@ -4,18 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::models::ReadyCount;
 use crate::catalog::operators::{self, Recreation};
-use crate::catalog::replicas::{Replicas, Wait};
+use crate::catalog::replicas::{Replicas, Wait, wait_minutes};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::WaitCondition;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{EvictionRow, WorkloadLoss};
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::text::shell::shell_quote;
 
-/// Timeout of the wait commands. It is generous because loading a model can take a long time.
-const WAIT_TIMEOUT: &str = "--timeout=30m";
+/// The least timeout of a wait. It is generous because loading a model can take a long time.
+const MIN_WAIT_MINUTES: u32 = 30;
 
 const READY_REPLICAS_JSONPATH: &str = "--for=jsonpath={.status.readyReplicas}";
 
@@ -126,8 +127,12 @@ pub(crate) fn wait_commands<'r>(
     }
     let mut commands = Vec::new();
     for (namespace, moved) in moved {
-        let wait =
-            |words: [&str; 2], objects: &[String]| wait_command(kubectl, namespace, words, objects);
+        let minutes = wait_minutes(snapshot, &moved.workloads, WaitCondition::AnyReady);
+        let timeout = format!("--timeout={}m", minutes.max(MIN_WAIT_MINUTES));
+        let wait = |words: [&str; 2], objects: &[String]| {
+            let words = words.into_iter().chain(objects.iter().map(String::as_str));
+            kubectl.command_line(words.chain(["-n", namespace, &timeout]))
+        };
         let (mut workloads, pods) = (Vec::new(), Vec::from_iter(moved.pods));
         for workload in moved.workloads {
             let until = match (
@@ -163,17 +168,6 @@ pub(crate) fn wait_commands<'r>(
         }
     }
     commands
-}
-
-/// Builds a command that waits for objects in one namespace.
-fn wait_command(
-    kubectl: &CommandBuilder,
-    namespace: &str,
-    words: [&str; 2],
-    objects: &[String],
-) -> String {
-    let words = words.into_iter().chain(objects.iter().map(String::as_str));
-    kubectl.command_line(words.chain(["-n", namespace, WAIT_TIMEOUT]))
 }
 
 /// Returns how to wait for a pod's workload. A count does not return if some replicas never recover.

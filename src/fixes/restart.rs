@@ -6,6 +6,7 @@
 //! nothing to revert.
 
 use crate::catalog::operators;
+use crate::catalog::replicas::wait_minutes;
 use crate::kubernetes::new_pod::Cause;
 use crate::kubernetes::workloads;
 
@@ -62,7 +63,9 @@ pub(crate) fn restart_actions<'k>(
     snapshot: &Snapshot,
     workloads: impl Iterator<Item = &'k WorkloadKey>,
 ) -> Vec<PlanAction> {
-    let keyed = workloads.map(|key| (key, operators::override_field_manager(snapshot, key)));
+    let keys: Vec<_> = workloads.collect();
+    let minutes = wait_minutes(snapshot, keys.iter().copied(), WaitCondition::RolledOut);
+    let keyed = keys.into_iter().map(|key| (key, operators::override_field_manager(snapshot, key)));
     let groups = super::group_workloads_by_namespace(keyed);
     let restarts = groups.iter().map(|(targets, field_manager)| PlanAction::Restart {
         targets: targets.clone(),
@@ -71,6 +74,7 @@ pub(crate) fn restart_actions<'k>(
     let wait = |(targets, _): &(WorkloadTargets, _)| PlanAction::Wait {
         targets: targets.clone(),
         condition: WaitCondition::RolledOut,
+        minutes,
     };
     restarts.chain(groups.iter().map(wait)).collect()
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use crate::catalog::replicas::wait_minutes;
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::objects::{IntOrPercent, RESYNC_ANNOTATION, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
@@ -145,6 +146,11 @@ impl ActionBuilder<'_> {
                 references: vec![format!("deployment/{}", loss.name)],
             },
             condition: WaitCondition::AnyReady,
+            minutes: wait_minutes(
+                self.snapshot,
+                [&workloads::WorkloadKey::new("Deployment", &loss.namespace, &loss.name)],
+                WaitCondition::AnyReady,
+            ),
         })
         .collect()
     }
@@ -164,6 +170,7 @@ impl ActionBuilder<'_> {
             actions.before.push(PlanAction::Wait {
                 targets: workload.into(),
                 condition: WaitCondition::RolledOut,
+                minutes: wait_minutes(self.snapshot, [workload], WaitCondition::RolledOut),
             });
         }
     }
@@ -182,10 +189,13 @@ impl ActionBuilder<'_> {
         let ready = self.evaluation.ready.iter().map(|(key, ready)| (key, *ready));
         let ready =
             ready.filter(|(key, _)| workloads::desired_replicas(self.snapshot, key).is_some());
+        let minutes =
+            wait_minutes(self.snapshot, ready.clone().map(|(key, _)| key), WaitCondition::AnyReady);
         actions.before.extend(group_workloads_by_namespace(ready).into_iter().map(
             |(targets, ready)| PlanAction::Wait {
                 targets,
                 condition: WaitCondition::ReadyReplicas(ready),
+                minutes,
             },
         ));
     }

@@ -296,11 +296,9 @@ fn replica_counts(commands: &[PlanCommand], of_waits: bool) -> BTreeMap<String, 
     for command in commands {
         let (targets, count) = match &command.action {
             PlanAction::Scale { targets, replicas, .. } if !of_waits => (targets, replicas),
-            PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(ready) }
-                if of_waits =>
-            {
-                (targets, ready)
-            }
+            PlanAction::Wait {
+                targets, condition: WaitCondition::ReadyReplicas(ready), ..
+            } if of_waits => (targets, ready),
             _ => continue,
         };
         let names = targets.references.iter().filter_map(|it| it.strip_prefix("deployment/"));
@@ -319,7 +317,7 @@ fn without_scalable(commands: &[PlanCommand], entries: &[String]) -> Vec<PlanCom
     let mut commands = commands.to_vec();
     commands.retain_mut(|command| match &mut command.action {
         PlanAction::Scale { targets, .. }
-        | PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(_) } => {
+        | PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(_), .. } => {
             let WorkloadTargets { namespace, references } = targets;
             references.retain(|reference| {
                 let name =

@@ -84,7 +84,8 @@ mod tests {
         let targets = WorkloadTargets { namespace: random_shell_unsafe_name(rng), references };
         let (namespace, name) = (random_shell_unsafe_name(rng), random_shell_unsafe_name(rng));
         let object = ActionObject { resource: "pdb", namespace, name };
-        let wait = |condition| PlanAction::Wait { targets: targets.clone(), condition };
+        let wait =
+            |condition| PlanAction::Wait { targets: targets.clone(), condition, minutes: 10 };
         vec![
             PlanAction::Cordon(names.clone()),
             PlanAction::Uncordon(names.clone()),
