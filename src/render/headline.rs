@@ -6,6 +6,7 @@ use crate::document::downtime::{self, Downtime};
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::harm::HarmClass;
+use crate::document::models::ServedModel;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{self, join_sentences, singular_or_plural};
 use crate::document::plan;
@@ -31,7 +32,7 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let is_in_result = doc.reboot.verdict != Verdict::Unsafe && only_models && changed.is_some();
     notes.extend(doc.reboot.warning().filter(|_| !is_in_result));
     notes.extend(also_note(doc, &stated).filter(|_| changed.is_none()));
-    if !doc.moving.is_empty() && !wide {
+    if !doc.moving.is_empty() && !wide && doc.models.iter().any(ServedModel::is_only_replica) {
         notes.push(Prose::text("To interrupt no model, move it first: -o wide has the commands."));
     }
     let drains_now = plan.map_or(doc.deciding_finding().is_none(), |plan| plan.is_unchanged_drain);

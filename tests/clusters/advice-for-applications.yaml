@@ -30,7 +30,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
-    document: {/findings/0/remedy/text: "raise minReplicas of InferenceService/chat"}
+    document: {/findings/0/remedy/text: "cordon the node, raise minReplicas of InferenceService/chat, wait until all are Ready, then drain"}
   an unread Job whose pods are all terminating gets no replacement:
     ask: [training]
     without: [Job]

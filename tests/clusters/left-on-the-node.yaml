@@ -12,14 +12,14 @@ cases:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, document: {/drain/perNode/0/certainty: certain, /evictions/0/round: 1, /evictions/1/round: null}}
   an empty node is safe even if webhooks were not read:
     {ask: [n3], without: [ValidatingWebhookConfiguration, APIService, CustomResourceDefinition], verdict: safe, outcome: finishes, exit: 0}
-  the fix is another node if the replacement stays Pending after the uncordon:
+  the fix is the selector if it matches no node:
     ask: [n4]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [{replacement-pending: at-risk}]
     document:
-      /findings/0/remedy/text: 'add or free a node that can run plain, then check again. The scheduler says: node(s) didn''t match Pod''s node affinity/selector'
+      /findings/0/remedy/text: update the node selector of plain, or restore the label. It requires none=here, but n4 now has no such label
   the fix is the uncordon if the replacement fits only on the drained node:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/findings/0/remedy/command: kubectl uncordon n5}}
   a gated replacement is unsafe if it fits on no node, and at-risk otherwise:

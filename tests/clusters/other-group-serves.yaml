@@ -79,7 +79,6 @@ cases:
     exit: 1
     findings: [failure-fewer-replicas]
     absent: [single-replica]
-    shows: [which operators run]
   a step that evicts a worker lasts until its leader is back:
     ask: [drain-plan]
     verdict: safe
@@ -96,7 +95,8 @@ cases:
     verdict: safe
     exit: 0
     hides: [down if]
-  a restart of the leaders alone is not answered:
+  a restart of the leaders alone is not answered without the resource:
+    without: [LeaderWorkerSet]
     ask: [rollout-preflight, statefulset/llama, -n, ml]
     verdict: unknown
     exit: 3

@@ -49,6 +49,7 @@ run:
         ordinals: {start: 1}
         template: {metadata: {annotations: {leaderworkerset.sigs.k8s.io/size: '2', leaderworkerset.sigs.k8s.io/leader-name: llama-0}}}
 cases:
+  a failure gets no plan for a drain: {ask: [node-failure, gpu-1], verdict: unsafe, exit: 1, findings: [failure-stays-down], hides: [then drain]}
   the model is down until its slowest pod is Ready:
     ask: [rollout-preflight, -n, ml, --with, tests/clusters/with/update-stops-the-only-group.yaml]
     verdict: at-risk

@@ -106,7 +106,8 @@ fn a_scaling_group_spans_its_cliques() {
 fn the_ready_count_has_the_unit_of_its_status_field() {
     let count = |pods: &[String], name: &str| {
         let cluster = snapshot(&pods.concat());
-        let count = ready_count(&cluster, cluster.pods.find("n", name).unwrap())?;
+        let pod = cluster.pods.find("n", name).unwrap();
+        let count = ModelPods::of(&cluster, pod)?.ready_count(pod)?;
         Some(format!("{} {}={}", count.resource, count.field, count.count))
     };
     let pods = [("m-0", 0), ("m-0-1", 0), ("m-1", 1), ("m-1-unready", 1)];

@@ -1,6 +1,7 @@
 //! The causes of a workload's loss of pods, with one function per finding code.
 
 use crate::catalog::operators::owning_resource_of;
+use crate::catalog::replicas::LeaderOnly;
 use crate::checks::join_names;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
@@ -379,6 +380,9 @@ fn never_ready_issue(
     let unready = model.controllers.ids_where(|it| it.workload == index && !it.becomes_ready);
     let revision = model.revision(*unready.first()?);
     let why = unready.iter().find_map(|id| model.controllers[*id].never_ready.as_ref());
+    if why.is_none() && LeaderOnly::of(context.snapshot, &entry.key).is_some() {
+        return None;
+    }
     let key = &entry.key;
     Some(WorkloadIssue {
         code: Code::ReplicaNeverReady,

@@ -1,5 +1,6 @@
 //! Computes the document's figures: Ready pods per workload.
 
+use crate::catalog::replicas::LeaderOnly;
 use crate::checks::saturating_i64;
 use crate::document::preflight::{CountRange, OutageImpact, WorkloadLoss};
 use crate::gpustack::serving::{self, ServingComponent};
@@ -39,8 +40,10 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             .unwrap_or(0);
         let desired = entry.desired.unwrap_or(entry.ready_before);
         // A workload that is already short of replicas may lose its quorum with the next one.
-        let may_lose_majority =
-            !entry.has_groups && entry.ready_before < desired && 2 * lowest <= desired;
+        let may_lose_majority = !entry.has_groups
+            && entry.ready_before < desired
+            && 2 * lowest <= desired
+            && LeaderOnly::of(model.snapshot, &entry.key).is_none();
         let quorum_loss = super::quorum::quorum_loss_certainty(context, index);
         if lowest > 0
             && after.least >= entry.ready_before

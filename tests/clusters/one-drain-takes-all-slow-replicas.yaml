@@ -1,0 +1,12 @@
+# kubectl waits for the end of the old pod, but not for its replacement.
+nodes: [a1, a2, b1, b2, c1, c2]
+run:
+  ml/slow: {on: [a1, a2], startup: 600}
+  ml/paced: {on: [b1, b2], startup: 600, budget: {maxUnavailable: 1}}
+  ml/quick: {on: [c1, c2], startup: 5}
+cases:
+  without a PDB, and the plan waits long enough:
+    {ask: [a1, a2, --max-downtime, 1m], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], hides: [--timeout=10m]}
+  within the tolerated time: {ask: [a1, a2, --max-downtime, 20m], verdict: safe, outcome: finishes, exit: 0}
+  with a PDB: {ask: [b1, b2], verdict: safe, outcome: finishes, exit: 0}
+  with a quick start: {ask: [c1, c2], verdict: safe, outcome: finishes, exit: 0}
