@@ -41,7 +41,7 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - run: .ci/install
+      - run: ALL=1 .ci/install
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: ALL=1 cargo test --test control_plane -- --include-ignored
   # Builds, checks and runs a release archive, so that a tag does not fail on it.

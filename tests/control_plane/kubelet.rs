@@ -409,6 +409,12 @@ impl KubeletLoop {
                 PodStage::Starting
             };
         } else if stage != PodStage::Ready && record.next_try <= Instant::now() {
+            if let Some((_, seconds)) =
+                str_at(pod, "/spec/containers/0/image").split_once("engine:load-")
+            {
+                self.sockets
+                    .start_loading(uid, Duration::from_secs(seconds.parse().expect("seconds")));
+            }
             taken = self.sockets.open(uid, record.address, listening_ports(pod).keys().copied());
             stage = if !taken.is_empty() || annotation_flag(pod, "crash") {
                 record.next_try = Instant::now() + Duration::from_secs(1);

@@ -123,6 +123,7 @@ fn main() {
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
         (node_failure::NODE_FAILURE_ENV_VAR, node_failure::run_trial),
         (writes::WRITES_ENV_VAR, writes::run_trial),
+        (writes::real_gpustack::VENV_ENV_VAR, writes::real_gpustack::run_trial),
         (plan::PLAN_ENV_VAR, plan::run_trial),
         (advice::ADVICE_ENV_VAR, advice::run_trial),
         (drainers::DRAINER_ENV_VAR, drainers::run_trial),
@@ -151,6 +152,7 @@ fn main() {
     let checks = selftest::trials()
         .into_iter()
         .chain([random::selftest(), outcome::selftest()])
+        .chain(writes::real_gpustack::trial())
         .chain(real_chart::trials())
         .chain(gitops::trials())
         .chain(next_apply::trials())

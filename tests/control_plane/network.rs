@@ -57,6 +57,7 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
     let has = |variable| environment.iter().any(|(name, _)| *name == variable);
     let is_long = switches::REAL_TIMES.is_on()
         || has(crate::real_nodes::IMAGE_ENV_VAR)
+        || has(crate::writes::real_gpustack::VENV_ENV_VAR)
         || has(crate::real_chart::HELM_ENV_VAR)
         || has(crate::real_chart::INCIDENTS_ENV_VAR)
         || has(crate::real_chart::VALUES_ENV_VAR);

@@ -8,7 +8,7 @@
 mod incidents;
 pub mod journey;
 mod lint;
-mod package;
+pub mod package;
 mod runtime;
 mod values_files;
 

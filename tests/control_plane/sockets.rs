@@ -7,7 +7,7 @@ use std::net::{IpAddr, Shutdown, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
@@ -25,6 +25,8 @@ pub struct Sockets {
 struct PodSockets {
     listeners: BTreeMap<u16, TcpListener>,
     connections: Vec<TcpStream>,
+    /// The time until which it answers with 503, like an engine that loads its model.
+    loaded_at: Option<Instant>,
 }
 
 impl Sockets {
@@ -48,6 +50,11 @@ impl Sockets {
         let mut pods = self.pods.lock().expect("sockets");
         let pod = pods.entry(uid.to_owned()).or_default();
         ports.filter(|&port| !pod.listen(address, port)).collect()
+    }
+
+    pub fn start_loading(&self, uid: &str, duration: Duration) {
+        let mut pods = self.pods.lock().expect("sockets");
+        pods.entry(uid.to_owned()).or_default().loaded_at.get_or_insert(Instant::now() + duration);
     }
 
     /// Closes a pod's listeners and its accepted connections. The API server keeps connections
@@ -106,7 +113,9 @@ impl PodSockets {
         for listener in self.listeners.values() {
             while let Ok((stream, _)) = listener.accept() {
                 let _ = stream.set_nonblocking(false);
-                if let Ok(copy) = stream.try_clone() {
+                if self.loaded_at > Some(Instant::now()) {
+                    std::thread::spawn(move || refuse(stream));
+                } else if let Ok(copy) = stream.try_clone() {
                     self.connections.push(copy);
                     let config = Arc::clone(config);
                     std::thread::spawn(move || serve(stream, config));
@@ -114,6 +123,11 @@ impl PodSockets {
             }
         }
     }
+}
+
+fn refuse(mut stream: TcpStream) -> Option<()> {
+    BufReader::new(&stream).lines().map_while(Result::ok).find(String::is_empty)?;
+    stream.write_all(b"HTTP/1.1 503 Loading\r\nConnection: close\r\nContent-Length: 0\r\n\r\n").ok()
 }
 
 /// Serves requests on one connection. Returns `None` when the connection closes.

@@ -4,6 +4,8 @@
 mod drains;
 mod drills;
 mod kills;
+mod models;
+pub mod real_gpustack;
 mod scene;
 mod scripts;
 
@@ -24,7 +26,11 @@ pub const WRITES_ENV_VAR: &str = "CONTROL_PLANE_WRITES";
 type Scenario = (&'static str, &'static str, fn(&scene::Scene<'_>) -> Step);
 
 fn scenarios() -> impl Iterator<Item = &'static Scenario> {
-    drains::SCENARIOS.iter().chain(scripts::SCENARIOS).chain(drills::SCENARIOS)
+    drains::SCENARIOS
+        .iter()
+        .chain(scripts::SCENARIOS)
+        .chain(drills::SCENARIOS)
+        .chain(models::SCENARIOS)
 }
 
 pub fn trials() -> Vec<Trial> {

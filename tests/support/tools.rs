@@ -19,6 +19,8 @@ pub const FLUX: Tool = Tool(&["flux"]);
 pub const GO: Tool = Tool(&["go"]);
 pub const HELM3: Tool = Tool(&["helm3"]);
 pub const HELM4: Tool = Tool(&["helm4"]);
+pub const JQ: Tool = Tool(&["jq"]);
+pub const POSTGRES: Tool = Tool(&["postgres"]);
 pub const KURED: Tool = Tool(&["kured"]);
 pub const SCRIPT: Tool = Tool(&["script"]);
 

@@ -40,6 +40,43 @@ pub fn ensure_downloaded() -> Result<Charts, String> {
     Ok(Charts { operator: gpustack.join("charts/gpustack-operator"), gpustack })
 }
 
+/// Installs GPUStack and its dependencies, and returns their virtual environment.
+pub fn ensure_installed() -> Result<PathBuf, String> {
+    let cache = cache_root()?.join("kubectl-gpustack_ha/control-plane");
+    let venv = cache.join(format!("gpustack-venv-{VERSION}"));
+    let failed = |error| format!("cannot install GPUStack in {}: {error}", venv.display());
+
+    fs::create_dir_all(&venv).map_err(failed)?;
+    let lock = File::create(cache.join("lock-gpustack")).map_err(failed)?;
+    lock.lock().map_err(failed)?;
+    if !venv.join("installed").is_file() {
+        run(&venv, "python3 -m venv .")?;
+        run(&venv, "env bin/pip install uv")?;
+        run(
+            &venv,
+            &format!(
+                "env bin/uv pip install --python bin/python --compile-bytecode gpustack=={VERSION}"
+            ),
+        )?;
+
+        // A worker would download these tools, which the test does not need.
+        let python =
+            fs::read_dir(venv.join("lib")).map_err(failed)?.flatten().next().ok_or("no Python")?;
+        let tools = python.path().join("site-packages/gpustack/third_party/bin");
+        for name in ["fastfetch", "gguf-parser"] {
+            fs::create_dir_all(tools.join(name)).map_err(failed)?;
+            fs::write(tools.join(name).join(name), "").map_err(failed)?;
+        }
+        fs::write(
+            tools.join("versions.json"),
+            r#"{"fastfetch":"2.25.0.1","gguf-parser":"v0.26.4"}"#,
+        )
+        .map_err(failed)?;
+        fs::write(venv.join("installed"), "").map_err(failed)?;
+    }
+    Ok(venv)
+}
+
 fn run(folder: &Path, line: &str) -> Result<(), String> {
     let (program, arguments) = line.split_once(' ').expect("a program with arguments");
     let output = Command::new(program).args(arguments.split(' ')).current_dir(folder).output();

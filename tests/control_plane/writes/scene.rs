@@ -29,7 +29,7 @@ pub struct Scene<'a> {
     pub kubelets: &'a Kubelets,
     pub folder: PathBuf,
     pub components: &'a Path,
-    admin_config: &'a Path,
+    pub admin_config: &'a Path,
 }
 
 /// Runs `steps` on workloads such as `web:ab!`, which has pods on a and b, and a PDB that needs both.
@@ -142,7 +142,7 @@ impl Scene<'_> {
         fs::write(self.folder.join(name), content.to_string()).expect("a file");
     }
 
-    fn shell(&self, line: &str, kubeconfig: &Path) -> Command {
+    pub fn shell(&self, line: &str, kubeconfig: &Path) -> Command {
         println!("$ {line}");
         let path = format!(
             "{}:{}:{}",
