@@ -593,7 +593,7 @@ fn describe_source(header: &Header, wide: bool) -> Option<String> {
                 .map_or_else(String::new, |version| format!(", chart {version}"));
             format!("release {} in {}{chart}", install.release, install.namespace)
         }
-        None => "GPUStack's operator was not found".to_owned(),
+        None => "without GPUStack's operator".to_owned(),
     });
     Some(facts.join(", "))
 }

@@ -25,8 +25,8 @@ pub(crate) fn rollout_coverage(snapshot: &Snapshot, key: &WorkloadKey) -> Covera
         }
     };
     // A LeaderWorkerSet moves the partition of its leaders, and replaces their workers.
-    if let Some(set) = models::leader_worker_set(snapshot, key) {
-        return match GroupSet::of_leaders(snapshot, &WorkloadKey::new(kind, namespace, set)) {
+    if models::leader_worker_set(snapshot, key).is_some() {
+        return match GroupSet::of_leaders(snapshot, key) {
             Some(_) => Coverage::Simulated,
             None => by_operator(),
         };

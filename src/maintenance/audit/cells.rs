@@ -62,13 +62,7 @@ impl<'a> Residents<'a> {
     /// Returns the object of an event, and the workloads whose pods it stops.
     fn stopped_by(&self, event: &Event) -> Vec<ObjectRef> {
         let residents = event.node().and_then(|node| self.by_node.get(node.as_str()));
-        let workers = match event {
-            Event::Rollout(key) if models::leader_worker_set(self.snapshot, key).is_some() => {
-                self.model_parts.get(&event.object())
-            }
-            _ => None,
-        };
-        residents.or(workers).into_iter().flatten().cloned().chain([event.object()]).collect()
+        residents.into_iter().flatten().cloned().chain([event.object()]).collect()
     }
 
     /// Returns whom a problem concerns. One of a node, such as a lost control plane, concerns all
