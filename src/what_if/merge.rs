@@ -11,7 +11,7 @@ use crate::cluster::objects::{
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{self, find_autoscaler};
 use crate::simulation::apply::edit::{
-    ObjectEdit, array_items, has_fields_of, read_template_fields,
+    ObjectEdit, array_items, has_fields_of, read_template_fields, str_or_empty,
 };
 use crate::simulation::apply::normalize::{normalize_spec, parse_quantity};
 
@@ -112,6 +112,13 @@ pub(super) fn with_current(
     patch::merge_manifest(Some(edit.kind), &mut object, manifest)
         .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
     if let Some(template) = object.pointer_mut("/spec/template") {
+        // The server restores an omitted account from the deprecated field (`pkg/apis/core/v1/defaults.go`).
+        let account = &old.spec.service_account_name;
+        let is_omitted = str_or_empty(&template["spec"]["serviceAccountName"]).is_empty()
+            && manifest["spec"]["template"]["spec"].get("serviceAccount").is_none();
+        if is_omitted && !account.is_empty() {
+            json_patch::merge(template, &json!({"spec": {"serviceAccountName": account}}));
+        }
         let is_whole = describes_whole_workload(edit)
             || edit.kind == Kind::Job && old.metadata.digest.is_known();
         let read = match omitted {
@@ -166,7 +173,7 @@ pub(super) fn reset_for_sync(
         json_patch::merge(live, &json!({"spec": {"replicas": 1}}));
     }
     if is_replaced {
-        let template = json!({"metadata": {"annotations": {RESTARTED_AT: null}}});
+        let template = json!({"metadata": {"annotations": {RESTARTED_AT: null}}, "spec": {"serviceAccountName": null}});
         json_patch::merge(
             live,
             &json!({"spec": {"selector": null, "template": template}, "metadata": {"managedFields": null}}),

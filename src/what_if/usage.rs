@@ -68,11 +68,24 @@ impl<'a> Remaining<'a> {
         // A Job has run by the time that Helm deletes anything, or is about to end.
         for object in objects.iter().filter(|it| it["kind"] != "Job") {
             let (key, id) = (key_of(object), ObjectId::of(object));
-            let found = match other_kinds::is_custom_resource(&id) {
+            let mut found = match other_kinds::is_custom_resource(&id) {
                 true => references::required(&object["spec"], &id.namespace),
                 false => references::of_object(object),
             };
-            needs.extend(found.into_iter().map(|it| (key.clone(), it)));
+            // The stored template keeps an account that the manifest omits.
+            if let Some(stored) = workloads::pod_template(after, &key)
+                && !stored.spec.service_account_name.is_empty()
+                && found.iter().all(|need| need.id.kind != "ServiceAccount")
+            {
+                let id = ObjectId::new(
+                    "",
+                    "ServiceAccount",
+                    &id.namespace,
+                    &stored.spec.service_account_name,
+                );
+                found.push(Reference { id, keys: Vec::new() });
+            }
+            needs.extend(found.into_iter().map(|need| (key.clone(), need)));
         }
         let mut remaining = Self { manifests, before, after, objects, needs };
         if !deleted.is_empty() || !before.change_lookups.pods.is_empty() {
