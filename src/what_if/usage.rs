@@ -114,7 +114,7 @@ impl<'a> Remaining<'a> {
         for whole in self.before.change_lookups.pods.values().flatten() {
             let id = ObjectId::of(whole);
             let pod = self.after.pods.find(&id.namespace, &id.name).filter(|it| !it.is_finished());
-            let key = pod.and_then(|pod| workloads::workload_key(self.after, pod));
+            let key = pod.and_then(|pod| workloads::workload_key(self.before, pod));
             specs.extend(key.map(|key| (key, whole["spec"].clone())));
         }
         for (key, spec) in specs.iter().filter(|(key, _)| !own.contains(key)) {
