@@ -108,6 +108,8 @@ pub(crate) struct HelmUpgrade {
     pub is_install: bool,
     /// The manifest that the upgrade replaces. It is empty for an installation.
     pub previous_manifest: String,
+    /// The hooks of that revision, if a new one is a Secret.
+    pub previous_hooks: String,
     /// The values that the user gave the revision that it replaces.
     pub previous_values: Value,
     /// The files in the chart's `crds` directories, if Helm installs them.

@@ -19,7 +19,7 @@ impl Manifests {
         if let Some(ServerAnswer::Stored { live, .. }) = snapshot.change_lookups.answers.get(&id) {
             return live.clone().map_or(Before::Absent, Before::Whole);
         }
-        let whole = self.previous_manifest(manifest).or(snapshot.change_lookups.whole_object(&id));
+        let whole = self.previous_content(manifest).or(snapshot.change_lookups.whole_object(&id));
         if let Some(whole) = whole {
             let mut whole = whole.clone();
             definitions::compact(&mut whole);

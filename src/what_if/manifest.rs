@@ -240,6 +240,13 @@ impl Manifests {
         self.release_of(object)?.previous_manifest(&ObjectId::of(object))
     }
 
+    /// Like [`Self::previous_manifest`], but also finds a Secret that was a hook.
+    pub(super) fn previous_content(&self, object: &Value) -> Option<&Value> {
+        let id = ObjectId::of(object);
+        let mut hooks = self.release_of(object)?.previous_hook_secrets.iter();
+        hooks.find(|hook| ObjectId::of(hook) == id).or_else(|| self.previous_manifest(object))
+    }
+
     /// Returns the previous manifest of an object, or else the new one, or else the live object.
     pub(super) fn last_known_manifest(&self, id: &ObjectId) -> Option<&Value> {
         let previous = self.releases.iter().find_map(|it| it.previous_manifest(id));

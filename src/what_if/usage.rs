@@ -74,15 +74,10 @@ impl<'a> Remaining<'a> {
             };
             // The stored template keeps an account that the manifest omits.
             if let Some(stored) = workloads::pod_template(after, &key)
-                && !stored.spec.service_account_name.is_empty()
+                && let Some(account) = &stored.spec.service_account_name
                 && found.iter().all(|need| need.id.kind != "ServiceAccount")
             {
-                let id = ObjectId::new(
-                    "",
-                    "ServiceAccount",
-                    &id.namespace,
-                    &stored.spec.service_account_name,
-                );
+                let id = ObjectId::new("", "ServiceAccount", &id.namespace, account);
                 found.push(Reference { id, keys: Vec::new() });
             }
             needs.extend(found.into_iter().map(|need| (key.clone(), need)));
@@ -135,7 +130,7 @@ impl<'a> Remaining<'a> {
         {
             let id = ObjectId::of(object);
             let whole = self.before.change_lookups.whole_object(&id);
-            let Some(previous) = self.manifests.previous_manifest(object).or(whole) else {
+            let Some(previous) = self.manifests.previous_content(object).or(whole) else {
                 continue;
             };
             let needed =

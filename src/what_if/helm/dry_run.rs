@@ -33,6 +33,7 @@ struct Printed {
     /// Only Helm 4 prints it.
     apply_method: Option<String>,
     chart: Chart,
+    hooks: Value,
 }
 
 #[derive(Default, Deserialize)]
@@ -125,7 +126,7 @@ impl Helm<'_> {
     /// Adds the previous manifest or the definitions to the output of a dry run.
     async fn complete(&self, output: String) -> Result<HelmUpgrade, RunError> {
         let printed: Printed = super::output::printed_release(&output).unwrap_or_default();
-        let Printed { name, namespace, version, apply_method, chart } = printed;
+        let Printed { name, namespace, version, apply_method, chart, hooks } = printed;
         let options = self.command.options(apply_method.is_some());
         let mut upgrade = HelmUpgrade { output, options, ..HelmUpgrade::default() };
         let mut replaced = None;
@@ -143,6 +144,10 @@ impl Helm<'_> {
                 self.read(&values, &namespace, &name)
             );
             upgrade.previous_manifest = manifest?;
+            if array_items(&hooks).iter().any(|hook| hook["kind"] == "Secret") {
+                upgrade.previous_hooks =
+                    self.read(&["get", "hooks", &revision], &namespace, &name).await?;
+            }
             upgrade.previous_values = serde_json::from_str(&values?).unwrap_or_default();
         } else if chart.may_have_definitions() && self.command.installs_definitions() {
             match self.template(&namespace).await {

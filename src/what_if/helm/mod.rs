@@ -37,6 +37,8 @@ pub(super) struct Release {
     pub applies_on_server: Option<bool>,
     /// The objects of the manifest that it replaces, if they are known.
     pub previous: Option<Vec<Value>>,
+    /// The Secrets among the hooks of that revision.
+    pub previous_hook_secrets: Vec<Value>,
     /// The objects in `crds` that Helm installs first.
     pub definitions: Vec<Value>,
     pub options: HelmOptions,

@@ -52,6 +52,10 @@ pub(in crate::what_if) fn parse_upgrade(upgrade: &HelmUpgrade) -> Result<Input, 
     let mut previous = parse_objects(&upgrade.previous_manifest, 0)?;
     previous.iter_mut().for_each(|object| release.adopt(object));
     (release.previous, release.options) = (Some(previous), upgrade.options);
+    let mut hooks = parse_objects(&upgrade.previous_hooks, 0)?;
+    hooks.retain(|hook| hook["kind"] == "Secret");
+    hooks.iter_mut().for_each(|hook| release.adopt(hook));
+    release.previous_hook_secrets = hooks;
     // After `helm uninstall --keep-history`, an install has a later revision.
     release.is_install |= upgrade.is_install;
     release.definitions = parse_objects(&upgrade.definitions, 0)?;

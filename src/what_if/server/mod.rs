@@ -166,7 +166,7 @@ fn objects_to_look_up(manifests: &Manifests) -> Vec<Value> {
 /// Returns the namespaces in which workloads outside the change may lose what they read.
 fn namespaces_with_changed_config(manifests: &Manifests) -> BTreeSet<String> {
     let changed = manifests.documents().filter(|new| {
-        let old = manifests.previous_manifest(new).filter(|old| old["kind"] == "Secret");
+        let old = manifests.previous_content(new).filter(|old| old["kind"] == "Secret");
         old.is_some_and(|old| !secrets::changed_keys(old, new).is_empty())
     });
     let omitted = manifests.syncs.iter().flat_map(|sync| &sync.omitted);
