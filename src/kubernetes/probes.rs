@@ -2,12 +2,27 @@
 
 use crate::cluster::objects::{Container, PodSpec, PortRef, Probe};
 
+use super::quantity::Quantity;
+
+/// The container runtime itself needs more (kubernetes/kubernetes#49442).
+const MIN_MEMORY_BYTES: i128 = 1 << 20;
+
 /// Returns why the kubelet never reports a pod with this spec as Ready.
 pub(super) fn never_ready(spec: &PodSpec) -> Option<String> {
     spec.all_containers().find_map(|container| {
         let name = &container.name;
         if let Some(port) = missing_probe_port(container) {
             return Some(format!("a probe of container {name} names port {port}, which it lacks"));
+        }
+
+        if let Some(limit) = container.resources.limits.get("memory")
+            && Quantity::try_from(limit)
+                .is_ok_and(|bytes| (1..MIN_MEMORY_BYTES).contains(&bytes.value()))
+        {
+            return Some(format!(
+                "container {name} has a memory limit of {}, which is below 1Mi",
+                limit.0
+            ));
         }
 
         // `pkg/kubelet/kuberuntime/security_context_others.go`, verifyRunAsNonRoot
