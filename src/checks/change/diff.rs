@@ -33,7 +33,8 @@ pub(super) struct OpenField {
 /// Returns the changed fields that are neither harmless nor decided elsewhere.
 pub(super) fn open_fields(kind: &str, old: &Value, new: &Value) -> Vec<OpenField> {
     let mut walk = Walk { object: old, open: Vec::new() };
-    let [old, new] = [old, new].map(|object| without_defaults(object, "", ""));
+    let [old, new] =
+        [old, new].map(|object| super::routes::normalize_class(without_defaults(object, "", "")));
     walk.compare(Place { kind, steps: &[], shown: "" }, &old, &new);
     walk.open
 }

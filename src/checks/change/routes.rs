@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::cluster::objects::{PortRef, from_json};
 use crate::cluster::snapshot::Snapshot;
@@ -14,13 +14,15 @@ use crate::simulation::apply::edit::{array_items, str_or_empty};
 use super::{ChangeFacts, Comparison, FieldReport, clients_cut_off};
 
 const KINDS: [&str; 3] = ["Ingress", "HTTPRoute", "GRPCRoute"];
+const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 
 pub(super) fn check(facts: &ChangeFacts<'_>, report: &mut FieldReport) {
     let [_, all] = facts.sets_of(&KINDS);
-    let served: Vec<Entry<'_>> = all.into_iter().flat_map(entries).collect();
     let mut losses: BTreeMap<WorkloadKey, Vec<String>> = BTreeMap::new();
     for route in facts.of_kinds(&KINDS) {
-        let Some((old, _)) = route.pair() else { continue };
+        let Some((old, new)) = route.pair() else { continue };
+        let at_same_address = all.iter().copied().filter(|other| may_share_address(new, other));
+        let served: Vec<Entry<'_>> = at_same_address.flat_map(entries).collect();
         let lost = entries(old).into_iter().filter(|old| !served.iter().any(|new| new.covers(old)));
         let lost = lost.map(|entry| format!("no longer serves {}", entry.describe()));
         losses.entry(route.key.clone()).or_default().extend(lost);
@@ -44,6 +46,33 @@ pub(super) fn check(facts: &ChangeFacts<'_>, report: &mut FieldReport) {
         let step = "keep its hosts, its paths and the ports of its backends";
         report.findings.extend(clients_cut_off(&route, &losses, step));
     }
+}
+
+/// Returns the class of an Ingress, from its field or from the deprecated annotation.
+fn class_of(ingress: &Value) -> Option<&str> {
+    ingress["spec"]["ingressClassName"]
+        .as_str()
+        .or(ingress["metadata"]["annotations"][CLASS_ANNOTATION].as_str())
+}
+
+/// Moves the class of an Ingress from the annotation to the field, unless the two differ.
+pub(super) fn normalize_class(mut object: Value) -> Value {
+    if object["kind"] == "Ingress"
+        && let Some(class) = class_of(&object)
+        && object["metadata"]["annotations"][CLASS_ANNOTATION] == class
+    {
+        let patch = json!({"metadata": {"annotations": {CLASS_ANNOTATION: null}}, "spec": {"ingressClassName": class}});
+        json_patch::merge(&mut object, &patch);
+    }
+    object
+}
+
+/// Compares the classes or the gateways of two routes. A missing class may default to the other.
+fn may_share_address(route: &Value, other: &Value) -> bool {
+    let [own, others] = [route, other].map(|route| array_items(&route["spec"]["parentRefs"]));
+    (route["kind"] == "Ingress") == (other["kind"] == "Ingress")
+        && class_of(route).zip(class_of(other)).is_none_or(|(own, other)| own == other)
+        && own.iter().all(|gateway| others.iter().any(|other| other["name"] == gateway["name"]))
 }
 
 /// Returns the backends of all routes after the change.
