@@ -1,9 +1,10 @@
 //! Finds each object of a change as it is before, and as it is afterwards.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::checks::change::{Before, Comparison, UnknownField};
 use crate::cluster::change_lookups::{ObjectId, Presence, ServerAnswer};
+use crate::cluster::objects::{Ingress, from_json};
 use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::{ObjectEdit, array_items};
 
@@ -58,6 +59,10 @@ impl Manifests {
             let new = match (stored, &old) {
                 (Some(stored), _) => stored.clone(),
                 (None, Before::Whole(old)) => applied_to(old, manifest),
+                (None, Before::Recorded(old)) if id.kind == "Ingress" => {
+                    from_json(&applied_to(old, manifest))
+                        .map_or_else(|_| old.clone(), |new| recorded_ingress(&new))
+                }
                 (None, Before::Recorded(old)) => {
                     recorded(after, &id).unwrap_or_else(|| old.clone())
                 }
@@ -121,7 +126,16 @@ fn new_unknown_field(old: &Before, new: &Value) -> Option<UnknownField> {
     paths.find(|path| !known.contains(path)).map(UnknownField::Open)
 }
 
+fn recorded_ingress(ingress: &Ingress) -> Value {
+    json!({"kind": "Ingress", "metadata": ingress.metadata, "spec": ingress.spec})
+}
+
 fn recorded(snapshot: &Snapshot, id: &ObjectId) -> Option<Value> {
+    if id.kind == "Ingress" {
+        let ingress = snapshot.ingresses.find(&id.namespace, &id.name)?;
+        let mut paths = ingress.spec.rules.iter().flat_map(|rule| &rule.http.paths);
+        return paths.any(|path| !path.path_type.is_empty()).then(|| recorded_ingress(ingress));
+    }
     let key = key_of_id(id);
     snapshot.objects.to_json(deletions::kind_of(id)?, &key.namespace, &key.name)
 }

@@ -51,6 +51,7 @@ const RETAINED_ANNOTATIONS: &[&str] = &[
     "cluster.x-k8s.io/cluster-namespace",
     "cluster.x-k8s.io/machine",
     "controller.kubernetes.io/pod-deletion-cost",
+    "kubernetes.io/ingress.class",
     ACCEPT_ANNOTATION,
     OPENED_ANNOTATION,
     RECORD_ANNOTATION,

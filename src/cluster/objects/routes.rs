@@ -21,6 +21,7 @@ slim! {
 
     /// A rule of an Ingress.
     struct IngressRule {
+        host: String,
         http: IngressPaths,
     }
 
@@ -31,6 +32,9 @@ slim! {
 
     /// A path of an Ingress rule.
     struct IngressPath {
+        path: String,
+        /// Older snapshots lack it, along with the host and the path.
+        path_type: String,
         backend: IngressBackend,
     }
 
