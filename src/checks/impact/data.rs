@@ -175,10 +175,12 @@ fn costliest_volumes_finding(
         if highest_cost == DeletionCost::Data { Severity::AtRisk } else { Severity::Info };
     let mut finding = new_finding(Code::LocalData, severity, Certainty::Certain, object, message)
         .on_node(first.pod.node_name.as_str());
-    finding.harm.class = match data_directories::is_monitoring(&first.pod.spec) {
-        true => HarmClass::MinorDataLoss,
-        false => HarmClass::DataLoss,
-    };
+    let is_minor = data_directories::is_monitoring(&first.pod.spec)
+        || worst.iter().all(|(lost, volume)| {
+            lost.workload.is_some_and(|key| key.kind == WorkloadKind::Deployment)
+                && data_directories::is_generic(&lost.pod.spec, volume)
+        });
+    finding.harm.class = if is_minor { HarmClass::MinorDataLoss } else { HarmClass::DataLoss };
     Some(match highest_cost {
         DeletionCost::Data => finding
             .with_fact(format!("volume {name} is an emptyDir"))
