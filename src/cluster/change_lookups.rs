@@ -20,12 +20,12 @@ pub struct ChangeLookups {
     pub(crate) pods: BTreeMap<String, Vec<Value>>,
     /// The rejected objects that were validated as new ones, because a force option deletes them.
     pub(crate) recreated: BTreeSet<ObjectId>,
-    /// The objects that the changes name, as the files of `-f` have them. It also has the resources of
-    /// Argo CD and Flux that they belong to, and some of their other members.
+    /// The objects that the changes name, as the files of `-f` have them. It also has some other
+    /// members of their applications.
     pub(crate) whole_objects: BTreeMap<ObjectId, Value>,
 }
 
-/// The names of some objects, by kind. An empty set stands for all objects of its kind.
+/// The names of some objects, by kind.
 pub type NamesByKind = BTreeMap<String, BTreeSet<String>>;
 
 impl ChangeLookups {

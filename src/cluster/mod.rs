@@ -33,4 +33,5 @@ pub(crate) mod protobuf;
 pub(crate) mod shared;
 pub(crate) mod signals;
 pub mod snapshot;
+pub(crate) mod sync_records;
 pub(crate) mod text_map;

@@ -14,6 +14,7 @@ use super::input_error::InputError;
 use super::kinds::Kind;
 use super::listings::Listings;
 use super::objects::{Node, Pod};
+use crate::cluster::sync_records::SyncRecords;
 
 /// The origin of a snapshot's objects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -119,6 +120,8 @@ pub struct Snapshot {
     pub dry_runs: Arc<DryRunResults>,
     /// Responses of Helm and the API server to the changes of `--with`.
     pub change_lookups: Arc<ChangeLookups>,
+    /// The previous state of the applications of Argo CD and Flux.
+    pub sync_records: Arc<SyncRecords>,
 }
 
 impl Snapshot {

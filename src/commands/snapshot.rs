@@ -12,6 +12,7 @@ use crate::cluster::hint::Hint;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotReadReason, Scope, Snapshot, SnapshotSource};
 use crate::document::kubectl::CommandBuilder;
+use crate::what_if;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
@@ -45,12 +46,13 @@ pub struct SnapshotArgs {
 pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = CommandBuilder::new(connection.to_shell_args());
-        return rbac::print_roles(
+        rbac::print_roles(
             "snapshot",
             &reading::all_kinds::permissions(),
             connection.namespace.as_deref(),
             &kubectl,
-        );
+        )?;
+        return rbac::print_gitops_role();
     }
     if let Some(path) = &args.output_file
         && fs::metadata(path).is_ok_and(|metadata| !metadata.is_file())
@@ -61,7 +63,13 @@ pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Re
         ));
     }
     let snapshot = if args.source.filename.is_empty() {
-        reading::all_kinds::read(connection).await?
+        let (reader, mut snapshot) = reading::all_kinds::read_and_keep_reader(connection).await?;
+        for resource in what_if::read_all_records(&reader, &mut snapshot).await {
+            crate::tell!(
+                "note: cannot list {resource}, so their options are assumed; --explain-rbac prints the role"
+            );
+        }
+        snapshot
     } else {
         reading::from_files(&args.source)?
     };

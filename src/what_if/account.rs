@@ -80,6 +80,12 @@ fn is_applied_by_flux(snapshot: &Snapshot, object: &Value) -> bool {
 fn changes(manifests: &Manifests, snapshot: &Snapshot, object: &Value) -> bool {
     match answer(snapshot, object) {
         Some(ServerAnswer::NotValidated(_)) | None => {
+            let record = snapshot.sync_records.get(&ObjectId::of(object));
+            if record.is_some_and(|record| record.is_unchanged_by(object))
+                && manifests.sync_request(object).is_some_and(|request| !request.is_put)
+            {
+                return false;
+            }
             let mut fields = object.as_object().into_iter().flatten();
             let previous = manifests.previous_manifest(object);
             previous.is_none_or(|it| {

@@ -49,8 +49,9 @@ pub(super) fn key_of_id(id: &ObjectId) -> WorkloadKey {
 /// Returns the live state of an object, or `None` if it was not read.
 pub(super) fn presence(snapshot: &Snapshot, id: &ObjectId) -> Option<Presence> {
     let lookups = &snapshot.change_lookups;
+    let recorded = || Some(&snapshot.sync_records.get(id)?.object);
     if kind_of(id).is_none()
-        && let Some(whole) = lookups.whole_object(id)
+        && let Some(whole) = lookups.whole_object(id).or_else(recorded)
     {
         return Some(Presence::of(Some(whole)));
     }

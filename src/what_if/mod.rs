@@ -41,6 +41,7 @@ mod waiting;
 
 pub(crate) use actions::is_unsimulated_scale;
 pub use actions::{apply_actions, is_simulatable_change};
+pub(crate) use gitops::read_all_records;
 pub use helm::flags::{HELM_FLAGS, HelmFlag};
 pub(crate) use helm::search::Effects;
 pub use helm::search::{ChartSearch, FoundKeys, Renderer};
@@ -55,7 +56,7 @@ use crate::document::finding::{Location, ObjectRef};
 use crate::document::gap::Gap;
 use crate::simulation::apply::apply;
 use crate::simulation::apply::edit::ObjectEdit;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::rc::Rc;
 
@@ -121,7 +122,6 @@ pub fn named_objects(changes: &[String]) -> NamesByKind {
         for id in manifests.documents().map(ObjectId::of).chain(needed).filter(is_compared) {
             names.entry(id.kind).or_default().insert(id.name);
         }
-        names.extend(gitops::RESOURCE_KINDS.map(|kind| (kind.to_owned(), BTreeSet::new())));
     }
     names
 }

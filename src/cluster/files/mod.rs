@@ -143,7 +143,7 @@ fn read_with_limits(
     let listings = &mut snapshot.objects;
     let (mut present_kinds, mut layout) = (BTreeSet::new(), CaptureLayout::default());
     let (mut saved, mut endpoint, mut node_groups) = (None, None, None);
-    let mut omissions = BTreeSet::new();
+    let (mut omissions, mut records) = (BTreeSet::new(), Vec::new());
     for input in inputs {
         let mut sink = Sink::new(listings, limits.objects);
         sink.wanted.clone_from(wanted);
@@ -154,6 +154,7 @@ fn read_with_limits(
         endpoint = sink.summary.endpoint.take().or(endpoint);
         node_groups = sink.summary.node_groups.take().or(node_groups);
         omissions.append(&mut sink.summary.omissions);
+        records.append(&mut sink.summary.sync_records);
         present_kinds.append(&mut sink.summary.present_kinds);
         layout.lists.append(&mut sink.summary.layout.lists);
         layout.single.append(&mut sink.summary.layout.single);
@@ -210,6 +211,7 @@ fn read_with_limits(
     if let Some(frame) = saved {
         frame.apply_to(&mut snapshot);
     }
+    Arc::make_mut(&mut snapshot.sync_records).add(records);
     snapshot.control_plane_endpoint = endpoint.or(snapshot.control_plane_endpoint);
     snapshot.node_groups = node_groups.or(snapshot.node_groups);
     let with_inputs = |error: InputError| error.with_input(&names.join(", "));

@@ -12,6 +12,7 @@
 //! Unlike in other files, an object does not imply that its kind was read. Only `read` does.
 
 use std::io::{self, Write};
+use std::sync::Arc;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -22,6 +23,7 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{
     Assumption, AssumptionBasis, NotRead, NotReadReason, Scope, ServerVersion, Snapshot,
 };
+use crate::cluster::sync_records::SyncRecord;
 use crate::text::json::escape_json;
 
 /// `apiVersion` of the document.
@@ -64,6 +66,10 @@ pub(crate) struct Frame {
     /// What was assumed about the files that the snapshot was made from; absent if nothing was.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     assumed: Vec<SavedAssumption>,
+    /// The applications of Argo CD and Flux, and those of their objects that `items` lacks; absent if
+    /// none was read.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    sync_records: Vec<SyncRecord>,
 }
 
 /// An assumption that every answer from the snapshot repeats.
@@ -234,6 +240,7 @@ impl Frame {
         snapshot.control_plane_endpoint = self.cluster.control_plane_endpoint;
         snapshot.node_groups = self.cluster.node_groups;
         snapshot.observed_at = self.observed_at;
+        Arc::make_mut(&mut snapshot.sync_records).add(self.sync_records);
         snapshot.lacks_lifecycle_fields = self.fields_version < Some(LIFECYCLE_FIELDS);
         snapshot.objects.forget_computed_digests();
         for SavedAssumption { what, why, unread } in self.assumed {
@@ -295,6 +302,13 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
             let (what, why) = (assumption.what.clone(), assumption.why.clone());
             let saved = SavedAssumption { what, why, unread: assumption.is_about_unread_objects() };
             list.write_item(&serde_json::to_string(&saved)?)?;
+        }
+        list.end(",")?;
+    }
+    if snapshot.sync_records.iter().next().is_some() {
+        let mut list = ListWriter::begin("syncRecords", out)?;
+        for (_, record) in snapshot.sync_records.iter() {
+            list.write_item(&serde_json::to_string(&record.for_file())?)?;
         }
         list.end(",")?;
     }

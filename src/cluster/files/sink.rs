@@ -18,6 +18,7 @@ use crate::cluster::hint::Hint;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
+use crate::cluster::sync_records::{self, SyncRecord};
 
 /// Hint for a document that is not a Kubernetes object.
 pub(super) const MISSING_KIND_HINT: &str =
@@ -228,6 +229,23 @@ fn classify(head: &Head) -> Result<DocumentClass, InputError> {
     })
 }
 
+fn sync_record<I: RawObject>(head: &Head, object: &I) -> Option<SyncRecord> {
+    #[derive(Deserialize)]
+    struct Marked {
+        metadata: Value,
+    }
+
+    let Marked { metadata } = object.deserialize_part().ok()?;
+    let typed =
+        json!({"apiVersion": head.api_version(), "kind": head.kind(), "metadata": metadata});
+    if !sync_records::is_recorded(&typed) {
+        return None;
+    }
+    let mut whole: Value = object.deserialize_part().ok()?;
+    json_patch::merge(&mut whole, &typed);
+    Some(SyncRecord::new(&whole))
+}
+
 /// Builds the error for inputs with more than one saved snapshot.
 pub(super) fn multiple_snapshots_error() -> InputError {
     InputError::new("a second snapshot: only one can say what was read, and when")
@@ -277,6 +295,7 @@ pub(super) struct InputSummary {
     pub(super) node_groups: Option<Vec<NodeGroup>>,
     /// The objects that are wanted whole.
     pub(super) whole_objects: Vec<Value>,
+    pub(super) sync_records: Vec<SyncRecord>,
 }
 
 /// Receives the documents of one input.
@@ -525,7 +544,7 @@ impl<'a> Sink<'a> {
         if let Some(names) = self.wanted.get(head.kind())
             && object
                 .deserialize_part::<Named>()
-                .is_ok_and(|named| names.is_empty() || names.contains(&named.metadata.name))
+                .is_ok_and(|named| names.contains(&named.metadata.name))
             && let Ok(mut whole) = object.deserialize_part::<Value>()
         {
             // The items of a typed list lack these.
@@ -546,6 +565,7 @@ impl<'a> Sink<'a> {
                 config.control_plane_endpoint().or(self.summary.endpoint.take());
             self.summary.node_groups = config.node_groups().or(self.summary.node_groups.take());
         }
+        self.summary.sync_records.extend(sync_record(head, object));
         *self.summary.unsupported.entry(head.kind().to_owned()).or_default() += 1;
     }
 

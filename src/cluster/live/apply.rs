@@ -39,6 +39,9 @@ pub(crate) enum Force {
     All,
 }
 
+const WHOLE_OBJECTS_PER_PAGE: usize = 100;
+const MAX_PAGES: usize = 500;
+
 /// The resources of one API version, as discovery lists them.
 #[derive(Debug)]
 pub(crate) struct ApiResources {
@@ -153,16 +156,23 @@ impl ApiReader {
     ) -> Option<Vec<Value>> {
         let root = if api_version.contains('/') { "apis" } else { "api" };
         let namespace = namespace.map(|name| format!("/namespaces/{}", percent_encode(name)));
-        let query =
-            name.map(|name| format!("?fieldSelector=metadata.name%3D{}", percent_encode(name)));
-        let path = format!(
-            "/{root}/{api_version}{}/{plural}{}",
-            namespace.unwrap_or_default(),
-            query.unwrap_or_default()
-        );
+        let query = match name {
+            Some(name) => format!("fieldSelector=metadata.name%3D{}", percent_encode(name)),
+            None => format!("limit={WHOLE_OBJECTS_PER_PAGE}"),
+        };
+        let first =
+            format!("/{root}/{api_version}{}/{plural}?{query}", namespace.unwrap_or_default());
 
-        let mut list = self.get_optional(&path).await.ok()??;
-        list.get_mut("items")?.as_array_mut().map(std::mem::take)
+        let (mut path, mut objects) = (first.clone(), Vec::new());
+        for _ in 0..MAX_PAGES {
+            let mut page = self.get_optional(&path).await.ok()??;
+            objects.append(page.get_mut("items")?.as_array_mut()?);
+            match page["metadata"]["continue"].as_str() {
+                None | Some("") => return Some(objects),
+                Some(token) => path = format!("{first}&continue={}", percent_encode(token)),
+            }
+        }
+        None
     }
 
     async fn get_optional(&self, path: &str) -> Result<Option<Value>, NotValidated> {

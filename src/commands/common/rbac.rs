@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
+use crate::cluster::sync_records::DEPLOYING_KINDS;
 use crate::document::kubectl::CommandBuilder;
 use crate::gpustack::install::DEFAULT_NAMESPACE;
 use crate::kubernetes::drain::DrainFlags;
@@ -95,17 +96,13 @@ pub(crate) fn print_roles(
     ))
 }
 
-/// Prints the role with which `--with` reads the options of Argo CD and Flux.
+/// Prints the role with which `--with` and `snapshot` read the options of Argo CD and Flux.
 ///
 /// # Errors
 /// Fails if stdout cannot be written.
 pub(crate) fn print_gitops_role() -> Result<u8, Failure> {
-    let resources = [
-        ("argoproj.io", "applications"),
-        ("helm.toolkit.fluxcd.io", "helmreleases"),
-        ("kustomize.toolkit.fluxcd.io", "kustomizations"),
-    ];
-    let rules = resources.map(|(group, resource)| {
+    let rules = DEPLOYING_KINDS.map(|(version, _, resource)| {
+        let (group, _) = version.split_once('/').unwrap_or_default();
         format!("- {{apiGroups: [{group}], resources: [{resource}], verbs: [list]}}")
     });
     exit_code_after_write(writeln!(

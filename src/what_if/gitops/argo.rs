@@ -4,6 +4,7 @@
 use serde_json::{Value, json};
 
 use crate::cluster::change_lookups::ObjectId;
+use crate::cluster::sync_records::ARGO_MANAGER;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 use crate::what_if::definitions;
 use crate::what_if::hooks::{ARGO_HOOK, DELETE_POLICIES, HELM_HOOK};
@@ -12,7 +13,6 @@ use crate::what_if::manifest::Applier;
 use super::owner::{ARGO_INSTANCE, TRACKING_ID, mark};
 use super::{Pruning, Recreation, Request};
 
-const MANAGER: &str = "argocd-controller";
 const SYNC_OPTIONS: &str = "argocd.argoproj.io/sync-options";
 
 fn has_option(object: &Value, option: &str) -> bool {
@@ -61,7 +61,7 @@ pub(super) fn request(
             || application_has(application, "ServerSideApply=true"));
 
     let applier = if on_server && !is_put {
-        Some(Applier::Server { manager: MANAGER.to_owned(), force: true })
+        Some(Applier::Server { manager: ARGO_MANAGER.to_owned(), force: true })
     } else if is_put || application.is_some() {
         Some(Applier::KubectlClient)
     } else {

@@ -73,7 +73,10 @@ pub(in crate::what_if) fn reading(
                 source["kind"] == config.kind && str_or_empty(&source["name"]) == config.name
             })
     };
-    let resources = manifests.others.iter().chain(snapshot.change_lookups.whole_objects.values());
+    let resources = manifests
+        .others
+        .iter()
+        .chain(snapshot.sync_records.iter().map(|(_, record)| &record.object));
     let deployer = |resource: &Value| {
         let message = format!(
             "{config} has the values of {}, whose upgrade is not simulated",

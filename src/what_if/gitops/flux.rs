@@ -3,13 +3,12 @@
 
 use serde_json::{Value, json};
 
+use crate::cluster::sync_records::FLUX_MANAGER;
 use crate::what_if::hooks::{ARGO_HOOK, HELM_HOOK};
 use crate::what_if::manifest::Applier;
 
 use super::owner::{FLUX_NAME, FLUX_NAMESPACE, mark};
 use super::{Pruning, Recreation, Request};
-
-const MANAGER: &str = "kustomize-controller";
 
 /// Returns whether a label or an annotation of Flux has a value. The case does not matter.
 fn has(object: &Value, key: &str, value: &str) -> bool {
@@ -47,7 +46,7 @@ pub(super) fn request(
         std::iter::once(manifest).chain(live).any(|object| has(object, "force", "enabled"))
             || kustomization.is_some_and(|own| own["spec"]["force"] == true);
     Request {
-        applier: Some(Applier::Server { manager: MANAGER.to_owned(), force: true }),
+        applier: Some(Applier::Server { manager: FLUX_MANAGER.to_owned(), force: true }),
         is_put: false,
         recreation: if forces { Recreation::IfRejected } else { Recreation::Never },
         is_strict: true,

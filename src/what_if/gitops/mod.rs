@@ -29,7 +29,7 @@ use super::schema::{self, Strictness};
 use super::{definitions, deletions, hooks};
 use owner::{INSTANCE, TRACKING_ID, live_object, mark};
 
-pub(super) use lookups::RESOURCE_KINDS;
+pub(crate) use lookups::read_all_records;
 pub(super) use owner::Owner;
 
 /// When a controller deletes an object, and creates it again.
@@ -244,10 +244,13 @@ impl Sync {
             gaps: Vec::new(),
         };
         if !is_helm && sync.listed.is_none() {
-            let what = format!("{} has no options that change its sync", sync.owner);
+            let what = format!(
+                "{} has no options that change its sync, and prunes only objects that were read",
+                sync.owner
+            );
             sync.assume(
                 what,
-                "it was not read. Snapshots lack it, and --explain-rbac prints its role",
+                "it was not read. Older snapshots lack it, and --explain-rbac prints its role",
             );
         }
         sync

@@ -100,13 +100,14 @@ impl Owner {
     /// Returns its Application or Kustomization, if that was read, and no other has its name.
     pub(super) fn resource<'s>(&self, snapshot: &'s Snapshot) -> Option<&'s Value> {
         let (version, _, namespace, name) = self.location()?;
-        let mut all = snapshot.change_lookups.whole_objects.iter().filter(|(id, _)| {
-            version.starts_with(&format!("{}/", id.group))
-                && id.name == name
+        let mut all = snapshot.sync_records.iter().filter(|(id, _)| {
+            id.name == name
+                && id.kind == self.kind()
+                && version.starts_with(&format!("{}/", id.group))
                 && namespace.is_none_or(|namespace| id.namespace == namespace)
         });
         let (_, first) = all.next()?;
-        all.next().is_none().then_some(first)
+        all.next().is_none().then_some(&first.object)
     }
 
     /// Returns its members: the objects of the snapshot that have its marks, and those that its
@@ -129,6 +130,13 @@ impl Owner {
             return members;
         }
 
+        for (id, record) in snapshot.sync_records.iter() {
+            if Self::of(&record.object).as_ref() == Some(self)
+                && members.iter().all(|known| !ObjectId::of(known).is_same(id))
+            {
+                members.extend(live_object(snapshot, id));
+            }
+        }
         for kind in Kind::ALL.iter().filter(|kind| **kind != Kind::EndpointSlice) {
             for meta in
                 snapshot.objects.metas(*kind).filter(|meta| meta.owner_references.is_empty())
@@ -143,6 +151,14 @@ impl Owner {
             }
         }
         members
+    }
+
+    fn kind(&self) -> &'static str {
+        match self {
+            Self::Application(_) => "Application",
+            Self::Kustomization { .. } => "Kustomization",
+            Self::Release { .. } => "release",
+        }
     }
 
     pub(super) fn name(&self) -> &str {
@@ -183,12 +199,7 @@ impl Owner {
 
 impl fmt::Display for Owner {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let kind = match self {
-            Self::Application(_) => "Application",
-            Self::Kustomization { .. } => "Kustomization",
-            Self::Release { .. } => "release",
-        };
-        write!(formatter, "{kind} {}", self.name())
+        write!(formatter, "{} {}", self.kind(), self.name())
     }
 }
 
@@ -228,6 +239,9 @@ pub(super) fn inventory(resource: &Value) -> Vec<Value> {
 pub(super) fn live_object(snapshot: &Snapshot, id: &ObjectId) -> Option<Value> {
     if let Some(whole) = snapshot.change_lookups.whole_object(id) {
         return Some(whole.clone());
+    }
+    if let Some(record) = snapshot.sync_records.get(id) {
+        return Some(record.object.clone());
     }
     let version = if id.group.is_empty() { "v1".to_owned() } else { format!("{}/v1", id.group) };
     let kind = Kind::from_type_meta(&version, &id.kind)?;
