@@ -260,6 +260,7 @@ impl Manifests {
     pub(super) fn is_new(&self, snapshot: &Snapshot, object: &Value) -> bool {
         match deletions::presence(snapshot, &ObjectId::of(object)) {
             Some(presence) => presence == Presence::Absent,
+            None if self.is_new_member(object) => true,
             None => self.release_of(object).is_some_and(|release| {
                 !hooks::is_hook(object)
                     && (release.is_install

@@ -189,6 +189,13 @@ impl Manifests {
         requests.find(|(own, _)| own.is_same(&id)).map(|(_, request)| request)
     }
 
+    /// Returns whether the inventory of an object's application lacks it. None lists hooks.
+    pub(super) fn is_new_member(&self, object: &Value) -> bool {
+        let id = ObjectId::of(object);
+        !hooks::is_hook(object)
+            && self.syncs.iter().any(|sync| sync.writes(&id) && sync.lists(&id) == Some(false))
+    }
+
     /// Returns the program that deletes objects in this change.
     pub(super) fn deleter(&self) -> Deleter {
         self.syncs.first().map_or(Deleter::Helm, |sync| sync.owner.deleter())
@@ -350,6 +357,10 @@ impl Sync {
 
         let what = format!("the clients of {} accept its values", ObjectId::of(secret));
         self.assume(what, "they are encrypted or masked");
+    }
+
+    fn writes(&self, id: &ObjectId) -> bool {
+        self.requests.iter().any(|(own, _)| own.is_same(id))
     }
 
     /// Returns whether its resource lists an object; `None` if that was not read.

@@ -53,9 +53,7 @@ impl Manifests {
     ) -> Vec<(WorkloadKey, String)> {
         let mut stalled = Vec::new();
         for sync in self.syncs.iter().filter(|sync| matches!(sync.owner, Owner::Application(_))) {
-            let is_own = |object: &&Value| {
-                sync.requests.iter().any(|(id, _)| id.is_same(&ObjectId::of(object)))
-            };
+            let is_own = |object: &&Value| sync.writes(&ObjectId::of(object));
             let objects: Vec<&Value> = self.written().filter(is_own).collect();
 
             for user in &objects {
