@@ -10,6 +10,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::slim::{is_zero, nullable};
 use super::{FieldSet, Time};
+use crate::cluster::sync_records::ARGO_MANAGER;
 
 /// HorizontalPodAutoscaler API versions that no supported Kubernetes version serves.
 pub(super) const REMOVED_HPA_VERSIONS: [&str; 2] = ["autoscaling/v2beta1", "autoscaling/v2beta2"];
@@ -39,6 +40,8 @@ struct ManagedSummary {
     workload: Vec<Entry>,
     /// The other entries of this plugin, which prove a recorded change.
     own: Vec<Entry>,
+    /// Whether Argo CD has written the object.
+    has_argo: bool,
 }
 
 /// The field manager that set `spec.unschedulable`, and when it did.
@@ -97,6 +100,10 @@ impl ManagedFields {
         let editors = self.workload().into_iter().flat_map(|(_, editors)| editors);
         let by_hand = editors.filter(|it| !it.is_apply() && it.manager != CLIENT_SIDE_APPLY);
         by_hand.filter_map(|it| it.fields.spec.template.as_ref())
+    }
+
+    pub(crate) fn is_written_by_argo(&self) -> bool {
+        self.0.as_ref().is_some_and(|summary| summary.has_argo)
     }
 
     /// Returns whether Helm applies the workload on the server, as Helm 4 does.
@@ -265,7 +272,9 @@ fn workload_entries(mut entries: Vec<Entry>) -> Vec<Entry> {
     if let Some(template) = &mut creator.fields.spec.template {
         *template = FieldSet::default();
     }
-    entries.retain(|it| it.fields.spec.selector.is_none());
+    entries.retain(|entry| {
+        entry.fields.spec.selector.is_none() && entry.fields.spec != SpecFields::default()
+    });
     entries.insert(0, creator);
     entries.iter_mut().for_each(|it| it.time = Time::default());
     entries
@@ -274,7 +283,7 @@ fn workload_entries(mut entries: Vec<Entry>) -> Vec<Entry> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
 struct Nothing {}
 
-/// The entries that use an `autoscaling` API version or own a field that a rule reads.
+/// The entries that use an `autoscaling` API version or own a field that a rule reads, and Argo CD's.
 #[derive(Default)]
 struct RelevantEntries(Vec<Entry>);
 
@@ -293,6 +302,7 @@ impl<'de> Deserialize<'de> for RelevantEntries {
                 let mut entries = Vec::new();
                 while let Some(entry) = all.next_element::<Entry>()? {
                     if entry.api_version.starts_with("autoscaling/")
+                        || entry.manager == ARGO_MANAGER
                         || entry.fields.spec != SpecFields::default()
                     {
                         entries.push(entry);
@@ -318,9 +328,10 @@ impl<'de> Deserialize<'de> for ManagedFields {
             entry.manager == FIELD_MANAGER && entry.fields.spec.unschedulable.is_none()
         });
         let own = own.cloned().collect();
+        let has_argo = entries.iter().any(|entry| entry.manager == ARGO_MANAGER);
         let workload = workload_entries(entries);
         let own = if workload.is_empty() { own } else { Vec::new() };
-        let kept = ManagedSummary { removed, cordon, workload, own };
+        let kept = ManagedSummary { removed, cordon, workload, own, has_argo };
         Ok(Self((kept != ManagedSummary::default()).then(|| Box::new(kept))))
     }
 }
@@ -339,8 +350,11 @@ impl Serialize for ManagedFields {
             },
             ..Entry::default()
         });
+        let argo = self
+            .is_written_by_argo()
+            .then(|| Entry { manager: ARGO_MANAGER.into(), ..Entry::default() });
         serializer.collect_seq(
-            removed.into_iter().chain(cordon).chain(
+            removed.into_iter().chain(cordon).chain(argo).chain(
                 self.0.iter().flat_map(|kept| kept.workload.iter().chain(&kept.own).cloned()),
             ),
         )

@@ -100,8 +100,9 @@ fn group_by_owner(
     let mut has_unowned = false;
     for (index, object) in objects.iter().enumerate() {
         let live = live_object(snapshot, &ObjectId::of(object));
-        let of_live = live.as_ref().and_then(|live| Owner::of_live(snapshot, live));
-        match Owner::of(object).or(of_live) {
+        match Owner::of(object)
+            .or_else(|| Owner::of_live(snapshot, live.as_ref().unwrap_or(object)))
+        {
             Some(owner) => groups.entry(owner).or_default().push(index),
             None if live.is_some() && !may_lack_marks(object) => has_unowned = true,
             None => new.push(index),
@@ -230,7 +231,14 @@ impl Sync {
         let is_printed =
             |object: &&Value| Owner::of(object).is_some() && object["metadata"]["uid"].is_null();
         let is_helm = matches!(owner, Owner::Release { .. });
-        let extent = if !is_helm && objects.iter().any(is_printed) {
+        // `argocd app manifests` prints the label on each object, but so may the source of a single one.
+        let is_labeled = !is_rendered
+            && objects.iter().all(|object| {
+                mark(object, INSTANCE) == Some(owner.name()) && object["metadata"]["uid"].is_null()
+            })
+            && owner.tracks_by_label(snapshot)
+            && 2 * objects.len() > owner.members(snapshot).len();
+        let extent = if is_labeled || !is_helm && objects.iter().any(is_printed) {
             Extent::Whole
         } else if is_rendered || omissions::are_half(objects, &owner.members(snapshot)) {
             Extent::ProbablyWhole

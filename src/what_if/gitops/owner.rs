@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::checks::rollout::Deleter;
 use crate::cluster::change_lookups::ObjectId;
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::Meta;
 use crate::cluster::snapshot::Snapshot;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 use crate::text::shell::shell_quote;
@@ -17,7 +18,7 @@ use crate::what_if::deletions;
 
 pub(super) const TRACKING_ID: &str = "argocd.argoproj.io/tracking-id";
 pub(super) const ARGO_INSTANCE: &str = "argocd.argoproj.io/instance";
-/// Argo CD's mark before version 3. Charts set it, too, so only an Application confirms it.
+/// Argo CD's mark before version 3. Charts set it, too, so an Application or its field manager must confirm it.
 pub(super) const INSTANCE: &str = "app.kubernetes.io/instance";
 pub(super) const FLUX_NAME: &str = "kustomize.toolkit.fluxcd.io/name";
 pub(super) const FLUX_NAMESPACE: &str = "kustomize.toolkit.fluxcd.io/namespace";
@@ -78,9 +79,26 @@ impl Owner {
     pub(super) fn of_live(snapshot: &Snapshot, object: &Value) -> Option<Self> {
         Self::of(object).or_else(|| {
             let owner = Self::Application(mark(object, INSTANCE)?.to_owned());
+            if owner.tracks_by_label(snapshot) {
+                return Some(owner);
+            }
             let (listed, id) = (inventory(owner.resource(snapshot)?), ObjectId::of(object));
             listed.iter().any(|member| ObjectId::of(member).is_same(&id)).then_some(owner)
         })
+    }
+
+    /// Returns whether Argo CD has written a workload whose only mark is the label with this name.
+    pub(super) fn tracks_by_label(&self, snapshot: &Snapshot) -> bool {
+        let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet].into_iter();
+        kinds.flat_map(|kind| snapshot.objects.metas(kind)).any(|meta| self.is_label_of(meta))
+    }
+
+    fn is_label_of(&self, meta: &Meta) -> bool {
+        matches!(self, Self::Application(_))
+            && meta.managed_fields.is_written_by_argo()
+            && meta.labels.get_str(INSTANCE) == Some(self.name())
+            && !meta.annotations.contains_key(TRACKING_ID)
+            && !meta.labels.contains_key(ARGO_INSTANCE)
     }
 
     /// Returns the API version, the resource, the namespace if it is known, and the name of its object.
@@ -143,7 +161,7 @@ impl Owner {
             {
                 let id = deletions::id_of(*kind, meta);
                 let mark = |key: &str| meta.annotations.get_str(key).or(meta.labels.get_str(key));
-                if Self::from_marks(&id, mark).as_ref() == Some(self)
+                if (Self::from_marks(&id, mark).as_ref() == Some(self) || self.is_label_of(meta))
                     && members.iter().all(|known| !ObjectId::of(known).is_same(&id))
                 {
                     members.extend(live_object(snapshot, &id));
