@@ -37,9 +37,7 @@ pub(super) fn pruning(application: &Value) -> Pruning {
 
 /// Returns whether a sync keeps a member that the manifests omit.
 pub(super) fn is_spared(live: &Value, application: Option<&Value>) -> bool {
-    // `argocd app manifests --local` omits all Secrets.
-    let is_never_pruned =
-        matches!(str_or_empty(&live["kind"]), "Endpoints" | "Secret" | definitions::KIND);
+    let is_never_pruned = matches!(str_or_empty(&live["kind"]), "Endpoints" | definitions::KIND);
     let has_own_choice =
         ["Prune=true", "Prune=confirm"].iter().any(|option| has_option(live, option));
     is_never_pruned

@@ -78,26 +78,33 @@ impl Sync {
         self.omitted = omitted;
     }
 
-    fn deleted(&self) -> Vec<Deleted> {
+    /// Returns the omitted members that are deleted, and those that may be.
+    fn deleted(&self) -> (Vec<Deleted>, Vec<Deleted>) {
+        // `argocd app manifests --local` omits all Secrets.
+        let may_lack_secrets = matches!(self.owner, Owner::Application(_))
+            && !self.requests.iter().any(|(id, _)| id.is_secret());
         let ids = self.omitted.iter().map(ObjectId::of);
-        ids.map(|id| Deleted { id, cause: DeletionCause::Requested }).collect()
+        ids.map(|id| Deleted { id, cause: DeletionCause::Requested }).partition(|member| {
+            self.extent == Extent::Whole && !(may_lack_secrets && member.id.is_secret())
+        })
     }
 }
 
 impl Manifests {
     /// Returns the objects that are pruned, because the manifests are their whole application.
     pub(in crate::what_if) fn pruned(&self) -> impl Iterator<Item = Deleted> {
-        self.syncs.iter().filter(|sync| sync.extent == Extent::Whole).flat_map(Sync::deleted)
+        self.syncs.iter().flat_map(|sync| sync.deleted().0)
     }
 
     /// Returns what is not known about the syncs. Manifests that are probably whole leave open
     /// whether the omitted members are deleted, which matters if any of those is in use.
     pub(in crate::what_if) fn sync_gaps(&self, clusters: (&Snapshot, &Snapshot)) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = self.syncs.iter().flat_map(|sync| sync.gaps.clone()).collect();
-        for sync in self.syncs.iter().filter(|sync| sync.extent == Extent::ProbablyWhole) {
-            let deleted = sync.deleted();
-            let remaining = Remaining::new(self, clusters, &deleted);
-            let in_use = deleted.iter().filter(|member| is_in_use(clusters.0, &remaining, member));
+        for sync in &self.syncs {
+            let (certain, possible) = sync.deleted();
+            let remaining =
+                Remaining::new(self, clusters, &[certain.as_slice(), &possible].concat());
+            let in_use = possible.iter().filter(|member| is_in_use(clusters.0, &remaining, member));
             let names: Vec<String> = in_use.map(|member| member.id.to_string()).collect();
             if names.is_empty() {
                 continue;
@@ -108,6 +115,13 @@ impl Manifests {
                 "whether {} {is} deleted",
                 abbreviated_sentence_list(&names, MAX_LISTED_NAMES)
             );
+            if sync.extent == Extent::Whole {
+                let why =
+                    "the manifests have no Secret, and `argocd app manifests --local` omits all";
+                let step = "render with --revision. If you did, the sync deletes that: add it to the manifests again";
+                gaps.push(Gap::undecided(what, why).with_step(step.to_owned()).decisive());
+                continue;
+            }
             let why = format!("the manifests omit that, and are probably all of {}", sync.owner);
             let step = format!(
                 "{}. If they are only a part, use `--with 'kubectl apply -f FILE'`",
