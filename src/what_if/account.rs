@@ -257,6 +257,9 @@ impl Account {
                     self.add_reaction(key_of(object), reaction);
                 }
                 _ if !changes => {}
+                Some(_) if manifests.is_new(snapshot, object) => {
+                    self.add_new_deployer(snapshot, object)
+                }
                 Some(deployer) => self.add_deployer(deployer),
                 None => self.effects.custom.push(Unsimulated { key: key_of(object), field: None }),
             }
@@ -302,6 +305,20 @@ impl Account {
         self.group_rollouts.extend(reaction.rollout);
         if reaction.unsimulated.is_some() {
             self.effects.custom.push(Unsimulated { key, field: reaction.unsimulated });
+        }
+    }
+
+    fn add_new_deployer(&mut self, snapshot: &Snapshot, resource: &Value) {
+        match deployers::empty_target(snapshot, resource) {
+            Some(namespace) => self.assumptions.push(Assumption {
+                what: format!(
+                    "the new {} starts, and affects only namespace {namespace}",
+                    ObjectId::of(resource)
+                ),
+                why: "what it deploys is not simulated, and no pod runs there yet".to_owned(),
+                basis: AssumptionBasis::Unknowable,
+            }),
+            None => self.add_deployer(deployers::of_new_resource(resource)),
         }
     }
 

@@ -18,6 +18,9 @@ impl Manifests {
     /// release and runs its first hooks before it applies a Namespace of the manifest.
     pub(super) fn creates_namespace_for(&self, object: &Value) -> bool {
         let name = str_or_empty(&object["metadata"]["namespace"]);
+        if self.syncs.iter().any(|sync| sync.created_namespace.as_deref() == Some(name)) {
+            return true;
+        }
         let runs_first =
             |it: &Value| self.lifecycle(it).is_some_and(|it| it.phase.includes(Phase::Before));
         if let Some(release) = self.releases.iter().find(|it| it.namespace == name) {

@@ -24,6 +24,11 @@ fn application_has(application: Option<&Value>, option: &str) -> bool {
     options.is_some_and(|options| options.iter().any(|own| own == option))
 }
 
+pub(super) fn created_namespace(application: &Value) -> Option<String> {
+    let namespace = application["spec"]["destination"]["namespace"].as_str()?;
+    application_has(Some(application), "CreateNamespace=true").then(|| namespace.to_owned())
+}
+
 pub(super) fn pruning(application: &Value) -> Pruning {
     let automated = &application["spec"]["syncPolicy"]["automated"];
     if !automated.is_object() || automated["enabled"] == false {

@@ -58,6 +58,33 @@ pub(in crate::what_if) fn of_changed_resource(resource: &Value) -> Option<Deploy
     Some(Deployer { key: key_of(resource), message, step: step_for(resource)? })
 }
 
+/// Returns the namespace that a new resource deploys to, if no pod runs there.
+pub(in crate::what_if) fn empty_target<'r>(
+    snapshot: &Snapshot,
+    resource: &'r Value,
+) -> Option<&'r str> {
+    let spec = &resource["spec"];
+    let own = if is_helm_release(&ObjectId::of(resource)) {
+        resource["metadata"]["namespace"].as_str()
+    } else {
+        None
+    };
+    let target =
+        spec["destination"]["namespace"].as_str().or(spec["targetNamespace"].as_str()).or(own)?;
+    (snapshot.pods.all().is_ok() && snapshot.pods.loaded_in_namespace(target).next().is_none())
+        .then_some(target)
+}
+
+pub(in crate::what_if) fn of_new_resource(resource: &Value) -> Deployer {
+    let message =
+        format!("{} is new, and what it deploys is not simulated", ObjectId::of(resource));
+    Deployer {
+        key: key_of(resource),
+        message,
+        step: "render its source, and pipe that into `--with -`".to_owned(),
+    }
+}
+
 /// Returns the HelmReleases that take values from a changed ConfigMap or Secret.
 pub(in crate::what_if) fn reading(
     snapshot: &Snapshot,

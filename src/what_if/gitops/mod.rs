@@ -80,6 +80,8 @@ pub(super) struct Sync {
     pub omitted: Vec<Value>,
     /// The objects that its resource lists; `None` if that was not read.
     listed: Option<Vec<ObjectId>>,
+    /// The namespace that it creates before anything else.
+    pub created_namespace: Option<String>,
     pub assumptions: Vec<Assumption>,
     gaps: Vec<Gap>,
 }
@@ -250,6 +252,7 @@ impl Sync {
             .resource(snapshot)
             .map(|own| owner::inventory(own).iter().map(ObjectId::of).collect());
         let mut sync = Self {
+            created_namespace: owner.resource(snapshot).and_then(argo::created_namespace),
             owner,
             extent,
             requests: Vec::new(),
