@@ -16,9 +16,6 @@ impl Manifests {
         match self.applier(object) {
             Applier::Server { .. } => Strictness::FieldsAndKeys,
             Applier::KubectlClient if self.kubectl.is_some() => Strictness::Fields,
-            _ if self.sync_request(object).is_some_and(|request| request.is_strict) => {
-                Strictness::Fields
-            }
             Applier::KubectlClient | Applier::HelmClient => Strictness::Lenient,
         }
     }

@@ -1,6 +1,7 @@
 //! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
 //! `rollout-breaks-spread` and `rollout-shares-volume`.
 
+use crate::catalog::operators;
 use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
 use crate::cluster::change_lookups::{Rejection, RejectionCause};
 use crate::cluster::objects::{Pod, WorkloadKind};
@@ -317,6 +318,9 @@ impl Assessment<'_> {
         let object = workload_ref(&key);
         let reaction = match self.run_awaiting(&key) {
             Some(run) => format!(", until the timeout. {}", run.describe_failure()),
+            None if operators::gitops_application(rollout.workload.metadata()).is_some() => {
+                ", and is not rolled back".to_owned()
+            }
             None => ", and is not rolled back. Helm notices that only with --wait".to_owned(),
         };
         let manual = match (rollout.missing.as_ref().or(rollout.may_miss.as_ref()), stall) {

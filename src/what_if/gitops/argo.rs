@@ -77,9 +77,7 @@ pub(super) fn request(
         (true, false) if !on_server => Recreation::IfRejectedOrRestore,
         _ => Recreation::Never,
     };
-    let validates =
-        !has_option(manifest, "Validate=false") && !application_has(application, "Validate=false");
-    Request { applier, is_put, recreation, is_strict: validates && application.is_some() }
+    Request { applier, is_put, recreation }
 }
 
 /// Turns a manifest into what Argo CD sends. Returns whether it has ignored fields that only Argo CD

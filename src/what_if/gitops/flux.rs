@@ -49,7 +49,6 @@ pub(super) fn request(
         applier: Some(Applier::Server { manager: FLUX_MANAGER.to_owned(), force: true }),
         is_put: false,
         recreation: if forces { Recreation::IfRejected } else { Recreation::Never },
-        is_strict: true,
     }
 }
 

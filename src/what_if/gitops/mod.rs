@@ -49,8 +49,6 @@ pub(super) struct Request {
     pub applier: Option<Applier>,
     pub is_put: bool,
     pub recreation: Recreation,
-    /// Whether an unknown field is known to be rejected.
-    pub is_strict: bool,
 }
 
 /// Whether an owner deletes the members that its manifests omit.

@@ -99,7 +99,22 @@ impl Applier {
 
 /// Plans the dry runs for a manifest.
 pub(super) fn plan(manifests: &Manifests, object: &Value, live: Option<&Value>) -> Request {
-    let applier = applier(manifests, object, live);
+    let mut request = plan_for(applier(manifests, object, live), manifests, object, live);
+    // Unlike kubectl, Argo CD lets the server drop an unknown field.
+    if let Request::Write(write) | Request::Recreation(write) = &mut request
+        && manifests.sync_request(object).is_some()
+    {
+        write.is_strict = matches!(write.verb, WriteVerb::Apply(_));
+    }
+    request
+}
+
+fn plan_for(
+    applier: Applier,
+    manifests: &Manifests,
+    object: &Value,
+    live: Option<&Value>,
+) -> Request {
     let (release, hook) = (manifests.release_of(object), manifests.lifecycle(object));
     let id = ObjectId::of(object);
     if id.name.is_empty()
@@ -154,7 +169,7 @@ pub(super) fn plan(manifests: &Manifests, object: &Value, live: Option<&Value>) 
                 &json!({"metadata": {"resourceVersion": live["metadata"]["resourceVersion"]}}),
             );
             Request::Write(Write {
-                is_strict: sync.map_or(options.is_helm4, |request| request.is_strict),
+                is_strict: options.is_helm4,
                 ..applier.write(WriteVerb::Replace, body)
             })
         }
