@@ -44,6 +44,13 @@ impl Manifests {
                         None => rejection.unless("Helm 4 applies it unchanged"),
                     })
                 }
+                Some(live)
+                    if self.sync_request(document).is_some_and(|request| {
+                        !request.is_put && request.applier != Some(Applier::KubectlClient)
+                    }) =>
+                {
+                    merge::check_recreate_on_server(document, live)
+                }
                 Some(live) => merge::check_helm_apply(manifest, live, release),
                 None => Ok(()),
             });

@@ -6,7 +6,8 @@ use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::SecurityFacts;
 use crate::cluster::objects::{
-    LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, RESTARTED_AT, SETS_REPLICAS, from_json,
+    Applier, LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, RESTARTED_AT, SETS_REPLICAS,
+    from_json,
 };
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{self, find_autoscaler};
@@ -81,11 +82,18 @@ pub(super) fn check_helm_apply(
             return Err(Rejection::new(RejectionCause::Conflict, name, why));
         }
     }
+    check_recreate_on_server(manifest, live)
+}
+
+/// Rejects a server-side apply that changes the default strategy to `Recreate`.
+pub(super) fn check_recreate_on_server(manifest: &Value, live: &Value) -> Result<(), Rejection> {
+    let (managers, name) = (managers(live), ObjectId::of(manifest));
     let strategy = &manifest["spec"]["strategy"];
     // No manager owns the defaults of `rollingUpdate`, so nothing removes them.
     if strategy["type"] == "Recreate"
         && strategy.get("rollingUpdate").is_none()
         && live["spec"]["strategy"]["rollingUpdate"].is_object()
+        && managers.applier() == Some(Applier::Server)
         && !managers.creator_owns_rolling_update()
     {
         let why = "is invalid: rollingUpdate stays set, which Recreate forbids";
@@ -116,7 +124,7 @@ pub(super) fn with_current(
         let account = &old.spec.service_account_name;
         let is_omitted = str_or_empty(&template["spec"]["serviceAccountName"]).is_empty()
             && manifest["spec"]["template"]["spec"].get("serviceAccount").is_none();
-        if is_omitted && !account.is_empty() {
+        if is_omitted && account.is_some() {
             json_patch::merge(template, &json!({"spec": {"serviceAccountName": account}}));
         }
         let is_whole = describes_whole_workload(edit)
