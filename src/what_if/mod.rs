@@ -296,7 +296,7 @@ fn run_effect(
     }
 }
 
-/// Applies manifests. A snapshot does not tell what the previous manifests said, so the seeds
+/// Applies manifests. Their owner removes the fields that they omit. Without a known owner, the seeds
 /// alternate between the two possible outcomes (see [`OmittedFields`]).
 fn apply_manifests(
     mut snapshot: Snapshot,
@@ -312,7 +312,7 @@ fn apply_manifests(
     snapshot.unchecked_changes.extend(gaps.map(Gap::into_what_and_why));
     snapshot.assumptions.extend(manifests.syncs.iter().flat_map(|sync| sync.assumptions.clone()));
     // If this rollout stalls, the old pods stay, which is the outcome of `OmittedFields::Kept`.
-    if seed % 2 == 1
+    if (seed % 2 == 1 || !manifests.syncs.is_empty())
         && let Ok(changed) =
             apply_with_webhooks_last(snapshot.clone(), manifests, OmittedFields::Removed, seed)
     {
