@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::document::changes::{FindingChange, ResultDiff};
-use crate::document::finding::Finding;
+use crate::document::finding::{Finding, Severity};
 use crate::document::phrasing::{self, pluralize, with_period};
 use crate::render::page::{Headline, Page, Prose, Report};
 use crate::render::prometheus::Gauge;
@@ -41,7 +41,17 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
         let ResultDiff { new, gone, .. } = self.changes;
         let mut full_page = self.document.page(wide);
         let mut page = Page::new(format!("{}: changes", full_page.title));
-        let summary = headline(self.changes);
+        let all = self.document.findings().unwrap_or_default().iter();
+        let unchecked: Vec<&Finding> = all
+            .filter(|finding| {
+                new.is_empty() && finding.severity == Severity::Unknown && finding.affects_verdict()
+            })
+            .collect();
+        let summary = if unchecked.is_empty() {
+            headline(self.changes)
+        } else {
+            "Nothing is new in what could be checked.".to_owned()
+        };
         if let Some(now) = full_page.headline() {
             let notes = vec![
                 Prose::text(describe_baseline(self.changes)),
@@ -62,7 +72,7 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
             "Resolved",
             lines("resolved", gone.iter().map(describe_resolved).collect()),
         );
-        page.add_findings(self.new_findings(), wide);
+        page.add_findings(self.new_findings().chain(unchecked), wide);
         if wide {
             full_page.sections.retain(|section| section.heading != "Findings");
             page.sections.append(&mut full_page.sections);
