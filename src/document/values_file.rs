@@ -69,6 +69,8 @@ pub enum KeyStatus {
     CommentedOut,
     /// A comment names a key that you have to change where you set it, such as in a list.
     ByHand,
+    /// You have changed, removed or commented out one of its keys, which stays so.
+    Declined,
     /// No key is known.
     NotFound,
 }

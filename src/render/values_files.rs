@@ -67,6 +67,7 @@ fn file_blocks(file: &ValuesFile, wide: bool) -> Vec<Block> {
     let conditional = count(KeyStatus::CommentedOut) + count(KeyStatus::ByHand);
     let mut sentences = vec![match (&file.path, conditional) {
         (None, _) => format!("Release {} gets no file", file.release.name),
+        (Some(path), 0) if count(KeyStatus::Set) == 0 => format!("{path} gets no new key"),
         (Some(path), _) if count(KeyStatus::Set) == 0 => {
             format!("{path} has {} only in its comments", pluralize(conditional, "cure"))
         }
@@ -78,6 +79,11 @@ fn file_blocks(file: &ValuesFile, wide: bool) -> Vec<Block> {
             )
         }
     }];
+
+    sentences.extend(
+        file.cures_with(KeyStatus::Declined)
+            .map(|cure| format!("Declined in that file: {}", cure.text)),
+    );
 
     let missing: Vec<String> =
         file.cures_with(KeyStatus::NotFound).map(|cure| cure.text.clone()).collect();

@@ -49,7 +49,7 @@ pub(super) async fn write(
     });
 
     for file in &mut files {
-        let Some(name) = file_name(&file.release) else {
+        let Some(name) = cure_file::file_name(&file.release) else {
             file.notes.push("Its name or its namespace is not one that Helm accepts".to_owned());
             continue;
         };
@@ -76,16 +76,6 @@ pub(super) async fn write(
     }
     document.values_files = Some(files);
     Ok(())
-}
-
-/// Returns `NAMESPACE.RELEASE.yaml`. Annotations give both, so they could hold a path or a flag.
-fn file_name(ReleaseRef { name, namespace }: &ReleaseRef) -> Option<String> {
-    let is_plain = |text: &str| {
-        text.starts_with(|first: char| first.is_ascii_alphanumeric())
-            && text.len() <= 100
-            && text.chars().all(|next| next.is_ascii_alphanumeric() || "-._".contains(next))
-    };
-    (is_plain(name) && is_plain(namespace)).then(|| format!("{namespace}.{name}.yaml"))
 }
 
 fn read_existing(path: &Path) -> Result<Option<SourceFile>, Failure> {
@@ -163,7 +153,9 @@ fn show_found_keys(risks: &mut [Risk], file: &ValuesFile, kubectl: &CommandBuild
             };
             chosen.fix.costs.retain(|cost| *cost != Cost::AssumesTopChart);
             chosen.fix.other_values = match cure.status {
-                KeyStatus::Set | KeyStatus::CommentedOut => cure.values.clone(),
+                KeyStatus::Set | KeyStatus::CommentedOut | KeyStatus::Declined => {
+                    cure.values.clone()
+                }
                 KeyStatus::ByHand | KeyStatus::NotFound => Vec::new(),
             };
             is_changed = true;
@@ -173,24 +165,6 @@ fn show_found_keys(risks: &mut [Risk], file: &ValuesFile, kubectl: &CommandBuild
             let Cure { releases, beside_values, stopgap_costs, costs, .. } =
                 Cure::from_fixes(&fixes, kubectl);
             risk.cure = Cure { releases, beside_values, stopgap_costs, costs, ..risk.cure.clone() };
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_release_cannot_name_a_path_or_a_flag() {
-        let name = |name: &str, namespace: &str| {
-            file_name(&ReleaseRef { name: name.to_owned(), namespace: namespace.to_owned() })
-        };
-        assert_eq!(name("shop-2", "app").as_deref(), Some("app.shop-2.yaml"));
-        for (release, namespace) in
-            [("a/../../b", "app"), ("a", "../app"), ("--debug", "app"), ("", "app")]
-        {
-            assert_eq!(name(release, namespace), None, "{release} {namespace}");
         }
     }
 }
