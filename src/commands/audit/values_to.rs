@@ -104,12 +104,7 @@ fn save(file: &mut ValuesFile, path: &Path, existing: Option<SourceFile>) -> Res
     match existing {
         Some(source) if source.text == text => {}
         Some(source) => replace_atomically(path, &source.with_text(text).encode())?,
-        None => {
-            let directory = path.parent().map_or(Ok(()), fs::create_dir_all);
-            directory.and_then(|()| fs::write(path, text)).map_err(|error| {
-                Failure::unreadable(format!("cannot write {shown}: {error}"), None)
-            })?;
-        }
+        None => replace_atomically(path, text.as_bytes())?,
     }
     file.path = Some(shown);
     Ok(())

@@ -69,11 +69,19 @@ pub(crate) fn replace_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failur
 }
 
 fn write_and_rename(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    let path = fs::canonicalize(path)?;
+    let old = fs::metadata(path).ok();
+    let path = if old.is_some() { fs::canonicalize(path)? } else { std::path::absolute(path)? };
     let folder = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
-    let mut file = NamedTempFile::new_in(folder)?;
+    fs::create_dir_all(folder)?;
+    // Unlike a temporary file, a new one gets the permissions of the umask.
+    let mut file = match old {
+        Some(_) => NamedTempFile::new_in(folder)?,
+        None => tempfile::Builder::new().make_in(folder, |name| fs::File::create_new(name))?,
+    };
     file.write_all(bytes)?;
-    file.as_file().set_permissions(fs::metadata(&path)?.permissions())?;
+    if let Some(old) = old {
+        file.as_file().set_permissions(old.permissions())?;
+    }
     file.as_file().sync_all()?;
     file.persist(path)?;
     Ok(())
