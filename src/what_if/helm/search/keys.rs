@@ -38,6 +38,8 @@ const NEUTRAL_WORDS: &[&str] = &[
 /// Keys beside which charts read a spread, even if their `values.yaml` has it only in a comment.
 const SCHEDULING_KEYS: [&str; 2] = ["affinity", "tolerations"];
 
+const COUNT_KEYS: [&str; 2] = ["replicaCount", "replicas"];
+
 const SPREAD_KEY: &str = "topologySpreadConstraints";
 
 /// Deeper values are whole objects that a chart passes on.
@@ -152,6 +154,14 @@ pub(super) fn rank(goal: &ChartGoal, values: &Value, hints: &str) -> Vec<Candida
         let is_scheduled = SCHEDULING_KEYS.iter().any(|key| fields.contains_key(*key));
         let implied = (is_scheduled && !fields.contains_key(SPREAD_KEY))
             .then_some((SPREAD_KEY, &Value::Null));
+        // A component may override the count of its parent, although only the template shows that.
+        let outer = path.split_last().map_or(&Value::Null, |(_, above)| lookup(values, above));
+        let inherited = COUNT_KEYS.into_iter().filter(|key| {
+            is_scheduled
+                && outer[key].is_number()
+                && COUNT_KEYS.iter().all(|own| !fields.contains_key(*own))
+        });
+        let implied = implied.into_iter().chain(inherited.map(|key| (key, &Value::Null)));
         let own = fields.iter().map(|(key, value)| (key.as_str(), value));
         // A dotted key, such as a label, cannot be printed as a path.
         for (key, current) in own.chain(implied).filter(|(key, _)| !key.contains(['.', '['])) {
@@ -208,6 +218,12 @@ fn budget_values(current: &Value, replicas: i64) -> Vec<Value> {
         return vec![json!(true)];
     }
     let switch = ["enabled", "create"].into_iter().find(|key| current.get(key).is_some());
+    if current["spec"].is_object() {
+        let specs = budget_values(&current["spec"], replicas).into_iter().take(2);
+        return specs
+            .map(|spec| json!({switch.unwrap_or("enabled"): true, "spec": spec}))
+            .collect();
+    }
     let mut values = Vec::new();
     for (field, count, other) in
         [("maxUnavailable", 1, "minAvailable"), ("minAvailable", replicas - 1, "maxUnavailable")]
@@ -293,5 +309,16 @@ mod tests {
         let spread = ChartGoal::Spread(json!([{"maxSkew": 1, "labelSelector": {}}]));
         let best = rank(&spread, &json!({"affinity": {}}), "").remove(0);
         assert_eq!(best, Candidate::from_dotted(SPREAD_KEY, json!([{"maxSkew": 1}])));
+    }
+
+    #[test]
+    fn a_key_may_be_implied_by_its_parent_or_lie_below_spec() {
+        let values = json!({"server": {"replicaCount": 1, "frontend": {"affinity": {}}}, "pdb": {"enabled": false, "spec": {"minAvailable": ""}}});
+        let best = |goal| rank(&goal, &values, "server frontend").remove(0);
+        assert_eq!(best(ChartGoal::Replicas(2)).dotted_path(), "server.frontend.replicaCount");
+        assert_eq!(
+            best(ChartGoal::Budget(2)).value,
+            json!({"enabled": true, "spec": {"maxUnavailable": 1}})
+        );
     }
 }
