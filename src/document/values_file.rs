@@ -21,12 +21,15 @@ pub struct ValuesFile {
     pub is_searched: bool,
     /// The cures, in the order of their risks.
     pub cures: Vec<ValuesCure>,
-    /// The upgrade that applies the file; absent if it sets no key, or if a controller upgrades.
+    /// The upgrade that applies the file; absent if it has no key to apply, or if a controller upgrades.
     /// Without a search, it has the placeholders `CHART` and `VERSION`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub upgrade: Option<String>,
     /// The other effects of the upgrade and the remaining steps, one sentence each.
     pub notes: Vec<String>,
+    /// Whether the file already had values that the release lacks.
+    #[serde(skip)]
+    pub is_pending: bool,
     /// The GitOps controller that applies the release.
     #[serde(skip)]
     pub applied_by: Option<&'static str>,
@@ -82,6 +85,27 @@ impl ValuesCure {
 }
 
 impl ValuesFile {
+    pub(crate) fn find_or_add(files: &mut Vec<Self>, release: ReleaseRef) -> &mut Self {
+        let position = files.iter().position(|file| file.release == release).unwrap_or(files.len());
+        if position == files.len() {
+            files.push(Self {
+                release,
+                path: None,
+                is_searched: false,
+                cures: Vec::new(),
+                upgrade: None,
+                notes: Vec::new(),
+                is_pending: false,
+                applied_by: None,
+            });
+        }
+        &mut files[position]
+    }
+
+    pub(crate) fn needs_upgrade(&self) -> bool {
+        self.is_pending || self.cures_with(KeyStatus::Set).next().is_some()
+    }
+
     pub(crate) fn cures_with(&self, status: KeyStatus) -> impl Iterator<Item = &ValuesCure> {
         self.cures.iter().filter(move |cure| cure.status == status)
     }

@@ -9,9 +9,7 @@ use super::page::{Block, Prose};
 
 /// Returns the to-do, if a file sets a key.
 pub(super) fn to_do(files: &[ValuesFile]) -> Option<String> {
-    let is_ready = |file: &&ValuesFile| {
-        file.path.is_some() && file.cures_with(KeyStatus::Set).next().is_some()
-    };
+    let is_ready = |file: &&ValuesFile| file.path.is_some() && file.needs_upgrade();
     let ready: Vec<&ValuesFile> = files.iter().filter(is_ready).collect();
     match ready.as_slice() {
         [] => None,
@@ -84,6 +82,11 @@ fn file_blocks(file: &ValuesFile, wide: bool) -> Vec<Block> {
         file.cures_with(KeyStatus::Declined)
             .map(|cure| format!("Declined in that file: {}", cure.text)),
     );
+
+    if file.is_pending {
+        sentences
+            .push("This audit assumes its earlier values, which are not applied yet".to_owned());
+    }
 
     let missing: Vec<String> =
         file.cures_with(KeyStatus::NotFound).map(|cure| cure.text.clone()).collect();

@@ -137,7 +137,8 @@ pub(crate) fn runs_helm(changes: &[String]) -> bool {
     changes.iter().flat_map(|it| Step::split(it)).any(|it| matches!(it, Step::Helm(_)))
 }
 
-/// Runs the Helm commands among the changes as dry runs, in the cluster that was read.
+/// Runs the Helm commands among the changes as dry runs, in the cluster that was read. With a
+/// `values_directory`, each becomes the upgrade that `audit --values-to` prints.
 ///
 /// # Errors
 /// Fails if a command is refused, or if Helm is missing or fails.
@@ -146,11 +147,15 @@ pub(crate) async fn dry_run_helm(
     connection: &ConnectionFlags,
     cluster: &Snapshot,
     default_namespace: &str,
+    values_directory: Option<&Path>,
 ) -> Result<BTreeMap<String, HelmUpgrade>, String> {
     let mut upgrades = BTreeMap::new();
     for step in changes.iter().flat_map(|it| Step::split(it)) {
         let Step::Helm(line) = &step else { continue };
-        let command = HelmCommand::parse(line).map_err(|why| step.error(&why))?;
+        let mut command = HelmCommand::parse(line).map_err(|why| step.error(&why))?;
+        if let Some(directory) = values_directory {
+            command = helm::values_upgrade::as_printed(command, default_namespace, directory);
+        }
         let upgrade = helm::dry_run::dry_run(&command, connection, cluster, default_namespace);
         let hint = || gitops::hint_for_failed_upgrade(cluster, command.release_name()?);
         let failure = |why: String| step.error(&format!("{why}{}", hint().unwrap_or_default()));

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use serde_json::json;
+
 use crate::checks::acceptance;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -11,6 +13,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::with;
 use crate::document::fix::{Applicability, Cost, FixKind};
 use crate::document::header::InstallInfo;
+use crate::document::helm_values::overlay;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::document::values_file::{KeyStatus, ValuesCure, ValuesFile};
 use crate::gpustack::install;
@@ -69,7 +72,7 @@ impl Searcher<'_> {
         upgrade: &ValuesUpgrade<'_>,
         existing: Option<&str>,
     ) -> Result<(), String> {
-        if file.cures_with(KeyStatus::Set).next().is_none() {
+        if !file.needs_upgrade() && file.cures_with(KeyStatus::CommentedOut).next().is_none() {
             return Ok(());
         }
         let cluster = self.dry_run(upgrade, search.unchanged_output()).await?;
@@ -86,32 +89,78 @@ impl Searcher<'_> {
             |cluster: &Snapshot| Upgrade::simulate(&evaluator, &invocation, cluster, &changes);
         let without = simulate(&cluster)?;
 
-        for _ in 0..MAX_PROOFS {
-            // The caller reports a file that cannot be extended.
-            let Ok(new) = cure_file::extend(existing, &file.release, &mut file.cures) else {
-                return Ok(());
-            };
-            if file.cures_with(KeyStatus::Set).next().is_none() {
-                return Ok(());
-            }
-            let Some((output, effects)) = search.try_values(&new.values).await? else {
-                let why = "the chart rejects the values of this file".to_owned();
-                upgrade_proof::withdraw(&mut file.cures, &[Objection { object: None, why }]);
-                continue;
-            };
+        file.notes.extend(without.scale_downs.iter().map(|loss| {
+            format!("Correct your values first: in any upgrade with them, {}", loss.why)
+        }));
+        let random = describe_effects(
+            "The chart renders random values, so each upgrade",
+            &search.effects_of_noise(),
+        );
 
-            let with = simulate(&self.dry_run(upgrade, &output).await?)?;
-            let objections = with.objections(&without, &evaluator, &file.cures);
-            if objections.is_empty() {
-                file.notes.extend(describe_effects("With these values, the upgrade", &effects));
-                let random = "The chart renders random values, so each upgrade";
-                file.notes.extend(describe_effects(random, &search.effects_of_noise()));
-                file.notes.extend(describe_findings(&with, &without));
-                return Ok(());
-            }
-            upgrade_proof::withdraw(&mut file.cures, &objections);
+        // The caller reports a file that cannot be extended.
+        if cure_file::extend(existing, &file.release, &mut file.cures).is_err() {
+            return Ok(());
         }
-        comment_out_all(&mut file.cures, "The simulation of its upgrade did not confirm it");
+        // Returns the notes on the upgrade with the cures that are left. It adds them to the existing file.
+        let mut prove_set = async |cures: &mut [ValuesCure]| -> Result<Vec<String>, String> {
+            for _ in 0..MAX_PROOFS {
+                let mut values = json!({});
+                for cure in cures.iter().filter(|cure| cure.status == KeyStatus::Set) {
+                    cure.values
+                        .iter()
+                        .for_each(|setting| overlay(&mut values, &json!(setting.nested())));
+                }
+                if values == json!({}) {
+                    return Ok(describe_findings(&without, &without));
+                }
+                let Some((output, effects)) = search.try_values(&values).await? else {
+                    let why = "the chart rejects the values of this file".to_owned();
+                    upgrade_proof::withdraw(cures, &[Objection { object: None, why }]);
+                    continue;
+                };
+
+                let with = simulate(&self.dry_run(upgrade, &output).await?)?;
+                let objections = with.objections(&without, &evaluator, cures);
+                if objections.is_empty() {
+                    let effects = describe_effects("With these values, the upgrade", &effects);
+                    return Ok(effects
+                        .into_iter()
+                        .chain(describe_findings(&with, &without))
+                        .collect());
+                }
+                upgrade_proof::withdraw(cures, &objections);
+            }
+            comment_out_all(cures, "The simulation of its upgrade did not confirm it");
+            Ok(Vec::new())
+        };
+
+        let is_offer = |cure: &ValuesCure| {
+            cure.status == KeyStatus::CommentedOut
+                && cure.fix.applicability == Applicability::IfSupported
+        };
+        let mut notes = prove_set(&mut file.cures).await?;
+        if file.cures.iter().any(is_offer) {
+            let mut uncommented = file.cures.clone();
+            uncommented
+                .iter_mut()
+                .filter(|cure| is_offer(cure))
+                .for_each(|cure| cure.status = KeyStatus::Set);
+            let with_offers = prove_set(&mut uncommented).await?;
+            if !file.needs_upgrade() {
+                notes = with_offers;
+            }
+            for (cure, tried) in
+                file.cures.iter_mut().zip(uncommented).filter(|(cure, _)| is_offer(cure))
+            {
+                let result = match tried.status {
+                    KeyStatus::Set => "A simulation confirms its upgrade".to_owned(),
+                    _ => tried.condition.unwrap_or_default(),
+                };
+                cure.condition =
+                    cure.condition.take().map(|condition| format!("{condition}. {result}"));
+            }
+        }
+        file.notes.extend(notes.into_iter().chain(random));
         Ok(())
     }
 

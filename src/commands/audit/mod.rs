@@ -3,7 +3,7 @@
 mod chart_search;
 mod values_to;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
@@ -133,6 +133,10 @@ impl ReadOnlyCommand for AuditArgs {
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         all_kinds::read(connection).await
+    }
+
+    fn values_directory(&self) -> Option<&Path> {
+        self.values_to.as_deref()
     }
 
     async fn write_files(

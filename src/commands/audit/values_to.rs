@@ -10,7 +10,6 @@ use crate::commands::common::{pipeline, with};
 use crate::commands::values::files::replace_atomically;
 use crate::document::audit::Audit;
 use crate::document::fix::{Cost, Fix};
-use crate::document::helm_values::ReleaseRef;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::document::risk::{Cure, Risk};
@@ -36,8 +35,14 @@ pub(super) async fn write(
     let (changes, asks_server) = (&args.with.with, pipeline::sends_dry_runs(args));
     let mut files = document.values_files.take().unwrap_or_default();
     let mut live = None;
-    if what_if::runs_helm(changes) && !files.is_empty() {
-        live = Some(with::read_with_dry_runs(connection, changes).await?);
+    if what_if::runs_helm(changes) {
+        let (reader, cluster) =
+            with::read_with_dry_runs(connection, changes, Some(directory)).await?;
+        // The audit has assumed these values, so no risk asks for their upgrade.
+        for release in ValuesUpgrade::pending_releases(&cluster, directory) {
+            ValuesFile::find_or_add(&mut files, release).is_pending = true;
+        }
+        live = Some((reader, cluster));
     }
     let searcher = live.as_ref().map(|(reader, _)| Searcher {
         reader: asks_server.then_some(reader),
@@ -60,7 +65,7 @@ pub(super) async fn write(
         let mut costs = file.cures.iter().flat_map(|cure| &cure.fix.costs);
         let forces = costs.any(|cost| matches!(cost, Cost::TakenFromHelm(_)));
         let cluster = live.as_ref().map(|(_, cluster)| cluster);
-        let upgrade = ValuesUpgrade::new(&file.release, cluster, connection, forces)
+        let upgrade = ValuesUpgrade::new(&file.release, cluster, connection, forces, directory)
             .map_err(|why| Failure::usage(why, None))?;
         if let Some(searcher) = &searcher
             && upgrade.names_chart()
@@ -69,7 +74,7 @@ pub(super) async fn write(
             show_found_keys(&mut document.risks, file, &options.kubectl);
         }
 
-        if file.cures.iter().any(|cure| cure.status != KeyStatus::NotFound) {
+        if file.is_pending || file.cures.iter().any(|cure| cure.status != KeyStatus::NotFound) {
             save(file, &path, existing)?;
             add_upgrade(file, &upgrade);
         }
@@ -112,7 +117,7 @@ fn save(file: &mut ValuesFile, path: &Path, existing: Option<SourceFile>) -> Res
 
 fn add_upgrade(file: &mut ValuesFile, upgrade: &ValuesUpgrade<'_>) {
     let Some(path) = &file.path else { return };
-    if file.cures_with(KeyStatus::Set).next().is_none() {
+    if !file.needs_upgrade() && file.cures_with(KeyStatus::CommentedOut).next().is_none() {
         return;
     }
     if let Some(program) = file.applied_by {
@@ -136,6 +141,9 @@ fn add_upgrade(file: &mut ValuesFile, upgrade: &ValuesUpgrade<'_>) {
     });
     let notes = Cost::describe_all(shown);
     file.notes.extend(notes);
+    if !file.needs_upgrade() {
+        file.notes.push("Uncomment the keys that you want, and then run this".to_owned());
+    }
 }
 
 /// Gives the cures of the risks the keys that a search has rendered, in place of the catalog's.

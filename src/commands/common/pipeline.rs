@@ -142,6 +142,11 @@ pub trait ReadOnlyCommand {
         Vec::new()
     }
 
+    /// Returns the directory whose values files belong to the Helm commands in `--with`.
+    fn values_directory(&self) -> Option<&Path> {
+        None
+    }
+
     /// Writes the files that the user asked for, and adds them to the result.
     fn write_files(
         &self,
@@ -361,6 +366,7 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
             with::read_cluster(
                 connection,
                 with,
+                command.values_directory(),
                 sends_dry_runs(command),
                 C::APPLIES_CHANGES,
                 restarted,

@@ -1,7 +1,7 @@
 //! `--with`: answers a command for the cluster as it would be after some changes.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
@@ -44,10 +44,18 @@ pub(crate) fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> I
 pub(crate) async fn read_with_dry_runs(
     connection: &ConnectionFlags,
     changes: &[String],
+    values_directory: Option<&Path>,
 ) -> Result<(ApiReader, Snapshot), Failure> {
     let (reader, mut snapshot) = all_kinds::read_and_keep_reader(connection).await?;
     let by_flag = invocation(&snapshot, connection).with_default_command_namespace();
-    let upgrades = what_if::dry_run_helm(changes, connection, &snapshot, by_flag.namespace()).await;
+    let upgrades = what_if::dry_run_helm(
+        changes,
+        connection,
+        &snapshot,
+        by_flag.namespace(),
+        values_directory,
+    )
+    .await;
     let upgrades = upgrades.map_err(|why| Failure::usage(why, None))?;
     // The admin of a release's namespace cannot list the whole cluster.
     let namespaces = upgrades.values().map(|it| it.namespace.clone()).collect();
@@ -62,11 +70,12 @@ pub(crate) async fn read_with_dry_runs(
 pub(super) async fn read_cluster(
     connection: &ConnectionFlags,
     changes: &[String],
+    values_directory: Option<&Path>,
     asks_server: bool,
     namespace_applies_to_commands: bool,
     restarted: impl Fn(&Snapshot, &str) -> Vec<WorkloadKey>,
 ) -> Result<Snapshot, Failure> {
-    let (reader, mut snapshot) = read_with_dry_runs(connection, changes).await?;
+    let (reader, mut snapshot) = read_with_dry_runs(connection, changes, values_directory).await?;
     if asks_server {
         let mut invocation = invocation(&snapshot, connection);
         if namespace_applies_to_commands {

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::checks::rollout;
+use crate::checks::{rollout, workload_ref};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::values_file::{KeyStatus, ValuesCure};
 use crate::fixes::lasting::pods_of;
+use crate::kubernetes::workloads::{WorkloadKey, desired_replicas};
 use crate::remediation::lasting::events::{Depth, Evaluator, Event, Outcomes, is_lasting};
 use crate::remediation::lasting::proof::{SMALL_CLUSTER, harmed_objects};
 use crate::remediation::risks::group;
@@ -21,10 +22,12 @@ pub(crate) struct Upgrade {
     pub findings: Vec<Finding>,
     /// The cluster afterwards. `None` if the upgrade does not get there.
     cluster: Option<Snapshot>,
+    /// The workloads that run fewer replicas afterwards.
+    pub scale_downs: Vec<Objection>,
 }
 
 /// The reason against some values.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Objection {
     /// The object that is harmed, or not cured.
     pub object: Option<ObjectRef>,
@@ -52,7 +55,19 @@ impl Upgrade {
         let change = invocation.stage(snapshot, changes)?;
         let mut findings = rollout::assess(snapshot, change, &options).findings;
         findings.retain(Finding::affects_verdict);
-        Ok(Self { findings, cluster: invocation.apply(snapshot.clone(), changes, 0).ok() })
+        let cluster = invocation.apply(snapshot.clone(), changes, 0).ok();
+        let scale_down = |key: &WorkloadKey| {
+            let (old, new) =
+                (desired_replicas(snapshot, key)?, desired_replicas(cluster.as_ref()?, key)?);
+            let why = format!("{} goes from {old} replicas to {new}", key.name);
+            (new < old).then(|| Objection { object: Some(workload_ref(key)), why })
+        };
+        let scale_downs = rollout::all_workloads(snapshot, evaluator.options)
+            .0
+            .iter()
+            .filter_map(scale_down)
+            .collect();
+        Ok(Self { findings, cluster, scale_downs })
     }
 
     /// Returns the findings that the upgrade without the values does not have.
@@ -78,11 +93,16 @@ impl Upgrade {
                 || finding.severity == Severity::Unknown
                 || is_lasting(finding)
         });
+        let scale_downs = self
+            .scale_downs
+            .iter()
+            .filter(|new| without.scale_downs.iter().all(|old| old.why != new.why));
         let objections: Vec<Objection> = harmful
             .map(|finding| Objection {
                 object: Some(finding.object.clone()),
                 why: format!("in that upgrade, {}", finding.message),
             })
+            .chain(scale_downs.cloned())
             .collect();
         if !objections.is_empty() {
             return objections;
@@ -168,9 +188,7 @@ pub(crate) fn withdraw(cures: &mut [ValuesCure], objections: &[Objection]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checks::workload_ref;
     use crate::document::fix::Fix;
-    use crate::kubernetes::workloads::WorkloadKey;
 
     #[test]
     fn an_objection_withdraws_the_cure_of_its_workload_or_else_the_later_half() {

@@ -30,21 +30,10 @@ pub(super) fn collect(
             continue;
         }
 
-        let position = files.iter().position(|file| file.release == release);
-        let position = position.unwrap_or_else(|| {
-            files.push(ValuesFile {
-                release,
-                path: None,
-                is_searched: false,
-                cures: Vec::new(),
-                upgrade: None,
-                notes: Vec::new(),
-                applied_by: meta.and_then(operators::gitops_application).map(|(name, _)| name),
-            });
-            files.len() - 1
-        });
-
-        let cures = &mut files[position].cures;
+        let file = ValuesFile::find_or_add(&mut files, release);
+        file.applied_by =
+            file.applied_by.or(meta.and_then(operators::gitops_application).map(|(name, _)| name));
+        let cures = &mut file.cures;
         match cures.iter_mut().find(|known| known.fix.id() == fix.id()) {
             Some(known) if known.fix.goals == fix.goals => {
                 known.problems.extend_from_slice(&chosen.prevents);

@@ -1,10 +1,11 @@
 //! The user's `helm upgrade` with one more values file: renders it, and prints it.
 
 use std::cell::Cell;
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::cluster::change_lookups::HelmUpgrade;
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -12,6 +13,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::helm_values::ReleaseRef;
 use crate::text::escape;
 use crate::text::shell::shell_quote;
+use crate::values::cure_file;
 use crate::what_if::Step;
 
 use super::command::HelmCommand;
@@ -30,7 +32,40 @@ pub(crate) struct ValuesUpgrade<'a> {
     started: Instant,
 }
 
+/// Makes a command keep the values of its release, and pass its file in `directory` last.
+pub(in crate::what_if) fn as_printed(
+    command: HelmCommand,
+    default_namespace: &str,
+    directory: &Path,
+) -> HelmCommand {
+    let release = ReleaseRef {
+        name: command.release_name().unwrap_or_default().to_owned(),
+        namespace: command.namespace().unwrap_or(default_namespace).to_owned(),
+    };
+    let command = command.keeping_values(&release.namespace, false);
+    match cure_file::find(directory, &release) {
+        Some((path, _)) => command.with_values_file(&path),
+        None => command,
+    }
+}
+
 impl<'a> ValuesUpgrade<'a> {
+    /// Returns the releases whose file in `directory` has values that are not applied yet.
+    pub(crate) fn pending_releases(cluster: &Snapshot, directory: &Path) -> Vec<ReleaseRef> {
+        let pending = cluster.change_lookups.upgrades.iter().filter_map(|(line, upgrade)| {
+            let name = HelmCommand::parse(line).ok()?.release_name()?.to_owned();
+            let release = ReleaseRef { name, namespace: upgrade.namespace.clone() };
+            // Helm may drop a key that is set to null.
+            let mut applied = json!({});
+            json_patch::merge(&mut applied, &upgrade.previous_values);
+            json_patch::merge(&mut applied, &json!({}));
+            let mut merged = applied.clone();
+            json_patch::merge(&mut merged, &cure_file::find(directory, &release)?.1);
+            (merged != applied).then_some(release)
+        });
+        pending.collect()
+    }
+
     /// Takes the chart from the dry run of this release in `cluster`, if it has one.
     ///
     /// # Errors
@@ -40,6 +75,7 @@ impl<'a> ValuesUpgrade<'a> {
         cluster: Option<&'a Snapshot>,
         flags: &'a ConnectionFlags,
         forces_conflicts: bool,
+        directory: &Path,
     ) -> Result<Self, String> {
         let upgrades = cluster.into_iter().flat_map(|cluster| &cluster.change_lookups.upgrades);
         let mut given = upgrades.filter(|(_, upgrade)| upgrade.namespace == release.namespace);
@@ -58,7 +94,11 @@ impl<'a> ValuesUpgrade<'a> {
         Ok(Self {
             release: release.clone(),
             line,
-            command: command.keeping_values(&release.namespace, forces_conflicts),
+            command: as_printed(
+                command.keeping_values(&release.namespace, forces_conflicts),
+                &release.namespace,
+                directory,
+            ),
             flags,
             cluster,
             renderings: Cell::new(0),
