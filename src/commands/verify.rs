@@ -141,6 +141,9 @@ impl ReadOnlyCommand for VerifyArgs {
             // A watch has not read all that the simulation of a cure needs.
             if self.view.watch { None } else { Some(&checks) },
         );
+        if !self.view.watch {
+            lasting::release::complete_values(&mut document.risks, snapshot, install, request);
+        }
         let verdict = document.verdict;
         Ok((document, verdict))
     }

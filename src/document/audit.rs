@@ -27,6 +27,9 @@ pub struct Audit {
     /// The Helm values of all fixes for GPUStack, as YAML; absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub helm_values: Option<String>,
+    /// The cure that `verify` asks for, if no risk has it.
+    #[serde(skip)]
+    pub for_verify: Option<super::risk::Cure>,
     /// With `--values-to`: the cures of each Helm release that has any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub values_files: Option<Vec<ValuesFile>>,

@@ -402,6 +402,10 @@ pub struct Cure {
     /// For a drain, whose cure is temporary: the lasting fix in words, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lasting: Option<String>,
+    /// This cure with all others for GPUStack's release, proven as one upgrade; absent if there are no
+    /// others. Only the first cure with `values` has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub whole_release: Option<Box<Self>>,
     /// The kind of change in two or three words; empty for a step in words.
     #[serde(skip)]
     pub label: &'static str,

@@ -48,7 +48,8 @@ impl Audit {
         let lead = match first {
             None => Lead::plain(self.describe_safe()),
             Some(risk) if risk.cure.kind == CureKind::ByDesign => {
-                let done = curable.is_none().then(|| "nothing is left to fix".to_owned());
+                let done = (curable.is_none() && self.for_verify.is_none())
+                    .then(|| "nothing is left to fix".to_owned());
                 Lead::of_risk(risk).starting_with("by design, ").after(done)
             }
             Some(risk) if curable.is_none() => {
@@ -185,7 +186,15 @@ impl Audit {
             title.into_iter().chain(cures::blocks(&risk.cure, wide))
         });
         let accept = if wide || curable.is_none() { self.answer().accept_flags() } else { None };
-        blocks.chain(accept).collect()
+        let mut blocks: Vec<Block> = blocks.collect();
+        if let Some(cure) = &self.for_verify
+            && (wide || curable.is_none())
+        {
+            blocks.push(Prose::text(format!("For `verify` to pass, {}", cure.sentence())).into());
+            blocks.extend(cures::blocks(cure, false));
+        }
+        blocks.extend(accept);
+        blocks
     }
 
     fn workload_table(&self) -> Table {

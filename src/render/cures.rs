@@ -13,6 +13,17 @@ const MAX_COMMANDS: usize = 4;
 
 /// Returns the Helm values of a cure or else its commands, and its costs.
 pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
+    let Some(whole) = &cure.whole_release else { return own_blocks(cure, wide) };
+    let mut blocks = if wide { own_blocks(cure, wide) } else { Vec::new() };
+    blocks.push(
+        Prose::text("One upgrade with these values makes the other cures of the release, too.")
+            .into(),
+    );
+    blocks.extend(own_blocks(whole, false));
+    blocks
+}
+
+fn own_blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     let mut blocks: Vec<Block> = cure.releases.iter().cloned().map(Block::Values).collect();
     let mut hidden_costs: &[String] = &[];
     if blocks.is_empty() {

@@ -26,6 +26,7 @@ use crate::document::finding::{ObjectRef, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::risk::{Cause, Risk, Risks};
 use crate::fixes::FixContext;
+use crate::remediation::lasting::release::ReleasePlan;
 use crate::remediation::repairs;
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::notes;
@@ -159,6 +160,15 @@ pub(crate) fn assess(
     results::sort_findings(&mut findings);
     write_remedies(&mut findings, &risks, &evaluator.options.kubectl);
 
+    let mut plan = ReleasePlan::default();
+    if !scope.skips_fixes && scope.workloads.is_empty() {
+        let in_scope = evaluator.install.filter(|install| {
+            scope.namespace.as_deref().is_none_or(|own| own == install.namespace)
+        });
+        plan = ReleasePlan::find(snapshot, in_scope, evaluator.options);
+    }
+    let is_attached = plan.attach(&mut risks, evaluator.options);
+
     let prevented: Vec<&Problem> = fixes.iter().flat_map(|fix| &fix.prevents).collect();
     let open = risks.iter().flat_map(|risk| &risk.problems).filter(|problem| {
         problem.finding.affects_verdict()
@@ -177,8 +187,11 @@ pub(crate) fn assess(
         header,
         verdict: Verdict::from_findings(&findings),
         is_blocked: problems.iter().any(|it| it.blocks && it.finding.affects_verdict()),
-        values_files: scope.lists_values.then(|| values_files::collect(snapshot, &risks, &fixes)),
-        helm_values: fix_list::merge_values(&fixes),
+        values_files: scope
+            .lists_values
+            .then(|| values_files::collect(snapshot, &plan, &risks, &fixes)),
+        helm_values: fix_list::merge_values(&fixes, &plan),
+        for_verify: if is_attached { None } else { plan.cure(None, evaluator.options) },
         risks,
         workloads: table.into_rows(),
         fixes,

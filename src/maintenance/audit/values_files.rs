@@ -3,25 +3,31 @@
 use crate::catalog::operators;
 use crate::checks::workload_ref;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::audit::PermanentFix;
+use crate::document::audit::{PermanentFix, Problem};
 use crate::document::codes::Code;
-use crate::document::fix::{Applicability, Cost};
+use crate::document::fix::{Applicability, Cost, Fix};
 use crate::document::helm_values::HelmSetting;
 use crate::document::phrasing::capitalize_clause;
-use crate::document::risk::{ChosenFix, Risk};
+use crate::document::risk::Risk;
 use crate::document::values_file::{KeyStatus, ValuesCure, ValuesFile};
 use crate::fixes::owner;
+use crate::remediation::lasting::release::ReleasePlan;
 use crate::remediation::risks::text::{MANY_EVENTS, describe_occasion};
 
 /// Returns the releases in the order of their worst risks. `listed` are the fixes that hold together.
 pub(super) fn collect(
     snapshot: &Snapshot,
+    plan: &ReleasePlan,
     risks: &[Risk],
     listed: &[PermanentFix],
 ) -> Vec<ValuesFile> {
     let mut files: Vec<ValuesFile> = Vec::new();
-    for chosen in risks.iter().flat_map(|risk| &risk.fixes) {
-        let fix = &chosen.fix;
+    for chosen in risks.iter().flat_map(|risk| &risk.fixes).chain(&plan.fixes) {
+        let planned = plan.fixes.iter().find(|own| own.fix.id() == chosen.fix.id());
+        let fix = &planned.unwrap_or(chosen).fix;
+        let holds_together = planned.is_some()
+            || !chosen.is_simulated
+            || listed.iter().any(|known| known.id == fix.id());
         let meta =
             fix.workload.as_ref().and_then(|key| operators::workload_metadata(snapshot, key));
         let known = fix.settings().find_map(|setting| setting.release.clone());
@@ -40,14 +46,13 @@ pub(super) fn collect(
             }
             // The worse risk decides the value of a key, and the next audit shows what is left.
             Some(_) => {}
-            None => cures.push(to_cure(chosen, listed)),
+            None => cures.push(to_cure(fix, &chosen.prevents, holds_together)),
         }
     }
     files
 }
 
-fn to_cure(chosen: &ChosenFix, listed: &[PermanentFix]) -> ValuesCure {
-    let ChosenFix { fix, prevents, is_simulated } = chosen;
+fn to_cure(fix: &Fix, prevents: &[Problem], holds_together: bool) -> ValuesCure {
     let risk = match prevents.first() {
         Some(problem) if problem.code == Code::PdbMissing => problem.message.clone(),
         Some(problem) => format!("{}{}", describe_occasion(problem, MANY_EVENTS), problem.message),
@@ -59,7 +64,7 @@ fn to_cure(chosen: &ChosenFix, listed: &[PermanentFix]) -> ValuesCure {
         Some(format!("Use it only if {name} supports two pods at a time"))
     } else if fix.costs.contains(&Cost::PatchFirst) {
         Some("Helm's upgrade is rejected unless you run the cure's command first".to_owned())
-    } else if *is_simulated && listed.iter().all(|known| known.id != fix.id()) {
+    } else if !holds_together {
         Some("It is not proven together with the other cures, so audit again after them".to_owned())
     } else {
         None
@@ -79,6 +84,6 @@ fn to_cure(chosen: &ChosenFix, listed: &[PermanentFix]) -> ValuesCure {
         values,
         condition,
         fix: fix.clone(),
-        problems: prevents.clone(),
+        problems: prevents.to_vec(),
     }
 }

@@ -12,6 +12,7 @@ use crate::what_if;
 
 use super::events::{Depth, Event, Outcomes};
 use super::proof::{Simulation, harmed_objects, is_still_reported};
+use super::release::ReleasePlan;
 
 /// The number of batches in which the events of a large cluster are checked.
 const BATCHES: usize = 4;
@@ -95,7 +96,8 @@ fn evaluate_unless_harmed(
 }
 
 /// Returns the values of all fixes as one YAML document. They are for one release.
-pub(crate) fn merge_values(fixes: &[PermanentFix]) -> Option<String> {
-    let releases = ReleaseValues::merge(fixes.iter().flat_map(|fix| &fix.values));
+pub(crate) fn merge_values(fixes: &[PermanentFix], plan: &ReleasePlan) -> Option<String> {
+    let planned = plan.fixes.iter().flat_map(|chosen| &chosen.fix.values);
+    let releases = ReleaseValues::merge(planned.chain(fixes.iter().flat_map(|fix| &fix.values)));
     releases.first().map(ReleaseValues::to_yaml)
 }

@@ -2,11 +2,13 @@
 //!
 //! `events` evaluates drains, rollouts, node failures and views on any copy of a cluster. `cures`
 //! chooses the fixes of each risk, `proof` simulates them, and `fix_list` checks them together.
+//! `release` finds all values for GPUStack's release.
 
 pub(crate) mod cures;
 pub(crate) mod events;
 pub(crate) mod fix_list;
 pub(crate) mod proof;
+pub(crate) mod release;
 
 use std::collections::BTreeSet;
 
