@@ -27,6 +27,17 @@ cases:
     document: {/install/release: gpustack, /components/0/name: gpustack-higress-plugins, /components/3/name: gpustack-server, /components/3/kind: StatefulSet}
   verify reports that the installation does not survive a node loss:
     {ask: [verify], verdict: unsafe, exit: 1, findings: [below-ha-replicas: at-risk], absent: [install-not-found], document: {/survivesAnyNode: false}}
+  once the other risks are settled, verify prints the flags for the server:
+    ask: [verify, --accept, 'below-ha-replicas=gpustack-higress-plugins,below-ha-replicas=higress-controller,replicas-share-node']
+    verdict: unsafe
+    exit: 1
+    findings: [failure-stays-down]
+    shows: [--accept=below-ha-replicas=gpustack-system/gpustack-server, --accept=failure-stays-down=gpustack-system/gpustack-server]
+  it passes with those flags:
+    ask: [verify, --accept, 'below-ha-replicas=gpustack-higress-plugins,below-ha-replicas=higress-controller,replicas-share-node',
+      --accept=below-ha-replicas=gpustack-system/gpustack-server, --accept=failure-stays-down=gpustack-system/gpustack-server]
+    verdict: safe
+    exit: 0
 ---
 apiVersion: apps/v1
 kind: StatefulSet

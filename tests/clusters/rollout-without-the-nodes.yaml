@@ -7,4 +7,4 @@ run:
     container: {args: ['--http-endpoint=localhost:29652'], livenessProbe: {httpGet: {host: localhost, port: 29652}}}
 cases:
   no cure rests on them:
-    {ask: [rollout-preflight, deployment/nfs, -n, app], without: [Node], verdict: unknown, exit: 3, notAssessed: [where the new pods], hides: [Recreate]}
+    {ask: [audit], without: [Node], verdict: unknown, exit: 3, notAssessed: [where the new pods], hides: [Recreate]}

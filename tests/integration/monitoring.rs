@@ -90,6 +90,22 @@ fn an_outage_is_new_only_if_something_depends_on_it() {
 }
 
 #[test]
+fn fail_on_new_names_what_was_not_checked() {
+    let (folder, file) = (tempfile::tempdir().unwrap(), "examples/shop.yaml");
+    let change = folder.path().join("change.yaml");
+    std::fs::write(
+        &change,
+        "{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}",
+    )
+    .unwrap();
+    let flags =
+        ["--with", change.to_str().unwrap(), "--since", file, "--fail-on", "new", "-o", "github"];
+    let output = run_on_file(&["audit"], file, &flags);
+    assert_eq!(output.status.code(), Some(3));
+    assert!(stdout_of(&output).contains("DeviceClass gpu"), "{}", stdout_of(&output));
+}
+
+#[test]
 fn an_outage_reaches_every_format() {
     let folder = tempfile::tempdir().unwrap();
     let broken = save_with_crashing_pods(folder.path(), "examples/gpustack.yaml", "kueue");

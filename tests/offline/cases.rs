@@ -78,6 +78,9 @@ struct Case {
     /// Kinds to leave out of the input. If there are any, `--complete` is not passed.
     #[serde(default)]
     without: Vec<String>,
+    /// Whether the case also holds for a snapshot that is written from the objects.
+    #[serde(default)]
+    saved: bool,
 }
 
 /// Returns one trial for each case, and one for each sweep that includes the state.
@@ -144,6 +147,16 @@ impl Case {
 
     fn check(&self, input: &Input) -> Result<(), Failed> {
         self.require_named_cause()?;
+        self.check_on(input)?;
+        if self.saved {
+            self.check_on(&input.saved()).map_err(|failed| {
+                format!("from a snapshot: {}", failed.message().unwrap_or_default())
+            })?;
+        }
+        Ok(())
+    }
+
+    fn check_on(&self, input: &Input) -> Result<(), Failed> {
         let mut arguments = self.ask.clone();
         let partial;
         let input = if self.without.is_empty() {

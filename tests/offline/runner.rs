@@ -117,6 +117,14 @@ impl Input {
         Self::new(left)
     }
 
+    /// Returns the file that `snapshot` writes for these objects.
+    pub fn saved(&self) -> Self {
+        let mut bytes = Vec::new();
+        files::write(self.snapshot(true).expect("a whole cluster"), &mut bytes)
+            .expect("a snapshot");
+        Self::new(vec![serde_json::from_slice(&bytes).expect("JSON")])
+    }
+
     /// Runs the command in this process.
     pub fn run_in_process(
         &self,
@@ -218,6 +226,11 @@ impl Input {
     }
 
     fn to_json_list(&self) -> String {
+        if let [only] = self.objects.as_slice()
+            && only["kind"] == "Snapshot"
+        {
+            return only.to_string();
+        }
         let items = serde_json::to_string(&self.objects).expect("JSON");
         format!(r#"{{"apiVersion":"v1","items":{items},"kind":"List"}}"#)
     }
