@@ -1,5 +1,7 @@
-//! Compares the rules for Argo CD and Flux with what runs here. No controller does: kubectl sends
-//! each kind of request, and Flux's CLI builds a Kustomization and names what it would delete.
+//! Compares the rules for Argo CD and Flux with what runs here. kubectl sends each kind of request,
+//! Flux's CLI builds a Kustomization and names what it would delete, and `argo_cd` runs the controller.
+
+pub mod argo_cd;
 
 use std::fs;
 use std::path::Path;
@@ -69,6 +71,8 @@ fn create(user: &User<'_>, objects: &[Value]) -> Step {
 fn define_kinds(user: &User<'_>) -> Step {
     let kinds = [
         ("argoproj.io", "v1alpha1", "Application"),
+        ("argoproj.io", "v1alpha1", "ApplicationSet"),
+        ("argoproj.io", "v1alpha1", "AppProject"),
         ("kustomize.toolkit.fluxcd.io", "v1", "Kustomization"),
         ("helm.toolkit.fluxcd.io", "v2", "HelmRelease"),
     ];
@@ -279,6 +283,11 @@ fn check_pruning(user: &User<'_>) -> Step {
             &format!("with {role}, the answer is {} and assumes {assumed}", document["verdict"]),
         )?;
     }
+
+    // The role cannot read the options of a ConfigMap.
+    user.succeed("kubectl gpustack-ha snapshot --as ci -O cluster.json")?;
+    let document = user.document(&format!("{PREFLIGHT} -f cluster.json --with new.json"))?;
+    ensure(deletions(&document) == ["dropped", "kept"], "a snapshot lacks the inventory")?;
 
     write(
         user,

@@ -115,6 +115,7 @@ fn main() {
         (real_chart::INCIDENTS_ENV_VAR, real_chart::run_incidents_trial),
         (gitops::HELM_ENV_VAR, gitops::run_trial),
         (gitops::FLUX_ENV_VAR, gitops::run_flux_trial),
+        (gitops::argo_cd::HELM_ENV_VAR, gitops::argo_cd::run_trial),
         (audit::AUDIT_ENV_VAR, audit::run_trial),
         (starts::STARTS_ENV_VAR, starts::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
@@ -155,6 +156,7 @@ fn main() {
         .chain(writes::real_gpustack::trial())
         .chain(real_chart::trials())
         .chain(gitops::trials())
+        .chain(gitops::argo_cd::trial())
         .chain(next_apply::trials())
         .chain(node_failure::trials())
         .chain([durations::trial(), starts::trial()])

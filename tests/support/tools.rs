@@ -14,6 +14,7 @@ use crate::components::cache_root;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Tool(&'static [&'static str]);
 
+pub const ARGOCD: Tool = Tool(&["argocd"]);
 pub const CHROMIUM: Tool = Tool(&["chromium", "google-chrome"]);
 pub const FLUX: Tool = Tool(&["flux"]);
 pub const GO: Tool = Tool(&["go"]);
@@ -22,6 +23,7 @@ pub const HELM4: Tool = Tool(&["helm4"]);
 pub const JQ: Tool = Tool(&["jq"]);
 pub const POSTGRES: Tool = Tool(&["postgres"]);
 pub const KURED: Tool = Tool(&["kured"]);
+pub const REDIS: Tool = Tool(&["redis-server"]);
 pub const SCRIPT: Tool = Tool(&["script"]);
 
 pub const HELMS: [Tool; 2] = [HELM3, HELM4];
