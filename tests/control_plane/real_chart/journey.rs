@@ -26,9 +26,6 @@ pub const DOCUMENTED_VALUES: &str = include_str!("../../values/lint/clean-three-
 /// Simulates a reboot by changing the boot ID.
 pub const REBOOT: &str = r#"kubectl patch node "$NODE" --subresource=status --type=merge -p "{\"status\": {\"nodeInfo\": {\"bootID\": \"$(date +%s%N)\"}}}""#;
 
-/// More rounds of values than the chart has components.
-const MAX_ROUNDS: usize = 7;
-
 pub type Step = Result<(), String>;
 
 pub fn run(user: &User<'_>) -> Step {
@@ -47,7 +44,7 @@ pub fn run(user: &User<'_>) -> Step {
     check_views_of_replicas(user)?;
 
     run_drain_plan(user)?;
-    user.upgrade_as_predicted("worker: {replicas: 4}")
+    user.upgrade_as_predicted("worker: {replicas: 4}").map(drop)
 }
 
 /// A new image restarts workloads, and no rule on changed fields objects to it.
@@ -108,16 +105,26 @@ fn drain_the_worker(user: &User<'_>) -> Step {
     Ok(())
 }
 
-/// Applies the values of the audit's to-do until it has none.
+/// One upgrade with the values of `placement` makes `verify` pass.
 fn paste_values(user: &User<'_>) -> Step {
-    for round in 0..MAX_ROUNDS {
-        let page = user.run("kubectl gpustack-ha audit").page;
-        if !paragraph(&page, "To do:").contains("Helm values below") {
-            return ensure(round > 0, "the audit of the defaults has no values");
-        }
-        user.upgrade_as_predicted(&printed_values(&page)?)?;
+    let page = user.run("kubectl gpustack-ha placement").page;
+    let values = printed_values(&page)?;
+    for command in ["verify", "audit"] {
+        let own = printed_values(&user.run(&format!("kubectl gpustack-ha {command}")).page)?;
+        ensure(own == values, &format!("{command} has other values than placement"))?;
     }
-    Err("the to-do still has values, so they do not cure their risk".to_owned())
+
+    let down = user.upgrade_as_predicted(&values)?;
+    let announced = paragraph(&page, "That is an outage of");
+    ensure(
+        down.iter().all(|name| announced.contains(name)),
+        &format!("{down:?} went down unannounced"),
+    )?;
+    user.succeed("kubectl gpustack-ha verify")?;
+    ensure(
+        printed_values(&user.run("kubectl gpustack-ha audit").page).is_err(),
+        "the audit has more values",
+    )
 }
 
 pub fn printed_values(page: &str) -> Result<String, String> {
@@ -306,8 +313,8 @@ impl<'a> User<'a> {
         })
     }
 
-    /// Predicts an upgrade that adds `values`, runs it, and compares the two.
-    fn upgrade_as_predicted(&self, values: &str) -> Step {
+    /// Predicts an upgrade that adds `values`, runs it, and compares the two. Returns what went down.
+    fn upgrade_as_predicted(&self, values: &str) -> Result<BTreeSet<String>, String> {
         fs::write(self.folder.join("values.yaml"), values).expect("a file");
         let upgrade = format!("{UPGRADE} --reset-then-reuse-values -f values.yaml");
         let prediction =
@@ -337,6 +344,6 @@ impl<'a> User<'a> {
             counts.iter().any(|count| deployment["status"][count] != deployment["spec"]["replicas"])
         });
         let name = unfinished.map(|deployment| &deployment["metadata"]["name"]);
-        ensure(name.is_none(), &format!("the rollout of {name:?} does not finish"))
+        ensure(name.is_none(), &format!("the rollout of {name:?} does not finish")).map(|()| down)
     }
 }

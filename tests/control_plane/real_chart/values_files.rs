@@ -1,7 +1,7 @@
 //! From `audit --values-to` to the upgrades that it prints, in two rounds, for GPUStack's chart and
-//! for the two in `charts/`.
+//! for those in `charts/`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
@@ -22,6 +22,7 @@ const TOKEN: &str = "hunter2-token";
 const EXPECTED_KEYS: [&[&str]; 2] = [
     &[
         "gpustack-operator kueue.controllerManager.replicas",
+        "gpustack-operator csi-driver-s3.controller.strategyType",
         "shop cache.controller.replicas",
         "shop podDisruptionBudget",
         "queue broker.updateStrategy",
@@ -36,8 +37,8 @@ pub fn run(user: &User<'_>) -> Step {
     search_without_knowledge(user)?;
 
     let upgrades = [
-        UPGRADE,
-        "helm upgrade shop charts/shop -n shop",
+        &format!("{UPGRADE} -f operator.yaml"),
+        "helm upgrade shop charts/shop -n shop -f shop.yaml",
         "helm upgrade queue charts/queue -n queue",
     ];
     for (round, expected) in EXPECTED_KEYS.into_iter().enumerate() {
@@ -51,6 +52,9 @@ pub fn run(user: &User<'_>) -> Step {
     ensure(!files.contains(TOKEN), "a file has a value of the user's")?;
     ensure(files.contains("# replicaCount: 2"), "the mailer's key is not commented out")?;
     ensure(files.contains("##   workers[0].replicas: 2"), "the key in a list is no comment")?;
+    user.succeed("kubectl gpustack-ha verify")?;
+    take_offer(user)?;
+    check_changed_values(user)?;
     check_plain_audit_runs_no_helm(user)
 }
 
@@ -69,10 +73,14 @@ fn install(user: &User<'_>) -> Step {
         "kubectl rollout status deployment/consumer -n queue && kubectl uncordon n2 n3 n4",
     )?;
 
+    // The user's files lack the three replicas. One repeats a default that a cure has to override.
+    user.succeed(
+        "echo 'site: a' > operator.yaml; echo 'cache: {controller: {replicas: 1}}' > shop.yaml",
+    )?;
     user.succeed(&format!(
-        "helm install shop charts/shop -n shop --create-namespace --set token={TOKEN}"
+        "helm install shop charts/shop -n shop --create-namespace -f shop.yaml --set token={TOKEN},replicaCount=3"
     ))?;
-    user.succeed(&format!("{UPGRADE} --install --create-namespace --set-string owner={TOKEN}"))?;
+    user.succeed(&format!("{UPGRADE} --install --create-namespace -f operator.yaml --set worker.replicas=3 --set-string owner={TOKEN}"))?;
     user.wait_until_settled();
     Ok(())
 }
@@ -80,10 +88,11 @@ fn install(user: &User<'_>) -> Step {
 /// Runs the printed upgrades, and compares the risks before and after.
 fn run_round(user: &User<'_>, audit: &str, expected: &[&str]) -> Step {
     let before = risks(&user.document("kubectl gpustack-ha audit")?);
+    let replicas = replica_counts(user);
+    user.succeed("mkdir -p values && rm -rf copy && cp -r values copy")?;
     let page = user.run(audit).page;
-    let files = user.succeed("cat values/*")?;
-    let document = user.document(audit)?;
-    ensure(user.run_silently("cat values/*").page == files, "a second run changes the files")?;
+    let document = user.document(&audit.replace("--values-to values", "--values-to copy"))?;
+    user.succeed("cat values/* && diff -r values copy")?;
     ensure(!format!("{page}{document}").contains(TOKEN), "the answer has a value of the user's")?;
 
     let mut keys = BTreeSet::new();
@@ -111,12 +120,59 @@ fn run_round(user: &User<'_>, audit: &str, expected: &[&str]) -> Step {
         ensure(values.contains(TOKEN), &format!("{release} has lost its other values"))?;
     }
 
+    let now = replica_counts(user);
+    ensure(
+        replicas.iter().all(|(name, old)| now[name] >= *old),
+        &format!("the replicas went from {replicas:?} to {now:?}"),
+    )?;
+
     let after = risks(&user.document("kubectl gpustack-ha audit")?);
     let new: Vec<_> =
         after.difference(&before).filter(|(cause, _)| cause != "pdb-missing").collect();
     ensure(new.is_empty(), &format!("these risks are new: {new:?}"))?;
     let left: Vec<_> = cured_risks(&document).intersection(&after).cloned().collect();
     ensure(left.is_empty(), &format!("these risks remain: {left:?}"))
+}
+
+fn replica_counts(user: &User<'_>) -> BTreeMap<String, Option<u64>> {
+    let all = user.api.list("/apis/apps/v1/deployments");
+    all.iter()
+        .map(|own| (str_at(own, "/metadata/name").to_owned(), own["spec"]["replicas"].as_u64()))
+        .collect()
+}
+
+/// A key in a comment is proven, and gets its command. So does one that the user has uncommented.
+fn take_offer(user: &User<'_>) -> Step {
+    let audit = "kubectl gpustack-ha audit -n shop --values-to values --with 'helm upgrade shop charts/shop -n shop'";
+    let file = user.document(audit)?["valuesFiles"][0].take();
+    ensure(
+        file["upgrade"].is_string() && file.to_string().contains("A simulation confirms"),
+        &format!("the offer is {file}"),
+    )?;
+
+    user.succeed(
+        "sed -i 's/# mailer:/mailer:/; s/# replicaCount:/replicaCount:/' values/shop.shop.yaml",
+    )?;
+    let page = user.run(audit).page;
+    ensure(page.contains("To do: upgrade release shop"), "the pending values get no upgrade")
+}
+
+/// Only Helm shows the old value of a Secret that is a hook, and which objects go together.
+fn check_changed_values(user: &User<'_>) -> Step {
+    user.succeed("helm install ledger charts/ledger -n ledger --create-namespace --wait")?;
+    let answer = |set: &str| {
+        user.document(&format!("kubectl gpustack-ha rollout-preflight --with 'helm upgrade ledger charts/ledger -n ledger {set}'"))
+    };
+    ensure(answer("")?["verdict"] == "safe", "an unchanged release is not safe")?;
+    for (set, text, is_expected) in [
+        ("password=new", "secret-changes", true),
+        ("account=", "ServiceAccount ledger", true),
+        ("enabled=false", "ConfigMap ledger", false),
+    ] {
+        let findings = answer(&format!("--set {set}"))?["findings"].to_string();
+        ensure(findings.contains(text) == is_expected, &format!("{set} gives {findings}"))?;
+    }
+    Ok(())
 }
 
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
@@ -152,7 +208,7 @@ impl Renderer for RealChart<'_> {
     async fn render(&self, values: &Value) -> Result<Option<String>, String> {
         fs::write(self.0.folder.join("tried.json"), values.to_string()).expect("a file");
         let answer = self.0.run_silently(&format!(
-            "{UPGRADE} --dry-run=server -o json -f tried.json 2> /dev/null"
+            "{UPGRADE} --dry-run=server -o json --reset-then-reuse-values -f tried.json 2> /dev/null"
         ));
         Ok((answer.exit == Some(0)).then_some(answer.page))
     }

@@ -1,0 +1,3 @@
+enabled: true
+account: ledger
+password: old
