@@ -42,11 +42,14 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
         let mut full_page = self.document.page(wide);
         let mut page = Page::new(format!("{}: changes", full_page.title));
         let all = self.document.findings().unwrap_or_default().iter();
-        let unchecked: Vec<&Finding> = all
+        let mut unchecked: Vec<&Finding> = all
             .filter(|finding| {
                 new.is_empty() && finding.severity == Severity::Unknown && finding.affects_verdict()
             })
             .collect();
+        // Each event reports the same gap.
+        let mut seen = std::collections::BTreeSet::new();
+        unchecked.retain(|finding| seen.insert(&finding.message));
         let summary = if unchecked.is_empty() {
             headline(self.changes)
         } else {

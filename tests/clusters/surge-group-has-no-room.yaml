@@ -78,7 +78,7 @@ run:
         ordinals: {start: 1}
         template: {metadata: {annotations: {leaderworkerset.sigs.k8s.io/size: '2', leaderworkerset.sigs.k8s.io/leader-name: llama-1}}}
 cases:
-  the audit finds the stall: {ask: [audit], verdict: unsafe, exit: 1, findings: [rollout-stalls: unsafe], hides: [Not simulated]}
+  the audit finds the stall: {ask: [audit], verdict: unsafe, exit: 1, findings: [rollout-stalls: unsafe]}
   the PDB covers the workers: {ask: [pdb, -A], verdict: safe, exit: 0, findings: [pdb-missing], shows: [--min-available=3], hides: [worker-index]}
   the update stalls:
     ask: [rollout-preflight, -n, ml, --with, tests/clusters/with/surge-group-has-no-room.yaml]

@@ -95,14 +95,14 @@ fn fail_on_new_names_what_was_not_checked() {
     let change = folder.path().join("change.yaml");
     std::fs::write(
         &change,
-        "{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}",
+        "{apiVersion: resource.k8s.io/v1, kind: DeviceTaintRule, metadata: {name: gpu}, spec: {}}",
     )
     .unwrap();
     let flags =
         ["--with", change.to_str().unwrap(), "--since", file, "--fail-on", "new", "-o", "github"];
     let output = run_on_file(&["audit"], file, &flags);
     assert_eq!(output.status.code(), Some(3));
-    assert!(stdout_of(&output).contains("DeviceClass gpu"), "{}", stdout_of(&output));
+    assert!(stdout_of(&output).contains("DeviceTaintRule gpu"), "{}", stdout_of(&output));
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn audit(folder: &Path, flags: &[&str]) -> String {
 }
 
 #[test]
-fn a_known_key_replaces_the_command_and_is_added_to_the_users_edits() {
+fn a_known_key_replaces_the_command_and_can_be_declined() {
     let folder = tempfile::tempdir().unwrap();
     write_cluster(folder.path(), "ingress-nginx-4.12.0");
     let plain = audit(folder.path(), &[]);
@@ -64,10 +64,11 @@ fn a_known_key_replaces_the_command_and_is_added_to_the_users_edits() {
     let file = folder.path().join("v/app.edge.yaml");
     let edited = fs::read_to_string(&file).unwrap().replace("replicaCount: 2", "image: mine");
     fs::write(&file, edited).unwrap();
-    audit(folder.path(), &["--values-to", "v"]);
+    let page = audit(folder.path(), &["--values-to", "v"]);
+    assert!(page.contains("Declined in that file: run 2 replicas"), "{page}");
     let values: serde_json::Value =
         serde_yaml::from_str(&fs::read_to_string(&file).unwrap()).unwrap();
-    assert_eq!(values, json!({"controller": {"image": "mine", "replicaCount": 2}}));
+    assert_eq!(values, json!({"controller": {"image": "mine"}}));
 }
 
 #[test]
