@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::cluster::objects::FIELD_MANAGER;
 use crate::document::object_change::{Field, ObjectChange, PlanObject};
+use crate::maintenance::records::evidence;
 
 use super::child::{KubectlRunner, trimmed_output};
 
@@ -77,7 +78,10 @@ impl Patch {
             );
         }
         // Plans are simulated with `kubectl scale`, which passes other webhooks than an update does.
-        Self { body: operations.into(), manager, is_scale: change.sets(Field::Replicas) }
+        // But it records no manager if the field has none, as after an earlier drain (`managedfields/scalehandler.go`).
+        let is_scale =
+            change.sets(Field::Replicas) && !evidence::managers(object, Field::Replicas).is_empty();
+        Self { body: operations.into(), manager, is_scale }
     }
 
     /// Builds the removal of the plugin's `managedFields` entries, if the object has any.

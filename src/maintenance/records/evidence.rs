@@ -26,7 +26,7 @@ pub(crate) enum ChangeState {
 }
 
 /// Returns the managers that own a field. The own annotations of the plugin need no owner.
-fn managers(object: &Value, field: Field) -> Vec<&str> {
+pub(crate) fn managers(object: &Value, field: Field) -> Vec<&str> {
     let path = match field {
         Field::Recount | Field::Opened => return vec![FIELD_MANAGER],
         // A selector is atomic.

@@ -170,7 +170,7 @@ fn run_drain_plan(user: &User<'_>) -> Step {
             &format!("{name} is named, but is on several nodes"),
         )?;
     }
-    for noise in ["cordoned already", "matches no finding"] {
+    for noise in ["cordoned already", "matches no finding", "did not undo"] {
         ensure(!page.contains(noise), &format!("the script says \"{noise}\" of its own steps"))?;
     }
     Ok(())
