@@ -124,6 +124,15 @@ impl<'a> GroupRun<'a> {
     /// Runs until nothing can happen any more.
     pub(super) fn simulate(model: &'a GroupModel<'a>, seed: usize) -> Self {
         let mut run = Self::new(model, seed);
+        // A Deployment scales its old ReplicaSet before it creates the new one. To take the port of a new
+        // pod, such a pod would have to be scheduled later, on the same node, and yet start first.
+        let has_early_pod = |rollout: &RolloutModel<'_>| {
+            rollout.starts.iter().any(|start| !start.ports.is_empty())
+                && rollout.old.clone().any(|pod| run.pods[pod].phase == Phase::Pending)
+        };
+        if model.rollouts.iter().any(has_early_pod) {
+            run.schedule(false);
+        }
         loop {
             // The scheduler and the controllers retry with a backoff, so others may get ahead.
             let backs_off = seed > 0 && run.rng.u8(..4) == 0 && !run.fills_groups_in_order();
