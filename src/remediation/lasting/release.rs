@@ -6,15 +6,16 @@
 use std::collections::BTreeSet;
 
 use crate::checks::results::ViewOptions;
-use crate::checks::{verify, workload_ref};
+use crate::checks::{rollout, verify, workload_ref};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::risk::{Cause, ChosenFix, Cure, Risk};
 use crate::fixes::strategy::{self, Patch};
-use crate::fixes::{Applicability, Cost, Fix, FixContext, FixKind, lasting};
+use crate::fixes::{Applicability, Cost, Fix, FixContext, FixKind, lasting, scale};
 use crate::gpustack::install::{self, Install};
+use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::remediation::risks::{self, Hazard, steps};
 use crate::simulation::rollout::Workload;
 use crate::what_if;
@@ -72,10 +73,17 @@ impl ReleasePlan {
             for Attempt { hazard, current, .. } in proven {
                 plan.add(current.fix, hazard);
             }
-            cluster = plan.apply(evaluator, snapshot)?;
+            cluster =
+                what_if::apply_actions(snapshot.clone(), &plan.commands(evaluator), 0).ok()?;
         }
-        (!plan.fixes.is_empty() && plan.is_harmless(evaluator, [snapshot, &cluster]))
-            .then_some(plan)
+        if plan.fixes.is_empty()
+            || !plan.finishes(evaluator, snapshot)
+            || !plan.is_harmless(evaluator, [snapshot, &cluster])
+        {
+            return None;
+        }
+        plan.keep_replicas(FixContext::new(snapshot, Some(install)), install.namespace);
+        Some(plan)
     }
 
     fn has(&self, fix: &Fix) -> bool {
@@ -116,17 +124,55 @@ impl ReleasePlan {
         }
     }
 
-    /// Returns the cluster after the upgrade, whose rollouts use the new strategies.
-    fn apply(&self, evaluator: &Evaluator<'_>, snapshot: &Snapshot) -> Option<Snapshot> {
+    /// Returns the commands that imitate the upgrade, whose rollouts use the new strategies.
+    fn commands(&self, evaluator: &Evaluator<'_>) -> Vec<PlanCommand> {
         let mut fixes: Vec<&Fix> = self.fixes.iter().map(|chosen| &chosen.fix).collect();
         fixes.sort_by_key(|fix| fix.kind != FixKind::Strategy);
         let actions = fixes.iter().flat_map(|fix| fix.simulated_actions().to_vec());
-        what_if::apply_actions(
-            snapshot.clone(),
-            &PlanCommand::from_actions(&evaluator.options.kubectl, actions),
-            0,
-        )
-        .ok()
+        PlanCommand::from_actions(&evaluator.options.kubectl, actions)
+    }
+
+    /// Returns whether the rollouts finish if they all start together.
+    fn finishes(&self, evaluator: &Evaluator<'_>, snapshot: &Snapshot) -> bool {
+        let changes: Vec<String> =
+            self.commands(evaluator).iter().map(ToString::to_string).collect();
+        let Ok(change) = what_if::Invocation::default().stage(snapshot, &changes) else {
+            return false;
+        };
+        let options = rollout::Options {
+            each: None,
+            max_downtime: None,
+            request: evaluator.options,
+            searches_fixes: false,
+        };
+        let findings = rollout::assess(snapshot, change, &options).findings;
+        !findings
+            .iter()
+            .any(|finding| matches!(finding.code, Code::RolloutStalls | Code::RolloutRejected))
+    }
+
+    /// Adds the replicas that were raised by hand, which the upgrade would reset.
+    fn keep_replicas(&mut self, context: FixContext<'_>, namespace: &str) {
+        for deployment in context.snapshot.deployments.loaded_in_namespace(namespace) {
+            let key = WorkloadKey::new("Deployment", namespace, &deployment.metadata.name);
+            if let Some(replicas @ 2..) = deployment.spec.replicas
+                && deployment.metadata.managed_fields.creator_owns_replicas() == Some(false)
+                && find_autoscaler(context.snapshot, &key).is_none()
+                && let Ok(fix) = scale::scale_if_supported(context, &key, replicas)
+                && !fix.values.is_empty()
+                && !self.has(&fix)
+            {
+                let text = format!("keep the {replicas} replicas of {}", key.name);
+                let fix = Fix {
+                    text,
+                    kind: fix.kind,
+                    workload: fix.workload,
+                    values: fix.values,
+                    ..Fix::default()
+                };
+                self.fixes.push(ChosenFix { fix, prevents: Vec::new(), is_simulated: true });
+            }
+        }
     }
 
     /// Compares the rollouts of the changed workloads, and the drains and failures of nodes.
