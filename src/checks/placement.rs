@@ -263,6 +263,7 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all_namespaces: bool) -> BTreeSet<Gap>
         );
     }
     for workload in &facts.workloads {
+        gaps.extend(super::rollout::oversize_gap(snapshot, &workload.key, workload.desired));
         if let Some(missing) = &workload.unread {
             gaps.insert(Gap::unread("where the replicas are", missing).decisive());
         }

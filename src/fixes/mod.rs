@@ -119,6 +119,8 @@ pub(crate) enum Blocker {
     OwnsPods,
     #[error("no command is known that gives it another replica")]
     NotScalable,
+    #[error("it has too many replicas to simulate")]
+    Oversized,
     #[error("only its leader is Ready, so another pod would be a standby")]
     OnlyLeaderReady,
     #[error("each replica has data of its own, so another one cannot replace it")]

@@ -14,6 +14,7 @@ use crate::fixes::budget;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
+use crate::kubernetes::workloads::is_oversized;
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
 
 use super::extra_pod::{ExtraPodMethod, can_add_pod};
@@ -135,6 +136,9 @@ fn through_owner(
     let snapshot = context.snapshot;
     let cost = Owner::of_workload(context, key).cost_of_editing("replicas")?;
     let target = scale_target(snapshot, key)?;
+    if is_oversized(snapshot, key, Some(replicas)) {
+        return Err(Blocker::Oversized);
+    }
     if let Some(config_map) = scalable::proportional_autoscaler(snapshot, key) {
         return Err(Blocker::Proportional(config_map.to_owned()));
     }

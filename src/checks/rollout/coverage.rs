@@ -5,8 +5,23 @@ use crate::cluster::objects::{Meta, WorkloadKind};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{WorkloadKey, is_oversized};
 use crate::simulation::rollout::GroupSet;
+
+/// Returns the gap of a workload whose rollout would take too long to simulate.
+pub(crate) fn oversize_gap(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    replicas: Option<i64>,
+) -> Option<Gap> {
+    let gap = || {
+        Gap::undecided(
+            format!("the rollout of {}", key.name),
+            "it has too many replicas to simulate",
+        )
+    };
+    is_oversized(snapshot, key, replicas).then(|| gap().decisive())
+}
 
 /// Returns the coverage of a rollout. The gap of one that an operator runs is not decisive.
 pub(crate) fn rollout_coverage(snapshot: &Snapshot, key: &WorkloadKey) -> Coverage {

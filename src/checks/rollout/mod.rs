@@ -66,6 +66,7 @@ pub(crate) use change::{
     Awaited, Change, Deleter, Deletion, DeletionCause, Deployer, HelmRun, Hook, LateWrite,
     LoweredReplicas, LoweringCause, SideEffects, Unsimulated, Usage,
 };
+pub(crate) use coverage::oversize_gap;
 pub(crate) use coverage::rollout_coverage;
 pub(crate) use findings::{describe_spread_violation, manual_remedy};
 use search::PatchedRollout;
@@ -287,6 +288,11 @@ impl<'a> Assessment<'a> {
     }
 
     fn add_group(&mut self, mut rollouts: Vec<Rollout>) {
+        rollouts.retain(|rollout| {
+            let gap = oversize_gap(self.snapshot, &rollout.key(), rollout.workload.replicas());
+            self.gaps.extend(gap.clone());
+            gap.is_none()
+        });
         if rollouts.is_empty() {
             return;
         }

@@ -17,6 +17,7 @@ use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Obstacle;
+use crate::kubernetes::workloads::is_oversized;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::kubernetes::{host_ports, surge};
 use crate::simulation::frequency::Frequency;
@@ -45,6 +46,7 @@ pub(super) fn predict_next_rollouts(
 ) -> BTreeMap<WorkloadKey, NextRollout> {
     let sets = running_daemon_sets(facts).filter(|set| !surge_collides_on_host_port(set));
     let workloads = (facts.workloads.iter())
+        .filter(|workload| !is_oversized(facts.snapshot, &workload.key, workload.desired))
         .filter_map(|it| rollout::Workload::find(facts.snapshot, &it.key))
         .chain(sets.cloned().map(rollout::Workload::DaemonSet));
     let simulator = Simulator::new(facts.placement().clone());

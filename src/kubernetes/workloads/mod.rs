@@ -259,6 +259,16 @@ impl<'a> Owner<'a> {
     }
 }
 
+/// The number of pods that a simulation creates for one workload at most.
+pub(crate) const MAX_NEW_PODS: i64 = 2_000;
+
+/// Returns whether a workload with this many replicas lacks more pods than a simulation creates.
+pub(crate) fn is_oversized(snapshot: &Snapshot, key: &WorkloadKey, replicas: Option<i64>) -> bool {
+    let beyond_limit =
+        replicas.and_then(|count| usize::try_from(count.saturating_sub(MAX_NEW_PODS)).ok());
+    beyond_limit.is_some_and(|count| count > pods_of(snapshot, key).len())
+}
+
 /// Returns `spec.replicas` of a workload, or `None` if `kubectl scale` does not apply to it.
 pub(crate) fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
     let (namespace, name) = (&key.namespace, &key.name);

@@ -30,16 +30,13 @@ use std::collections::BTreeSet;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::MAX_NEW_PODS;
 use crate::kubernetes::workloads::find_autoscaler;
 use crate::kubernetes::workloads::{self, WorkloadKey, job};
 
 use crate::simulation::rollout::{Rollout, Workload};
 
 use edit::{ObjectEdit, array_items};
-
-/// Largest number of pods that a change may scale a workload to. Simulation time grows faster than
-/// linearly with it.
-const MAX_REPLICAS: i64 = 2_000;
 
 /// Applies the edits and runs the controllers until nothing moves. `seed` decides random choices.
 ///
@@ -229,9 +226,9 @@ pub(crate) fn check_replica_limit(
     new: &Snapshot,
     key: &WorkloadKey,
 ) -> Result<(), String> {
-    match desired_replicas(new, key) > desired_replicas(old, key).max(MAX_REPLICAS) {
+    match desired_replicas(new, key) > desired_replicas(old, key).max(MAX_NEW_PODS) {
         true => Err(format!(
-            "{} would have more than {MAX_REPLICAS} replicas, which is not simulated",
+            "{} would have more than {MAX_NEW_PODS} replicas, which is not simulated",
             key.name
         )),
         false => Ok(()),

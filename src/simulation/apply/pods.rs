@@ -34,6 +34,9 @@ pub(super) fn scale(
     if key.kind == WorkloadKind::Deployment && controller_names(&before).len() > 1 {
         return replace_during_rollout(old, new, key, &before, &current);
     }
+    if workloads::is_oversized(new, key, Some(desired_replicas(new, key))) {
+        return Err(format!("{} has too many replicas to simulate", key.name));
+    }
     let wanted = usize::try_from(desired_replicas(new, key)).unwrap_or(0);
     let surplus = scale_down::pods_to_delete(new, key, &current, wanted, seed);
     delete(new, &surplus);
