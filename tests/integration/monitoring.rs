@@ -105,6 +105,13 @@ fn fail_on_new_names_what_was_not_checked() {
     assert!(stdout_of(&output).contains("DeviceTaintRule gpu"), "{}", stdout_of(&output));
 }
 
+#[cfg(unix)]
+#[test]
+fn since_rejects_an_endless_file() {
+    let output = run_on_file(&["audit"], "examples/shop.yaml", &["--since", "/dev/zero"]);
+    assert_eq!(output.status.code(), Some(3));
+}
+
 #[test]
 fn an_outage_reaches_every_format() {
     let folder = tempfile::tempdir().unwrap();

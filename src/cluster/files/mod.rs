@@ -98,9 +98,12 @@ struct SizeLimits {
     objects: usize,
 }
 
+/// The limit for an input that is not streamed.
+pub(crate) const MAX_BYTES_IN_MEMORY: u64 = 256 << 20;
+
 impl SizeLimits {
     const DEFAULT: Self = Self {
-        yaml: 256 << 20,
+        yaml: MAX_BYTES_IN_MEMORY,
         // kubectl's output for 150,000 pods exceeds 2 GiB.
         json: 16 << 30,
         object: 256 << 20,

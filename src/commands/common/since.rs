@@ -9,6 +9,7 @@ use serde::Serialize;
 use crate::checks::results::ViewOptions;
 use crate::cluster::change_lookups::NamesByKind;
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::files;
 use crate::document::changes::{ComparableResult, ResultDiff};
 use crate::text::escape;
 
@@ -78,7 +79,9 @@ pub(crate) fn changes_since<C: ReadOnlyCommand>(
 /// Parses the file as earlier JSON output. Returns `None` if it is not, since it may be a snapshot.
 fn parse_earlier_output(file: &Path, name: &str) -> Result<Option<ComparableResult>, Failure> {
     let unreadable = |error| Failure::unreadable(format!("cannot read {name}: {error}"), None);
-    let mut reader = BufReader::new(File::open(file).map_err(unreadable)?);
+    // A longer file is read as a cluster, which reports its size.
+    let mut reader =
+        BufReader::new(File::open(file).map_err(unreadable)?.take(files::MAX_BYTES_IN_MEMORY));
     if reader.fill_buf().map_err(unreadable)?.starts_with(b"{") {
         return Ok(serde_json::from_reader(reader).ok());
     }
