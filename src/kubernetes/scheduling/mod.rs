@@ -327,10 +327,19 @@ pub(crate) fn decide_on_node(
     incoming: &IncomingPod<'_>,
     node: NodeId,
 ) -> Decision {
-    if let Some(decision) = external_scheduler_decision(incoming.spec) {
+    decide_on_node_prepared(placement, &PreparedPod::new(incoming), node)
+}
+
+/// Like [`decide_on_node`], for a pod that is tried many times.
+pub(crate) fn decide_on_node_prepared(
+    placement: &Placement<'_>,
+    pod: &PreparedPod<'_>,
+    node: NodeId,
+) -> Decision {
+    if let Some(decision) = external_scheduler_decision(pod.incoming.spec) {
         return decision;
     }
-    match Filters::new(placement, &PreparedPod::new(incoming)) {
+    match Filters::new(placement, pod) {
         Ok(filters) => {
             filters.with_cross_node_filters(filters.local.run(placement.node(node)), node)
         }

@@ -3,22 +3,31 @@
 //! The loops over words use indexes, because iterator adapters are not inlined at the optimization
 //! level of `cargo install`.
 
+use smallvec::SmallVec;
+
 use crate::cluster::ids::NodeId;
 
 /// A set of nodes in a placement, stored as a bitset. In a large cluster most nodes get the same
 /// result for a pod, and listing them individually would dominate the run time.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeSet {
     /// One bit per node. The last word is never zero, so that equal sets compare equal.
-    words: Vec<u64>,
+    words: SmallVec<[u64; 2]>,
 }
 
 const BITS: usize = u64::BITS as usize;
 
+/// The derived one would copy word by word.
+impl Clone for NodeSet {
+    fn clone(&self) -> Self {
+        Self { words: SmallVec::from_slice(&self.words) }
+    }
+}
+
 impl NodeSet {
     /// Returns the set of the first `count` nodes.
     pub(crate) fn first_n(count: usize) -> Self {
-        let mut words = vec![u64::MAX; count / BITS];
+        let mut words = SmallVec::from_elem(u64::MAX, count / BITS);
         words.extend((!count.is_multiple_of(BITS)).then(|| (1 << (count % BITS)) - 1));
         Self { words }
     }

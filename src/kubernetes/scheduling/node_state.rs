@@ -1,6 +1,6 @@
 //! Per-node scheduling state: a node, its pods and the resources they use.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use foldhash::HashMap;
 
@@ -9,6 +9,7 @@ use crate::cluster::objects::{
 };
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::cache::address_of;
+use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::node_lifecycle::NodeHealth;
 
 use super::inter_pod_affinity::required_anti_affinity;
@@ -61,6 +62,8 @@ impl<'a> IncomingPod<'a> {
 pub(super) struct PodUsage<'a> {
     pub(super) requests: SchedulerAmounts<'a>,
     pub(super) ports: Vec<HostPort<'a>>,
+    /// All ports that its processes bind, including the undeclared ones.
+    bound_ports: OnceLock<Vec<BoundPort>>,
 }
 
 impl<'a> PodUsage<'a> {
@@ -68,6 +71,7 @@ impl<'a> PodUsage<'a> {
         Self {
             requests: resources_fit::pod_requests(spec, status),
             ports: node_ports::declared_ports(spec),
+            bound_ports: OnceLock::new(),
         }
     }
 }
@@ -198,6 +202,15 @@ impl<'a> NodeState<'a> {
         i128::try_from(self.snapshot_pods.len() + self.newer.len()).unwrap_or(i128::MAX)
     }
 
+    /// Returns the ports that its pods bind, unless they are terminating.
+    pub(crate) fn bound_ports(&self) -> impl Iterator<Item = &BoundPort> {
+        let old = self.snapshot_pods.iter().map(|(pod, usage)| (Occupant::from_pod(pod), usage));
+        let all = old.chain(self.newer.iter().map(|(pod, usage)| (*pod, usage)));
+        all.filter(|(pod, _)| !pod.terminating).flat_map(|(pod, usage)| {
+            usage.bound_ports.get_or_init(|| host_ports::bound_ports(pod.spec))
+        })
+    }
+
     /// Returns the usage of each pod on the node.
     pub(super) fn pod_usages(&self) -> impl Iterator<Item = &PodUsage<'a>> {
         let newer = self.newer.iter().map(|(_, usage)| &**usage);
@@ -245,8 +258,11 @@ impl<'a> NodeState<'a> {
         occupant: Occupant<'a>,
         requests: SchedulerAmounts<'a>,
     ) {
-        let usage =
-            Arc::new(PodUsage { requests, ports: node_ports::declared_ports(occupant.spec) });
+        let usage = Arc::new(PodUsage {
+            requests,
+            ports: node_ports::declared_ports(occupant.spec),
+            bound_ports: OnceLock::new(),
+        });
         resources_fit::add_requests(&mut self.requested, &usage.requests);
         self.newer.push((occupant, usage));
     }

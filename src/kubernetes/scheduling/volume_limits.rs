@@ -174,9 +174,9 @@ impl<'a> VolumeLimits<'a> {
         if !self.has_attachable_volumes() {
             return Decision::Fits;
         }
-        let what = format!("how many volumes node {} takes", node.name());
+        let what = || format!("how many volumes node {} takes", node.name());
         let unknown_without =
-            |missing: &NotRead| Decision::Unknown(Undecided::unread(&what, missing));
+            |missing: &NotRead| Decision::Unknown(Undecided::unread(what(), missing));
         let drivers = match self.snapshot.csi_nodes.get("", node.name()) {
             Ok(Some(drivers)) => &drivers.spec.drivers[..],
             Ok(None) => &[],
@@ -240,7 +240,8 @@ impl<'a> VolumeLimits<'a> {
                 && count(driver, &with_attachments) > *limit
         }) {
             Some((driver, _)) => Decision::Unknown(
-                format!("{what}: volumes of driver {driver} are attached that no pod uses").into(),
+                format!("{}: volumes of driver {driver} are attached that no pod uses", what())
+                    .into(),
             ),
             None => Decision::Fits,
         }

@@ -91,11 +91,7 @@ impl<'a> GroupRun<'a> {
         let Some(prepared) = &pod.prepared else { return NodeSet::default() };
         let decisions = match pod.pinned {
             Some(node) => {
-                let decision = scheduling::decide_on_node(
-                    &self.placement,
-                    &IncomingPod::from_pod(pod.pod),
-                    node,
-                );
+                let decision = scheduling::decide_on_node_prepared(&self.placement, prepared, node);
                 Decisions::from([(decision, NodeSet::from_iter([node]))]).into()
             }
             None => scheduling::feasible_nodes(&self.placement, prepared),

@@ -631,12 +631,11 @@ impl<'a> RunState<'a> {
 
     fn is_port_taken(&self, ports: &[BoundPort], node: NodeId) -> bool {
         !ports.is_empty()
-            && self.placement.node(node).occupants().any(|occupant| {
-                !occupant.terminating
-                    && host_ports::bound_ports(occupant.spec).iter().any(|taken| {
-                        ports.iter().any(|port| host_ports::ports_conflict(port, taken))
-                    })
-            })
+            && self
+                .placement
+                .node(node)
+                .bound_ports()
+                .any(|taken| ports.iter().any(|port| host_ports::ports_conflict(port, taken)))
     }
 
     /// Returns the subset of `nodes` on which a replacement certainly fails.
