@@ -6,7 +6,7 @@
 
 use jiff::Timestamp;
 
-use super::scheduling::{self, Decision, IncomingPod, Occupant, Placement};
+use super::scheduling::{self, Decision, Occupant, Placement, PreparedPod};
 use super::selectors;
 use super::versions::PREEMPTION_MATCHES_EMPTY_PDB;
 use crate::cluster::ids::NodeId;
@@ -81,7 +81,7 @@ pub(crate) fn preemption_candidates(
 /// one.
 pub(crate) fn select_victims<'a>(
     placement: &Placement<'a>,
-    pod: &IncomingPod<'a>,
+    pod: &PreparedPod<'a>,
     inputs: &PreemptionInputs<'_, 'a>,
     node: NodeId,
     reversed: bool,
@@ -96,7 +96,7 @@ pub(crate) fn select_victims<'a>(
         trial.remove(node, victim.namespace, victim.name);
     }
     let fits = |placement: &Placement<'a>| {
-        (inputs.counts_as_fit)(&scheduling::decide_on_node(placement, pod, node))
+        (inputs.counts_as_fit)(&scheduling::decide_on_node_prepared(placement, pod, node))
     };
     if !fits(&trial) {
         return None;
@@ -120,7 +120,7 @@ pub(crate) fn select_victims<'a>(
         .map(|occupant| (occupant, true))
         .chain(others.into_iter().map(|occupant| (occupant, false)))
     {
-        trial.bind(node, occupant);
+        trial.bind_as_in(placement, node, occupant);
         if !fits(&trial) {
             trial.remove(node, occupant.namespace, occupant.name);
             violations += usize::from(violates);
@@ -207,6 +207,7 @@ mod tests {
     use crate::cluster::kinds::Kind;
     use crate::cluster::objects::Pod;
     use crate::cluster::snapshot::Snapshot;
+    use crate::kubernetes::scheduling::IncomingPod;
     use crate::kubernetes::testing::snapshot;
 
     /// Builds a cluster of four-core nodes. Pods are written as `name@node priority cpu minute`.
@@ -261,9 +262,10 @@ mod tests {
             counts_as_fit: &|decision| *decision == Decision::Fits,
         };
         let decisions = scheduling::decide_per_node(&placement, &incoming);
-        let options = preemption_candidates(&placement, &decisions, 100)
-            .into_iter()
-            .filter_map(|node| select_victims(&placement, &incoming, &inputs, node, false));
+        let options =
+            preemption_candidates(&placement, &decisions, 100).into_iter().filter_map(|node| {
+                select_victims(&placement, &PreparedPod::new(&incoming), &inputs, node, false)
+            });
         best_options(options.collect())
             .iter()
             .map(|option| {

@@ -369,15 +369,19 @@ fn with_traces<T>(
     effort: Effort,
     evaluate: impl FnOnce(&[Trace<'_>]) -> T,
 ) -> T {
-    let plain = PodTemplates::for_drain(baseline.snapshot(), &request.nodes, &BTreeSet::new())
-        .with_later_drains(&request.later_nodes, effort);
-    let preempting;
-    let mut traces = simulate_all_assumptions(baseline, &plain, request);
-    if traces.iter().any(|trace| !trace.victims.is_empty()) {
-        preempting = templates_with_victims(baseline, &traces, request, effort);
-        traces = simulate_all_assumptions(baseline, &preempting, request);
+    // Each victim of a preemption joins the model, and its replacement may preempt others in turn.
+    let mut victims = BTreeSet::new();
+    loop {
+        let templates = PodTemplates::for_drain(baseline.snapshot(), &request.nodes, &victims)
+            .with_later_drains(&request.later_nodes, effort);
+        let traces = simulate_all_assumptions(baseline, &templates, request);
+        let next: BTreeSet<_> = traces.iter().flat_map(|trace| trace.victims.clone()).collect();
+        if next.is_empty() || !victims.is_empty() && victims.len() + next.len() > trace::MAX_VICTIMS
+        {
+            return evaluate(&traces);
+        }
+        victims.extend(next);
     }
-    evaluate(&traces)
 }
 
 /// Returns one trace per set of assumptions about unknown data.
@@ -406,29 +410,6 @@ fn simulate_all_assumptions<'a>(
             return traces;
         }
         classes = discovered;
-    }
-}
-
-/// Builds the pod templates including all possible preemption victims, and transitively the victims
-/// of their replacements, up to `MAX_VICTIMS`.
-fn templates_with_victims(
-    baseline: &Baseline<'_>,
-    traces: &[Trace<'_>],
-    request: &DrainRequest,
-    effort: Effort,
-) -> PodTemplates {
-    let victims_in = |traces: &[Trace<'_>]| -> BTreeSet<_> {
-        traces.iter().flat_map(|trace| trace.victims.clone()).collect()
-    };
-    let mut victims = victims_in(traces);
-    loop {
-        let pod_templates = PodTemplates::for_drain(baseline.snapshot(), &request.nodes, &victims)
-            .with_later_drains(&request.later_nodes, effort);
-        let next = victims_in(&simulate_all_assumptions(baseline, &pod_templates, request));
-        if next.is_empty() || victims.len() + next.len() > trace::MAX_VICTIMS {
-            return pod_templates;
-        }
-        victims.extend(next);
     }
 }
 

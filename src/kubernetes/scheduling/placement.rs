@@ -493,6 +493,24 @@ impl<'a> Placement<'a> {
         }
     }
 
+    /// Binds a pod again, with the requests that it has in an `earlier` placement.
+    pub(crate) fn bind_as_in(&mut self, earlier: &Self, node: NodeId, occupant: Occupant<'a>) {
+        let known = earlier.node(node);
+        let mut pods = known.occupants().zip(known.pod_usages());
+        match pods.find(|(pod, _)| (pod.name, pod.namespace) == (occupant.name, occupant.namespace))
+        {
+            Some((_, usage)) => {
+                self.bind_with_requests(node, occupant, &Load::of_one_pod(usage.requests.clone()))
+            }
+            None => self.bind(node, occupant),
+        }
+    }
+
+    /// Returns a number that changes with every change of the placement or of a copy.
+    pub(crate) fn version(&self) -> usize {
+        self.version
+    }
+
     /// Binds a pod to a node without parsing its requests again.
     pub(crate) fn bind_with_requests(
         &mut self,

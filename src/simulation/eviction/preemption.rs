@@ -44,6 +44,11 @@ impl<'a> Run<'_, 'a, '_> {
         if unread.is_none() && priority <= self.model.baseline.lowest_priority() {
             return false;
         }
+        // Each Pending pod is tried again after every step, and most steps move no pod.
+        let attempt = (state.placement.version(), state.replacements[index].controller, waiting);
+        if self.sampler.failed_preemptions.borrow().contains(&attempt) {
+            return false;
+        }
         let decisions = scheduling::decide_per_node(&state.placement, incoming);
         let preemption_candidates =
             preemption::preemption_candidates(&state.placement, &decisions, priority);
@@ -62,6 +67,7 @@ impl<'a> Run<'_, 'a, '_> {
             self.sampler.gaps.borrow_mut().insert(Gap::unread(what, &missing).decisive());
         }
         if preemption_candidates.is_empty() {
+            self.sampler.failed_preemptions.borrow_mut().insert(attempt);
             return false;
         }
         if preemption_candidates.len() > MAX_PREEMPTION_NODES {
@@ -73,6 +79,9 @@ impl<'a> Run<'_, 'a, '_> {
             );
         }
         let options = self.preemption_options(state, incoming, priority, &preemption_candidates);
+        if options.is_empty() {
+            self.sampler.failed_preemptions.borrow_mut().insert(attempt);
+        }
         let (mut options, has_unsimulated) = match self.simulatable_options(state, options) {
             Ok(simulatable) => simulatable,
             Err(why) => {
@@ -195,15 +204,16 @@ impl<'a> Run<'_, 'a, '_> {
             start_time: &start_time,
             counts_as_fit: &|decision| RunState::is_feasible(self.model, decision),
         };
-        let options: Vec<PreemptionOption<'a>> = [false, true]
-            .into_iter()
-            .flat_map(|reversed| {
-                let options = preemption_candidates.iter().filter_map(|node| {
-                    preemption::select_victims(&state.placement, incoming, &rules, *node, reversed)
-                });
-                preemption::best_options(options.collect())
-            })
-            .collect();
+        let pod = scheduling::PreparedPod::new(incoming);
+        let select = |node, reversed| {
+            preemption::select_victims(&state.placement, &pod, &rules, node, reversed)
+        };
+        let forward: Vec<_> =
+            preemption_candidates.iter().filter_map(|node| select(*node, false)).collect();
+        // The order decides only who the victims are, and not whether there are any.
+        let backward = forward.iter().filter_map(|option| select(option.node, true)).collect();
+        let options: Vec<_> =
+            [forward, backward].into_iter().flat_map(preemption::best_options).collect();
         // PDBs affect which victims are chosen, but not whether preemption succeeds.
         if !options.is_empty() {
             self.record_budget_gaps(state, priority, preemption_candidates);

@@ -44,6 +44,7 @@ use std::rc::Rc;
 
 use foldhash::HashSet;
 
+use super::ids::WaitingId;
 use crate::document::gap::Gap;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
@@ -132,6 +133,8 @@ pub(crate) struct Sampler<'a, 'b> {
     /// runs ignore a lack of capacity, because it would only result from a packing that the
     /// scheduler would not choose.
     has_capacity: IdVec<ControllerId, bool>,
+    /// The pods for which preemption makes no room, each with the version of the placement.
+    pub(super) failed_preemptions: RefCell<HashSet<(usize, ControllerId, Option<WaitingId>)>>,
     pub(super) gaps: RefCell<BTreeSet<Gap>>,
     pub(super) victims: RefCell<BTreeSet<(String, String)>>,
 }
@@ -200,6 +203,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
             scoring_inputs: model.controllers.map(|_| OnceCell::new()),
             has_capacity: model.controllers.map(|_| false),
             prepared_without_requests: model.controllers.map(|_| OnceCell::new()),
+            failed_preemptions: RefCell::default(),
             gaps: RefCell::default(),
             victims: RefCell::default(),
             model,

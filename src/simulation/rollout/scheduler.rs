@@ -199,7 +199,7 @@ impl<'a> GroupRun<'a> {
         let options = nodes.into_iter().filter_map(|node| {
             preemption::select_victims(
                 &self.placement,
-                &incoming,
+                pod.prepared.as_ref()?,
                 &rules,
                 node,
                 self.luck == Luck::Worst,
