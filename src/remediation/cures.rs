@@ -73,11 +73,13 @@ pub(super) fn of_plan(
         let own = Vec::from_iter(own.cloned());
         let is_part = !own.is_empty() && own.len() < changes.len() && separate < MAX_SEPARATE_CURES;
         separate += usize::from(is_part);
-        let part = is_part.then(|| search.evaluate(&own)).flatten();
         let is_enough = |part: &Rc<Evaluation>| {
             let left = problems(snapshot, &part.document);
             cured.iter().all(|it| it.is_cured(&left))
         };
+        // A few runs refute most parts.
+        let is_likely = is_part && search.evaluate_quickly(&own).as_ref().is_some_and(is_enough);
+        let part = is_likely.then(|| search.evaluate(&own)).flatten();
         let cure = match part.filter(is_enough) {
             Some(part) => cure(search, document, &own, &part),
             None => Cure { is_whole_plan: true, ..cure(search, document, changes, whole) },

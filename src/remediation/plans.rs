@@ -195,7 +195,10 @@ fn search_plans(
         if evaluation.problems.unfinished == 0 && !changes.is_empty() && !crowds_out && !breaks_api
         {
             let mut plan = build_plan(&search, installations, &changes, &evaluation);
-            plan.cures = cures::of_plan(&mut search, document, &changes, &evaluation);
+            // Only the plan with the least downtime gives the risks their cures.
+            if plans.iter().all(|(known, _)| plan.downtime.len() < known.downtime.len()) {
+                plan.cures = cures::of_plan(&mut search, document, &changes, &evaluation);
+            }
             chosen.extend(changes.iter().cloned());
             if !plans.iter().any(|(known, _)| known.before == plan.before) {
                 plans.push((plan, search.drain_request_with_changes(&changes)));

@@ -71,7 +71,8 @@ pub(crate) fn build(simulation: &Simulation<'_>, risks: &[Risk]) -> Vec<Permanen
 
 /// Splits all events into batches, each with some of every kind.
 fn batches(simulation: &Simulation<'_>) -> Vec<BTreeSet<Event>> {
-    let count = if simulation.is_small() { 1 } else { BATCHES };
+    // Each batch indexes the cluster again, which is cheap in a small one.
+    let count = if simulation.is_small() { 4 * BATCHES } else { BATCHES };
     let batch = |first| simulation.before.keys().skip(first).step_by(count).cloned().collect();
     (0..count).map(batch).collect()
 }

@@ -421,7 +421,7 @@ impl<'a> Search<'a> {
         evaluation
     }
 
-    fn evaluate_quickly(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
+    pub(super) fn evaluate_quickly(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
         let was_quick = std::mem::replace(&mut self.quick, true);
         let evaluation = self.evaluate_in_current_mode(changes);
         self.quick = was_quick;
