@@ -225,6 +225,9 @@ pub struct EvictionRow {
     /// Whether the pod is stopped but not deleted, and kubectl continues without waiting for it.
     #[serde(skip)]
     pub left_terminating: bool,
+    /// The name of its workload, if it has one.
+    #[serde(skip)]
+    pub workload: Option<String>,
 }
 
 impl EvictionRow {
@@ -549,6 +552,9 @@ pub struct DrainPreflight {
     /// Predictions for the tools that usually drain these nodes; absent if none is known.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_drainers: Vec<OtherDrainer>,
+    /// A sentence for each of GPUStack's known traps that the drain avoids.
+    #[serde(skip)]
+    pub avoided_traps: Vec<String>,
 }
 
 /// Names a workload, or one of its roles, for use in a sentence.

@@ -8,7 +8,7 @@ use crate::document::phrasing::{
 };
 use crate::document::preflight::{
     CountRange, DrainPreflight, EvictionRow, NodeReason, PodAction, ReplacementInfo,
-    ReplacementOutcome,
+    ReplacementOutcome, WorkloadLoss,
 };
 use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
@@ -61,6 +61,60 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
         totals.extend(describe_pending(doc));
     }
     totals.extend(describe_skipped_pods(&doc.evictions).filter(|_| !wide));
+    let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
+    std::iter::once(table.into()).chain(totals).collect()
+}
+
+/// Builds a row for each workload of a drain that finishes. Of many, those that only move are counted.
+pub(super) fn workload_blocks(doc: &DrainPreflight) -> Vec<Block> {
+    let mut workloads: BTreeMap<(&str, &str), Vec<&ReplacementInfo>> = BTreeMap::new();
+    for row in doc.evictions.iter().filter(|row| row.action != PodAction::Keep) {
+        workloads
+            .entry((&row.namespace, row.workload.as_ref().unwrap_or(&row.pod)))
+            .or_default()
+            .push(&row.replacement);
+    }
+    let mut rows = Vec::new();
+    for ((namespace, name), mut replacements) in workloads {
+        replacements.sort_by_key(|new| {
+            (new.outcome == ReplacementOutcome::Lands, new.outcome == ReplacementOutcome::None)
+        });
+        let losses =
+            doc.losses.iter().filter(|loss| loss.name == name && loss.namespace == namespace);
+        let (loss, worst) = (losses.min_by_key(|loss| loss.lowest), replacements[0]);
+        let only_moves =
+            worst.outcome == ReplacementOutcome::Lands && loss.is_none_or(|loss| loss.lowest > 0);
+        let name = if doc.install_namespace() == Some(namespace) {
+            Cell::new(name)
+        } else {
+            Cell::namespaced(namespace, name, false)
+        };
+        rows.push((only_moves, name, loss, worst));
+    }
+    rows.sort_by_key(|(only_moves, _, loss, _)| {
+        (*only_moves, !loss.is_some_and(WorkloadLoss::is_down))
+    });
+
+    let mut totals = Vec::new();
+    let shown = rows.iter().filter(|(only_moves, ..)| !only_moves).count().max(MAX_LISTED_NAMES);
+    if rows.len() > shown + 1 {
+        totals.push(format!("{} more workloads move", rows.len() - shown));
+        rows.truncate(shown);
+    }
+    totals.extend(describe_skipped_pods(&doc.evictions));
+
+    let mut table = Table::new(&["WORKLOAD", "READY", "REPLACEMENT"], 2).limited("workload", false);
+    for (_, name, loss, replacement) in rows {
+        let ready = loss
+            .map_or_else(|| "-".to_owned(), |loss| format!("{} -> {}", loss.before, loss.lowest));
+        // The evidence of a risk already has the reasons.
+        let reasons =
+            if doc.risks.is_empty() { replacement_reasons(doc, replacement, false) } else { None };
+        table.push_with_shared_notes(
+            vec![name, Cell::new(ready), tinted_replacement(replacement, false)],
+            reasons.into_iter().collect(),
+        );
+    }
     let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
     std::iter::once(table.into()).chain(totals).collect()
 }
@@ -166,15 +220,19 @@ impl OptionalColumns {
                 format!("{}/{}", owner.kind.to_lowercase(), owner.name)
             })));
         }
-        let tint = match row.replacement.outcome {
-            ReplacementOutcome::None | ReplacementOutcome::Lands => None,
-            ReplacementOutcome::Unknown => Some(Tint::Unknown),
-            _ => Some(Tint::Risk),
-        };
-        cells.push(Cell::new(replacement_cell(&row.replacement, wide)).tinted(tint));
+        cells.push(tinted_replacement(&row.replacement, wide));
         cells.push(Cell::new(row.budgets.join(", ")));
         cells
     }
+}
+
+fn tinted_replacement(replacement: &ReplacementInfo, wide: bool) -> Cell {
+    let tint = match replacement.outcome {
+        ReplacementOutcome::None | ReplacementOutcome::Lands => None,
+        ReplacementOutcome::Unknown => Some(Tint::Unknown),
+        _ => Some(Tint::Risk),
+    };
+    Cell::new(replacement_cell(replacement, wide)).tinted(tint)
 }
 
 /// Summarizes what happens to a replacement pod.

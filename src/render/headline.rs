@@ -26,7 +26,7 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let headline = answer.opening(Lead { clauses, stated: stated.clone() }, wide);
     let plan = doc.ways.first();
     let changed = plan.filter(|plan| !plan.is_unchanged_drain);
-    let mut notes = Vec::new();
+    let mut notes: Vec<Prose> = doc.avoided_traps.iter().map(Prose::text).collect();
     // A plan's result already mentions the models that go down with the reboot.
     let only_models = doc.reboot.findings.iter().all(|finding| finding.code == Code::SingleReplica);
     let is_in_result = doc.reboot.verdict != Verdict::Unsafe && only_models && changed.is_some();

@@ -1,10 +1,10 @@
 //! Renders the result of `drain-preflight`.
 
-use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
 use crate::document::plan;
+use crate::document::preflight::ReplacementOutcome;
 use crate::document::preflight::{
     DrainPreflight, LeaderRow, OutageEnd, ServedKind, UnservedRow, WorkloadLoss,
 };
@@ -48,7 +48,15 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
     page.add_section("Nodes", [node_table(doc, wide).into()]);
     page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
     if !wide {
-        page.add_section("Pods", evictions::blocks(doc, wide).into_iter().filter(|_| !has_table));
+        let finishes = doc.drain.outcome == DrainOutcome::Finishes
+            && doc.drain.certainty == Certainty::Certain;
+        let replaces_pods =
+            doc.removed_pods().any(|row| row.replacement.outcome != ReplacementOutcome::None);
+        if !has_table && finishes && replaces_pods {
+            page.add_section("Workloads", evictions::workload_blocks(doc));
+        } else if !has_table {
+            page.add_section("Pods", evictions::blocks(doc, wide));
+        }
         let has_row = |it: &ObjectRef| has_table && it.namespace.is_some();
         let notes = doc.findings.iter().filter(|it| is_worth_a_note(doc, it, has_table));
         risks::add_evidence(&mut page, &doc.risks, has_row, notes);
@@ -122,18 +130,10 @@ fn pending_note(doc: &DrainPreflight) -> Option<Block> {
     Some(Prose::labelled("Also", text).into())
 }
 
-/// Returns whether a drain without a risk shows a finding, because nothing else on its page does.
+/// Returns whether a drain without a risk shows an accepted finding, because nothing else on its page does.
 fn is_worth_a_note(doc: &DrainPreflight, finding: &Finding, has_table: bool) -> bool {
     let has_outage = |it: &WorkloadLoss| it.is_down() && it.matches_finding(finding);
-    match finding.code {
-        _ if finding.severity > Severity::Info => !has_table || !doc.losses.iter().any(has_outage),
-        Code::DaemonSetPods | Code::NodeAlreadyCordoned | Code::SingleReplica => false,
-        Code::ServiceUnserved => !doc.losses.iter().any(WorkloadLoss::is_down),
-        // The headline has these.
-        Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned => false,
-        Code::JobInterrupted => false,
-        _ => !super::requests::covers(finding),
-    }
+    finding.severity > Severity::Info && !(has_table && doc.losses.iter().any(has_outage))
 }
 
 /// Builds the table of per-node outcomes for a drain of several nodes.

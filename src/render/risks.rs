@@ -180,7 +180,14 @@ pub(super) fn add_evidence<'a>(
         page.add_findings(notes.into_iter().filter(|it| it.code != Code::NotAssessed), false);
         return;
     };
-    let is_only_risk = predicted(risks).nth(1).is_none();
+    // The opening and the row say all about a single replica.
+    let is_plain = lead.cause == Cause::OneReplica
+        && match lead.code {
+            Code::SingleReplica => has_row(&lead.subject),
+            Code::WebhookUnserved => lead.event == EventKind::Drain,
+            _ => false,
+        };
+    let is_only_risk = !is_plain && predicted(risks).nth(1).is_none();
     let others = problems.iter().skip(usize::from(is_only_risk));
     // A cell is too short to say which provider fails, and why.
     let others = others.filter(|it| it.code == Code::DependencyOutage || !has_row(&it.subject));

@@ -76,6 +76,7 @@ pub fn evicted_row(
     EvictionRow {
         pod: format!("{owner}-{suffix}"),
         original_pod: None,
+        workload: None,
         namespace: namespace.into(),
         node: "cp-1".into(),
         owner: Some(OwnerInfo { kind: "ReplicaSet".into(), name: owner.into() }),
@@ -118,6 +119,7 @@ fn kept_row(namespace: &str, kind: &str, owner: &str, pod: &str) -> EvictionRow 
     EvictionRow {
         pod: pod.into(),
         original_pod: None,
+        workload: None,
         namespace: namespace.into(),
         node: "cp-1".into(),
         owner: Some(OwnerInfo { kind: kind.into(), name: owner.into() }),
@@ -153,6 +155,7 @@ fn kept_pods() -> Vec<EvictionRow> {
 
 fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPreflight {
     DrainPreflight {
+        avoided_traps: Vec::new(),
         risks: Default::default(),
         header: Header {
             broken_now: Vec::new(),

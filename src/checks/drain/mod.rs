@@ -47,6 +47,7 @@ pub(crate) mod sequence;
 pub(crate) mod serving;
 pub(crate) mod slow_starts;
 mod terminating;
+mod traps;
 mod unavailable_webhooks;
 mod unschedulable;
 pub(crate) mod volumes;

@@ -175,7 +175,8 @@ pub(crate) fn evaluate_drain(
         let cordoned = request.cordoned_nodes(snapshot);
         let mut header = build_header("DrainPreflight", snapshot, context.install);
         header.assumed.extend(context.trace.model.assumed_replicas());
-        let document = DrainPreflight {
+        let mut document = DrainPreflight {
+            avoided_traps: Vec::new(),
             risks: Risks::default(),
             header: Header { provided: summary.provided, ..header },
             nodes: request.nodes.clone(),
@@ -212,6 +213,9 @@ pub(crate) fn evaluate_drain(
             no_way_out: Vec::new(),
             other_drainers: Vec::new(),
         };
+        if let Some(install) = context.install {
+            document.avoided_traps = super::traps::avoided(&document, install);
+        }
         (document, changes)
     })
 }

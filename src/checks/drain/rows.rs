@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use crate::catalog::replicas;
 use crate::cluster::shared::Shared;
 use crate::document::finding::Certainty;
 use crate::document::outcome::DrainOutcome;
@@ -47,6 +48,7 @@ pub(super) fn rows(trace: &Trace<'_>, with_node_names: bool) -> Vec<EvictionRow>
                     .metadata
                     .controller()
                     .map(|owner| OwnerInfo { kind: owner.kind.clone(), name: owner.name.clone() }),
+                workload: replicas::workload_of(trace.model.snapshot, pod).map(|key| key.name),
                 action: worst_action(trace, index),
                 certainty: action_certainty(trace, index),
                 budgets: if trace.model.is_removal_requested(candidate)

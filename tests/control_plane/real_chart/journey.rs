@@ -35,6 +35,7 @@ pub fn run(user: &User<'_>) -> Step {
 
     check_image_bump(user)?;
     check_views_of_defaults(user)?;
+    check_screens(user)?;
     drain_the_worker(user)?;
     run_drain_plan(user)?;
     paste_values(user)?;
@@ -42,6 +43,11 @@ pub fn run(user: &User<'_>) -> Step {
     user.upgrade_as_predicted(DOCUMENTED_VALUES)?;
     verify(user)?;
     check_views_of_replicas(user)?;
+    let pages = check_screens(user)?;
+    ensure(
+        pages.contains("Kueue's webhook keeps 2 of 3") && pages.contains("its host port is free"),
+        "no safe drain names the two traps",
+    )?;
 
     run_drain_plan(user)?;
     user.upgrade_as_predicted("worker: {replicas: 4}").map(drop)
@@ -86,6 +92,25 @@ fn check_views_of_replicas(user: &User<'_>) -> Step {
     user.expect_opening("placement", "SAFE", "node")?;
     user.expect_opening("leases", "SAFE", "Every leader has a standby")?;
     user.expect_opening("pdb", "SAFE", "Every PDB allows an eviction")
+}
+
+/// Returns the preflights of all nodes. Without what is pasted, each fits 80 by 24.
+fn check_screens(user: &User<'_>) -> Result<String, String> {
+    let mut pages = String::new();
+    for node in ["n1", "n2", "n3", "n4"] {
+        let page = user.run(&format!("kubectl gpustack-ha drain-preflight {node}")).page;
+        let (mut count, mut is_pasted) = (0, false);
+        for line in page.lines() {
+            is_pasted = is_pasted && line.starts_with(' ')
+                || ["  kubectl ", "After the work: ", "Values for "]
+                    .iter()
+                    .any(|start| line.starts_with(start));
+            count += usize::from(!is_pasted);
+        }
+        ensure(count <= 24, &format!("the preflight of {node} has {count} lines"))?;
+        pages.push_str(&page);
+    }
+    Ok(pages)
 }
 
 fn drain_the_worker(user: &User<'_>) -> Step {

@@ -1,0 +1,49 @@
+//! Says how a safe drain gets past GPUStack's two traps: Kueue's webhook, and the host port of the NFS controller.
+
+use crate::document::finding::{Certainty, Verdict};
+use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::install::Install;
+
+pub(super) fn avoided(drain: &DrainPreflight, install: &Install<'_>) -> Vec<String> {
+    if drain.verdict != Verdict::Safe {
+        return Vec::new();
+    }
+    kueue_webhook(drain, install).into_iter().chain(nfs_port(drain, install)).collect()
+}
+
+fn kueue_webhook(drain: &DrainPreflight, install: &Install<'_>) -> Option<String> {
+    let loss = drain.losses.iter().find(|loss| {
+        install.component_of(&loss.namespace, &loss.name) == Some(ComponentId::Kueue)
+    })?;
+    // Ready pods are no endpoints if their Service is broken.
+    let prefix = format!("{}/kueue", loss.namespace);
+    let is_down = drain
+        .unserved
+        .iter()
+        .filter_map(|row| row.service.as_ref())
+        .any(|service| service.starts_with(&prefix));
+    (loss.lowest > 0 && !is_down)
+        .then(|| format!("Kueue's webhook keeps {} of {} endpoints.", loss.lowest, loss.before))
+}
+
+fn nfs_port(drain: &DrainPreflight, install: &Install<'_>) -> Option<String> {
+    let own = drain.removed_pods().filter(|row| {
+        row.workload.as_ref().and_then(|name| install.component_of(&row.namespace, name))
+            == Some(ComponentId::NfsController)
+    });
+    let worst = own.map(|row| &row.replacement).max_by_key(|new| {
+        (new.outcome == ReplacementOutcome::CrashLoops, new.outcome != ReplacementOutcome::Lands)
+    })?;
+    let result = match (worst.outcome, worst.nodes.as_slice()) {
+        (ReplacementOutcome::Lands, [node]) => {
+            format!("moves to {node}, where its host port is free")
+        }
+        (ReplacementOutcome::Lands, _) => "moves to a node where its host port is free".to_owned(),
+        (ReplacementOutcome::Pending, _) if worst.certainty == Certainty::Certain => {
+            "has a Pending pod, which takes no host port".to_owned()
+        }
+        _ => return None,
+    };
+    Some(format!("The NFS controller {result}."))
+}
