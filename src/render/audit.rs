@@ -153,7 +153,7 @@ impl Audit {
                 Cell::new(text),
             ];
             table.push(cells, notes);
-            table.grade_last(risk.severity.verdict(), false);
+            table.grade_last(risk.severity.verdict(), risk.severity == Severity::Unsafe);
         }
         let counts = self.describe_counts().filter(|_| !wide).map(|text| Prose::text(text).into());
         std::iter::once(table.into()).chain(counts).collect()

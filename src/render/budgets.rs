@@ -18,6 +18,7 @@ use crate::render::view;
 
 impl view::ViewContent for BudgetRows {
     const TITLE: &str = "PDBs";
+    const IS_BRIEF: bool = true;
 
     fn healthy_headline(doc: &BudgetView) -> String {
         let guarding: Vec<&BudgetRow> =

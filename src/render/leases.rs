@@ -15,6 +15,7 @@ use crate::render::view;
 
 impl view::ViewContent for LeaseRows {
     const TITLE: &str = "Leases";
+    const IS_BRIEF: bool = true;
 
     fn healthy_headline(doc: &LeaseStatus) -> String {
         let (alone, leaders) = count_leaders(doc);

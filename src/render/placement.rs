@@ -38,6 +38,7 @@ impl Leadership {
 
 impl view::ViewContent for PlacementRows {
     const TITLE: &str = "Placement";
+    const IS_BRIEF: bool = true;
 
     fn healthy_headline(doc: &PlacementStatus) -> String {
         let on_one_node: Vec<String> = doc

@@ -12,10 +12,6 @@ use crate::render::table::{Cell, Table};
 use crate::render::{placement, view};
 
 impl Verification {
-    fn has_row(&self, finding: &Finding) -> bool {
-        self.checks.iter().any(|check| check.code == Some(finding.code))
-    }
-
     /// Returns the number of passed checks per component.
     fn passed_per_component(&self) -> Vec<(&str, usize)> {
         let mut passed: Vec<(&str, usize)> = Vec::new();
@@ -31,7 +27,7 @@ impl Verification {
 
 /// Says what is wrong, because the name of a check reads as if it had passed.
 fn describe_unmet(check: &VerifyCheck) -> String {
-    let Some(code) = check.code else { return format!("unknown: {}", check.what) };
+    let Some(code) = check.code else { return format!("not known whether {}", check.what) };
     let problem = match code {
         Code::ReplicasNotReady => "not all replicas are Ready",
         Code::WorkloadDown => "is down",
@@ -89,14 +85,11 @@ impl Report for Verification {
         page.add_section("", [headline.into()]);
         // Without a GPUStack installation, each row already summarizes all workloads.
         let show_all = wide || self.header.install.is_none();
-        let mut table = match show_all {
-            true => Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3),
-            false => Table::new(&["STATE", "COMPONENT", "RESULT", "EVIDENCE"], 3),
+        let mut table = if wide {
+            Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3)
+        } else {
+            Table::new(&["STATE", "COMPONENT", "RESULT"], 2).wrapping().limited("check", wide)
         };
-        table = table.limited("check", wide);
-        if !wide && self.checks.iter().all(|check| check.state != "unknown") {
-            table = table.optional(&["EVIDENCE"]);
-        }
         let mut checks = Vec::from_iter(self.checks.iter().filter(|it| show_all || !it.passed()));
         checks.sort_by_key(|check| (check.state != "fail", check.state == "ok", check.passed()));
         for check in checks {
@@ -106,22 +99,21 @@ impl Report for Verification {
                 "fail" => ("[fail]", Tint::Bad),
                 _ => ("[?]", Tint::Unknown),
             };
-            table.push(
-                vec![
-                    Cell::new(mark).tinted(Some(tint)),
-                    Cell::new(&check.component),
-                    Cell::new(match show_all && check.code.is_none() {
-                        true => check.what.to_owned(),
-                        false => describe_unmet(check),
-                    }),
-                    // The code is what `explain` and `--accept` take.
-                    Cell::new(match check.code {
-                        Some(code) if !wide => code.as_str(),
-                        _ => &check.evidence,
-                    }),
-                ],
-                vec![],
-            );
+            let mut result = if check.code.is_none() && (wide || check.passed()) {
+                check.what.to_owned()
+            } else {
+                describe_unmet(check)
+            };
+            if !wide && check.state == "unknown" {
+                result.push_str(&format!(" ({})", check.evidence));
+            }
+            let mut cells = vec![
+                Cell::new(mark).tinted(Some(tint)),
+                Cell::new(&check.component),
+                Cell::new(result),
+            ];
+            cells.extend(wide.then(|| Cell::new(&check.evidence)));
+            table.push(cells, vec![]);
             table.grade_last(None, check.passed());
         }
         if !show_all {
@@ -132,7 +124,7 @@ impl Report for Verification {
             for (component, passed) in passed {
                 let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
                 let passed = Cell::new(format!("{} passed", pluralize(passed, "check")));
-                table.push(vec![mark, Cell::new(component), passed, Cell::new("-")], vec![]);
+                table.push(vec![mark, Cell::new(component), passed], vec![]);
                 table.grade_last(None, true);
             }
         }
@@ -148,9 +140,7 @@ impl Report for Verification {
             [only] if !wide => page.add_findings([*only], wide),
             // Its rows also have the notes.
             _ => page.add_findings(
-                self.findings
-                    .iter()
-                    .filter(|finding| wide || finding.accepted || !self.has_row(finding)),
+                self.findings.iter().filter(|finding| wide || finding.accepted),
                 wide,
             ),
         }

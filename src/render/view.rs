@@ -2,11 +2,14 @@
 
 use serde::Serialize;
 
+use super::table::{Cell, Table};
+use super::terminal::severity_tint;
 use crate::document::accepted::accepted_findings;
 use crate::document::finding::Remedy;
 use crate::document::finding::Severity;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::fix::Cost;
+use crate::document::phrasing::capitalize_clause;
 use crate::document::phrasing::with_period;
 use crate::document::view::View;
 use crate::render::opening::{Answer, Lead};
@@ -37,6 +40,9 @@ pub trait ViewContent: Serialize + Sized {
     fn has_row(_finding: &Finding) -> bool {
         false
     }
+
+    /// Whether `info` findings are only for `-o wide`.
+    const IS_BRIEF: bool = false;
 
     /// Adds the view's tables to the page.
     fn add_tables(doc: &View<Self>, page: &mut Page, wide: bool);
@@ -75,7 +81,17 @@ impl<T: ViewContent> Report for View<T> {
         let findings = self.findings.iter().filter(|finding| {
             wide || !finding.repeats_outage() && (finding.accepted || !T::has_row(finding))
         });
-        page.add_findings_or_table(findings, wide);
+        if wide || !T::IS_BRIEF {
+            page.add_findings_or_table(findings, wide);
+        } else {
+            let mut shown: Vec<&Finding> =
+                findings.filter(|finding| finding.severity > Severity::Info).collect();
+            if shown.iter().filter(|finding| !finding.accepted).count() > 1 {
+                page.add_section("Risks", [other_risks::<T>(answer).into()]);
+                shown.retain(|finding| finding.accepted);
+            }
+            page.add_findings(shown, wide);
+        }
         match (answer.first_risk(), note) {
             _ if wide => {}
             (Some(risk), _) => page.add_cure(risk, &self.findings),
@@ -102,6 +118,23 @@ impl<T: ViewContent> Report for View<T> {
     fn findings(&self) -> Option<&[Finding]> {
         Some(&self.findings)
     }
+}
+
+/// Lists the risks that neither the opening nor a row of the view states.
+fn other_risks<T: ViewContent>(answer: Answer<'_>) -> Table {
+    let mut table = Table::new(&["SEVERITY", "OTHER RISKS"], 1).wrapping().limited("risk", false);
+    for risk in answer.counted_risks().skip(1) {
+        if risk.severity == Severity::Unsafe || !risk.lead().is_some_and(T::has_row) {
+            let severity =
+                Cell::new(risk.severity.as_str()).tinted(Some(severity_tint(risk.severity)));
+            table.push(
+                vec![severity, Cell::new(with_period(&capitalize_clause(&risk.text)))],
+                Vec::new(),
+            );
+            table.grade_last(risk.severity.verdict(), risk.severity == Severity::Unsafe);
+        }
+    }
+    table
 }
 
 /// Builds a view's opening. `summary` comes before its first risk, and `good` stands in without one.
