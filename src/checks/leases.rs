@@ -93,6 +93,7 @@ fn build_document(
         findings.append(&mut alone);
     }
     let rows = LeaseRows {
+        is_gpustack_only: !request.whole_cluster,
         leases: rows,
         missing,
         without_election: facts

@@ -36,7 +36,13 @@ pub fn assess(
         || object_ref("Namespace", "", "default"),
         |install| object_ref("Namespace", "", install.namespace),
     );
+    let all = snapshot.deployments.loaded().len() + snapshot.stateful_sets.loaded().len();
     let rows = PlacementRows {
+        other_workloads: if request.whole_cluster {
+            0
+        } else {
+            all.saturating_sub(facts.workloads.len())
+        },
         components: facts
             .workloads
             .iter()

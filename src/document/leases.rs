@@ -19,6 +19,8 @@ pub struct LeaseRows {
     pub missing: Vec<MissingLease>,
     /// Components whose arguments turn leader election off, as `kind/name`.
     pub without_election: Vec<String>,
+    #[serde(skip)]
+    pub is_gpustack_only: bool,
 }
 
 /// A Lease.

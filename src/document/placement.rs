@@ -25,6 +25,9 @@ pub struct PlacementRows {
     /// Whether the cluster is known to have exactly one node.
     #[serde(skip)]
     pub single_node: bool,
+    /// The number of Deployments and StatefulSets that only `-A` shows.
+    #[serde(skip)]
+    pub other_workloads: usize,
 }
 
 /// The placement of a workload's replicas, and the effect of losing a node or a zone.

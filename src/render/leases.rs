@@ -62,7 +62,9 @@ impl view::ViewContent for LeaseRows {
 
     fn add_tables(doc: &LeaseStatus, page: &mut Page, wide: bool) {
         page.add_section("Leases", [lease_table(doc, wide).into()]);
-        page.add_section("", disabled_election_notes(doc));
+        let scope =
+            doc.is_gpustack_only.then(|| Prose::text("GPUStack only. -A shows all leases.").into());
+        page.add_section("", disabled_election_notes(doc).into_iter().chain(scope));
     }
 
     fn names(&self) -> Vec<String> {
@@ -111,14 +113,12 @@ fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
     }
     let mut table = Table::new(&headers, 3);
     if !wide {
-        // If a lease has no holder, only the HOLDER column says why, so it must stay.
-        let held = doc.leases.iter().all(|lease| lease.holder.is_some());
         let is_fresh =
             doc.missing.is_empty() && doc.leases.iter().all(|lease| lease.stale != Some(true));
-        table = table.optional(match (held, is_fresh) {
-            (true, true) => &["HOLDER", "TRANSITIONS", "AGE", "GAP IF EVICTED", "GAP IF LOST"],
-            (true, false) => &["HOLDER", "TRANSITIONS", "GAP IF EVICTED", "GAP IF LOST"],
-            (false, _) => &["TRANSITIONS", "GAP IF EVICTED", "GAP IF LOST"],
+        table = table.optional(if is_fresh {
+            &["TRANSITIONS", "AGE", "GAP IF EVICTED", "GAP IF LOST"]
+        } else {
+            &["TRANSITIONS", "GAP IF EVICTED", "GAP IF LOST"]
         });
     }
     for lease in &doc.leases {
@@ -146,7 +146,10 @@ fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
             standbys,
             gap_cell(lease.gap_after_exit),
             gap_cell(lease.gap_after_loss),
-            Cell::new(holder).tinted(tint),
+            Cell {
+                short: if wide { None } else { name_suffix(&holder) },
+                ..Cell::new(holder).tinted(tint)
+            },
         ];
         if wide {
             let leads = match (&lease.component, &lease.of) {
@@ -188,6 +191,12 @@ fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
         table.push(cells, vec![below]);
     }
     table
+}
+
+/// Returns the random end of a pod's name, which tells it from its peers.
+fn name_suffix(pod: &str) -> Option<String> {
+    let (_, suffix) = pod.rsplit_once('-')?;
+    (suffix.len() == 5).then(|| format!("...{suffix}"))
 }
 
 /// Formats the range of seconds without a leader.

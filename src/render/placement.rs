@@ -8,6 +8,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::finding::Verdict;
 use crate::document::phrasing::abbreviated_sentence_list;
+use crate::document::phrasing::pluralize;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, with_period};
 use crate::document::placement::{
     ComponentPlacement, Leadership, LossOfNode, PlacementRows, PlacementStatus, Replica,
@@ -52,7 +53,8 @@ impl view::ViewContent for PlacementRows {
         } else if let ([only], true) = (doc.nodes.as_slice(), doc.single_node) {
             format!("{} is the only node, so everything fails with it wherever it runs", only.name)
         } else if on_one_node.is_empty() {
-            "every workload keeps a Ready replica when any one node fails".to_owned()
+            let whose = if doc.other_workloads > 0 { " of GPUStack" } else { "" };
+            format!("every workload{whose} keeps a Ready replica when any one node fails")
         } else {
             let names = abbreviated_sentence_list(&on_one_node, MAX_LISTED_NAMES);
             format!("any one node may fail. That stops only {names}, which nothing waits for")
@@ -83,7 +85,13 @@ impl view::ViewContent for PlacementRows {
         }
         page.add_section("Nodes", [node_table(doc, wide).into()]);
         let unmarked = unmarked_leaders(doc).filter(|_| !wide);
-        page.add_section("", unmarked.into_iter().chain(summarize_daemon_sets(doc, wide)));
+        let scope =
+            format!("GPUStack only. -A adds {}.", pluralize(doc.other_workloads, "workload"));
+        let scope = (doc.other_workloads > 0).then(|| Prose::text(scope).into());
+        page.add_section(
+            "",
+            unmarked.into_iter().chain(summarize_daemon_sets(doc, wide)).chain(scope),
+        );
     }
 
     fn names(&self) -> Vec<String> {
@@ -188,8 +196,11 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
         &["COMPONENT", "READY", "NODES", "IF ONE NODE FAILS"]
     };
     let name = component_namer(&doc.components);
-    let mut table =
-        Table::new(headers, 2).wrapping().optional(if wide { &[] } else { &["ZONES", "NODES"] });
+    let are_ready = doc.components.iter().all(|component| ready_cell(component).tint.is_none());
+    let mut table = Table::new(headers, 2).wrapping();
+    if !wide {
+        table = table.optional(if are_ready { &["ZONES", "READY"] } else { &["ZONES"] });
+    }
     table = table.limited("workload", wide);
     let mut components = Vec::from_iter(&doc.components);
     if !wide && components.len() > MIN_ROWS + 1 {
@@ -207,7 +218,7 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
         let mut cells = vec![
             Cell { short: (!wide).then(|| component.name.clone()), ..Cell::new(name(component)) },
             ready_cell(component),
-            Cell::new(list_nodes(component)),
+            nodes_cell(list_nodes(component), wide),
         ];
         if zoned {
             cells.push(Cell::new(list_zones(component)));
@@ -231,8 +242,16 @@ fn grade(component: &ComponentPlacement) -> Verdict {
     verdicts[0].max(verdicts[1])
 }
 
+fn nodes_cell(mut nodes: Vec<String>, wide: bool) -> Cell {
+    if !wide && nodes.len() > MAX_LISTED_NAMES + 1 {
+        let more = nodes.split_off(MAX_LISTED_NAMES).len();
+        nodes.push(format!("+{more}"));
+    }
+    Cell::new(nodes.join(" "))
+}
+
 /// Lists the replicas' nodes, such as `cp-1(2)* cp-2 cp-3(crash-loops)`. `*` marks a leader.
-fn list_nodes(component: &ComponentPlacement) -> String {
+fn list_nodes(component: &ComponentPlacement) -> Vec<String> {
     let mut places: Vec<(String, bool, usize)> = Vec::new();
     let mut replicas: Vec<&Replica> = component.replicas.iter().collect();
     replicas
@@ -262,7 +281,7 @@ fn list_nodes(component: &ComponentPlacement) -> String {
         let count = if count > 1 { format!("({count})") } else { String::new() };
         format!("{place}{count}{}", if leads { "*" } else { "" })
     });
-    written.collect::<Vec<_>>().join(" ")
+    written.collect()
 }
 
 /// Lists the zones that have a Ready replica.

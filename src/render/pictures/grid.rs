@@ -270,16 +270,16 @@ impl Grid {
     pub(in crate::render) fn write(&self, style: &Style, out: &mut dyn Write) -> io::Result<bool> {
         let available = style.width.min(MAX_WIDTH);
         // Checking the number of columns first avoids building cells for thousands of nodes.
-        let units = self.units().filter(|unit| self.columns(*unit).len() * COLUMN_GAP < available);
-        let texts = Vec::from_iter(units.map(|unit| self.text(unit, style.ascii)));
+        if self.columns(ColumnUnit::Node).len() * COLUMN_GAP >= available {
+            return Ok(false);
+        }
+        let text = self.text(ColumnUnit::Node, style.ascii);
+        let widths = text.widths(style.ascii);
+        let used = widths.iter().map(|columns| columns + COLUMN_GAP).sum::<usize>();
         for effect_width in [COLUMN_GAP + MIN_EFFECT_WIDTH, 0] {
-            for text in &texts {
-                let widths = text.widths(style.ascii);
-                let used = widths.iter().map(|columns| columns + COLUMN_GAP).sum::<usize>();
-                if used + effect_width <= available + COLUMN_GAP {
-                    let room = (effect_width > 0).then(|| available - used);
-                    return self.write_text(text, &widths, room, style, out).map(|()| true);
-                }
+            if used + effect_width <= available + COLUMN_GAP {
+                let room = (effect_width > 0).then(|| available - used);
+                return self.write_text(&text, &widths, room, style, out).map(|()| true);
             }
         }
         Ok(false)
@@ -485,13 +485,8 @@ mod tests {
     }
 
     #[test]
-    fn zones_replace_nodes_that_do_not_fit() {
-        assert_eq!(
-            at_80_columns(&grid(300, true), true).unwrap(),
-            "COMPONENT   zone a    zone b   IF ONE NODE FAILS\n\
-             web         1* 149o   150o     299 left\n\
-             * holds the lease   o Ready\n"
-        );
+    fn zones_do_not_replace_nodes_in_a_terminal() {
+        assert_eq!(at_80_columns(&grid(300, true), true), None);
         assert_eq!(at_80_columns(&grid(300, false), false), None);
     }
 
