@@ -48,6 +48,9 @@ pub(crate) async fn run(
             let mut text = Vec::new();
             output::write(&document, flags.output, &mut text)
                 .map_err(|error| output::write_error(&error))?;
+            if redraws && let Some((_, height)) = terminal_size::terminal_size_of(io::stdout()) {
+                text = fit_to_height(text, height.0.into());
+            }
             // A terminal is redrawn as ages advance. Other output repeats only on a real change.
             let change_key = if redraws { text.clone() } else { fingerprint(&document)? };
             Ok::<_, Failure>((text, change_key))
@@ -85,6 +88,16 @@ pub(crate) async fn run(
     }
 }
 
+/// Cuts the end of an answer, so that its verdict does not scroll away. The cursor needs one line.
+fn fit_to_height(text: Vec<u8>, height: usize) -> Vec<u8> {
+    let lines: Vec<&[u8]> = text.split_inclusive(|byte| *byte == b'\n').collect();
+    if lines.len() < height || height < 3 {
+        return text;
+    }
+    let (shown, rest) = lines.split_at(height - 2);
+    [shown.concat(), format!("{} more lines without -w.\n", rest.len()).into_bytes()].concat()
+}
+
 /// Serializes a document without its time-dependent fields, for change detection.
 fn fingerprint(document: &impl Report) -> Result<Vec<u8>, Failure> {
     let to_failure = |error: serde_json::Error| output::write_error(&io::Error::other(error));
@@ -98,4 +111,14 @@ fn fingerprint(document: &impl Report) -> Result<Vec<u8>, Failure> {
         }
     }
     serde_json::to_vec(&value).map_err(to_failure)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_high_answer_keeps_its_first_lines() {
+        let text = b"1\n2\n3\n4\n";
+        assert_eq!(super::fit_to_height(text.to_vec(), 5), text);
+        assert_eq!(super::fit_to_height(text.to_vec(), 4), b"1\n2\n2 more lines without -w.\n");
+    }
 }
