@@ -7,6 +7,7 @@ use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::named;
 use crate::document::finding::Verdict;
 use crate::document::leases::LeaseStatus;
 use crate::gpustack::install::Installations;
@@ -21,6 +22,10 @@ use crate::commands::reading::views::{self, ReadSpec};
 /// Arguments of `leases`.
 #[derive(Args, Clone, Debug)]
 pub struct LeasesArgs {
+    /// Show only this lease, in any namespace or that of -n
+    #[arg(value_name = "NAME")]
+    pub name: Option<String>,
+
     /// Show all leases, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
@@ -45,7 +50,7 @@ impl LeasesArgs {
             ],
             ports: false,
             failures: None,
-            all_namespaces: self.all,
+            all_namespaces: !self.needs_install(),
             include_control_plane: false,
         }
     }
@@ -67,11 +72,11 @@ impl ReadOnlyCommand for LeasesArgs {
     }
 
     fn repeat_args(&self) -> Vec<String> {
-        self.all.then(|| "-A".to_owned()).into_iter().collect()
+        self.name.iter().cloned().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
     fn needs_install(&self) -> bool {
-        !self.all
+        !self.all && self.name.is_none()
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
@@ -84,7 +89,17 @@ impl ReadOnlyCommand for LeasesArgs {
         installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(LeaseStatus, Verdict), Failure> {
+        let request = &named::scope(request, self.name.is_some() && !self.all);
         let mut document = leases::assess(snapshot, installations.single(), request);
+        if let Some(word) = &self.name {
+            retain_named(snapshot, &mut document, word);
+            if document.leases.is_empty()
+                && document.missing.is_empty()
+                && document.verdict != Verdict::Unknown
+            {
+                return Err(named::not_found(Self::NAME, &format!("lease {word}"), request, &[]));
+            }
+        }
         lasting::advise_without_simulation(
             &mut document,
             (snapshot, installations.single()),
@@ -93,4 +108,26 @@ impl ReadOnlyCommand for LeasesArgs {
         let verdict = document.verdict;
         Ok((document, verdict))
     }
+}
+
+fn retain_named(snapshot: &Snapshot, document: &mut LeaseStatus, word: &str) {
+    let rows = &mut document.rows;
+    rows.leases.retain(|lease| named::matches(word, "Lease", &lease.name));
+    rows.missing.retain(|lease| named::matches(word, "Lease", &lease.name));
+    rows.without_election.clear();
+
+    let holders = rows
+        .leases
+        .iter()
+        .filter_map(|lease| Some((lease.namespace.clone(), lease.component.clone()?)));
+    let holders: Vec<_> = holders
+        .chain(rows.missing.iter().map(|lease| (lease.namespace.clone(), lease.component.clone())))
+        .collect();
+    named::retain_findings(snapshot, document, |object| {
+        let is = |word: &str| named::matches(word, &object.kind, &object.name);
+        object.kind == "Lease" && is(word)
+            || holders.iter().any(|(namespace, holder)| {
+                object.namespace.as_ref() == Some(namespace) && is(holder)
+            })
+    });
 }

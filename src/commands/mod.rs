@@ -86,6 +86,7 @@ read_only_subcommands! {
     /// Show what each PDB protects, and what it allows
     Pdb(pdb::PdbArgs),
     /// Show who holds each lease, and who could take over
+    #[command(alias = "lease")]
     Leases(leases::LeasesArgs),
     /// Show whether etcd and the API survive the reboot of a node
     ControlPlane(control_plane::ControlPlaneArgs),

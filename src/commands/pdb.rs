@@ -2,11 +2,12 @@
 
 use clap::Args;
 
+use crate::checks::pdb;
 use crate::checks::results::ViewOptions;
-use crate::checks::{join_names, pdb};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::named;
 use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Installations;
@@ -90,15 +91,17 @@ impl ReadOnlyCommand for PdbArgs {
         installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(BudgetView, Verdict), Failure> {
-        let only = request.namespace.clone().filter(|_| self.name.is_some() && !self.all);
-        let request =
-            &ViewOptions { only: only.or_else(|| request.only.clone()), ..request.clone() };
+        let request = &named::scope(request, self.name.is_some() && !self.all);
         let mut document = pdb::assess(snapshot, installations.single(), request);
         if let Some(name) = &self.name {
             let others = Vec::from_iter(document.budgets.iter().map(|it| it.name.clone()));
+            let name = others
+                .iter()
+                .find(|own| named::matches(name, "PodDisruptionBudget", own))
+                .unwrap_or(name);
             pdb::retain_budgets_named(&mut document, name);
             if document.budgets.is_empty() && document.verdict != Verdict::Unknown {
-                return Err(not_found(name, request.only.as_deref(), &others));
+                return Err(named::not_found(Self::NAME, &format!("PDB {name}"), request, &others));
             }
         }
         document.risks = lasting::advise_on_view(
@@ -111,13 +114,4 @@ impl ReadOnlyCommand for PdbArgs {
         let verdict = document.verdict;
         Ok((document, verdict))
     }
-}
-
-fn not_found(name: &str, namespace: Option<&str>, others: &[String]) -> Failure {
-    let place = namespace.map(|it| format!(" in namespace {it}")).unwrap_or_default();
-    let hint = match others {
-        [] => "`kubectl gpustack-ha pdb -A` lists all".to_owned(),
-        _ => format!("there are: {}", join_names(others)),
-    };
-    Failure::usage(format!("there is no PDB {name}{place}"), Some(hint))
 }

@@ -7,6 +7,7 @@ use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::named;
 use crate::commands::common::view_failures::FailureCache;
 use crate::document::finding::Verdict;
 use crate::document::placement::PlacementStatus;
@@ -23,6 +24,10 @@ use crate::commands::reading::views::{self, ReadSpec};
 /// Arguments of `placement`.
 #[derive(Args, Clone, Debug)]
 pub struct PlacementArgs {
+    /// Show only this workload, in any namespace or that of -n
+    #[arg(value_name = "NAME")]
+    pub name: Option<String>,
+
     /// Show all workloads, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
@@ -36,6 +41,31 @@ pub struct PlacementArgs {
 }
 
 impl PlacementArgs {
+    fn assess_named(
+        &self,
+        snapshot: &Snapshot,
+        install: Option<&Install<'_>>,
+        request: &ViewOptions,
+    ) -> PlacementStatus {
+        let mut document = placement::assess(snapshot, install, request);
+        if let Some(word) = &self.name {
+            let rows = &mut document.rows;
+            rows.components
+                .retain(|component| named::matches(word, &component.kind, &component.name));
+            rows.nodes.retain(|node| {
+                rows.components
+                    .iter()
+                    .flat_map(|component| &component.replicas)
+                    .any(|replica| replica.node.as_ref() == Some(&node.name))
+            });
+            rows.daemon_sets.clear();
+            named::retain_findings(snapshot, &mut document, |object| {
+                named::matches(word, &object.kind, &object.name)
+            });
+        }
+        document
+    }
+
     fn read_spec(&self) -> ReadSpec<'_> {
         ReadSpec {
             cluster: &[
@@ -59,7 +89,7 @@ impl PlacementArgs {
             ],
             ports: true,
             failures: Some(&self.failures),
-            all_namespaces: self.all,
+            all_namespaces: !self.needs_install(),
             include_control_plane: false,
         }
     }
@@ -83,11 +113,11 @@ impl ReadOnlyCommand for PlacementArgs {
     }
 
     fn repeat_args(&self) -> Vec<String> {
-        self.all.then(|| "-A".to_owned()).into_iter().collect()
+        self.name.iter().cloned().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
     fn needs_install(&self) -> bool {
-        !self.all
+        !self.all && self.name.is_none()
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
@@ -101,14 +131,21 @@ impl ReadOnlyCommand for PlacementArgs {
         request: &ViewOptions,
     ) -> Result<(PlacementStatus, Verdict), Failure> {
         let install = installations.single();
-        let mut document = placement::assess(snapshot, install, request);
+        let request = &named::scope(request, self.name.is_some() && !self.all);
+        let mut document = self.assess_named(snapshot, install, request);
+        if let Some(word) = &self.name
+            && document.components.is_empty()
+            && document.verdict != Verdict::Unknown
+        {
+            return Err(named::not_found(Self::NAME, &format!("workload {word}"), request, &[]));
+        }
         let failures = self.failures.get_or_simulate(snapshot, || {
             let scope = ControlPlaneScope::NodesOfWorkloads;
             Failures::simulate(snapshot, install, request, &document, scope)
         });
         let simulated = failures.add_to(&mut document, request);
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {
-            placement::assess(changed, install, request).findings
+            self.assess_named(changed, install, request).findings
         };
         document.risks = lasting::advise_on_view(
             &mut document.findings,
@@ -118,7 +155,7 @@ impl ReadOnlyCommand for PlacementArgs {
             // A watch has not read all that the simulation of a cure needs.
             if self.view.watch { None } else { Some(&checks) },
         );
-        if !self.view.watch {
+        if !self.view.watch && self.name.is_none() {
             lasting::release::complete_values(&mut document.risks, snapshot, install, request);
         }
         let verdict = document.verdict;

@@ -30,6 +30,10 @@ use crate::commands::reading::views::{self, ReadSpec};
     mut_arg("metrics_to", |arg| arg.conflicts_with("watch")),
 )]
 pub struct VerifyArgs {
+    /// Look for GPUStack in all namespaces, as without -n
+    #[arg(short = 'A', long)]
+    pub all_namespaces: bool,
+
     /// Flags for scheduled checks.
     #[command(flatten)]
     pub routine: RoutineFlags,

@@ -19,6 +19,7 @@ mod cli;
 mod command_lines;
 mod examples;
 mod files;
+mod habits;
 mod layout;
 mod mcp;
 mod monitoring;

@@ -43,6 +43,10 @@ pub struct AuditArgs {
     #[arg(value_name = "KIND/NAME")]
     pub workloads: Vec<String>,
 
+    /// Report on all namespaces, even with -n
+    #[arg(short = 'A', long)]
+    pub all_namespaces: bool,
+
     /// Write a values file for each Helm release
     ///
     /// Each is DIR/NAMESPACE.RELEASE.yaml, and keeps what it has. With --with 'helm upgrade …', that
@@ -164,7 +168,7 @@ impl ReadOnlyCommand for AuditArgs {
         installations: &Installations<'_>,
         options: &ViewOptions,
     ) -> Result<(Audit, Verdict), Failure> {
-        let namespace = options.namespace.clone();
+        let namespace = if self.all_namespaces { None } else { options.namespace.clone() };
         let connection =
             ConnectionFlags { namespace: namespace.clone(), ..ConnectionFlags::default() };
         let invocation = with::invocation(snapshot, &connection).with_default_command_namespace();

@@ -8,6 +8,7 @@ pub(crate) mod flags;
 mod gate;
 pub(crate) mod installs;
 pub(crate) mod metrics;
+pub(crate) mod named;
 pub(crate) mod nodes;
 pub(crate) mod older_kubectl;
 pub mod output;
