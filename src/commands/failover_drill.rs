@@ -294,7 +294,7 @@ impl Drill<'_> {
         for _ in 0..WARM_UP_ROUNDS {
             self.probes.send_all(self.reader, &run.kubectl).await;
         }
-        if let Some(probe) = self.probes.first_failed() {
+        if let Some(probe) = self.probes.longest_outage() {
             return Err(Stop::new(format!("{} was not answered before the drain", probe.name)));
         }
 
@@ -355,7 +355,7 @@ impl Drill<'_> {
     }
 
     fn grade(&self, gap: Option<Duration>) -> Result<(), Stop> {
-        if let Some(probe) = self.probes.first_failed() {
+        if let Some(probe) = self.probes.longest_outage() {
             return Err(Stop::new(format!(
                 "{} was not answered for up to {:.0} s",
                 probe.name, probe.longest_gap_seconds

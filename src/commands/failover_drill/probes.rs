@@ -156,8 +156,10 @@ impl Probes {
         self.apis.iter().flatten().chain(self.webhooks.values()).map(|tally| &tally.result)
     }
 
-    pub(super) fn first_failed(&self) -> Option<&ProbeResult> {
-        self.all().find(|result| result.failed > 0)
+    pub(super) fn longest_outage(&self) -> Option<&ProbeResult> {
+        let failed = self.all().filter(|result| result.failed > 0);
+        // Of equal outages, `min_by` keeps the first.
+        failed.min_by(|a, b| b.longest_gap_seconds.total_cmp(&a.longest_gap_seconds))
     }
 
     /// Returns the results, and the names of the webhooks for which no call was proven.
@@ -257,6 +259,16 @@ mod tests {
         assert_eq!(probes.pods[0].proven_calls(&admitted), [("all", true)]);
         assert_eq!(probes.pods[1].proven_calls(&admitted), [("all", true), ("queue", true)]);
         assert!(probes.pods[1].labels.contains_key("queue"));
+    }
+
+    #[test]
+    fn a_lasting_outage_outranks_a_brief_one() {
+        let mut probes = probes();
+        for (name, seconds) in [("all", 2.0), ("queue", 20.0)] {
+            let result = &mut probes.webhooks.get_mut(name).unwrap().result;
+            (result.failed, result.longest_gap_seconds) = (1, seconds);
+        }
+        assert_eq!(probes.longest_outage().unwrap().name, "webhook queue");
     }
 
     #[test]
