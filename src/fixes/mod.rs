@@ -121,6 +121,8 @@ pub(crate) enum Blocker {
     NotScalable,
     #[error("it has too many replicas to simulate")]
     Oversized,
+    #[error("it already asks for more replicas than it runs")]
+    AlreadyLarger,
     #[error("only its leader is Ready, so another pod would be a standby")]
     OnlyLeaderReady,
     #[error("each replica has data of its own, so another one cannot replace it")]

@@ -148,6 +148,7 @@ fn through_owner(
     let desired = desired_replicas(snapshot, key);
     let change = match find_autoscaler(snapshot, key) {
         Some(scaler) => raise_minimum(scaler, replicas)?,
+        None if desired > Some(replicas) => return Err(Blocker::AlreadyLarger),
         None => Fix {
             text: format!("run {replicas} replicas of {}", target.name),
             actions: set(desired, replicas),

@@ -68,6 +68,13 @@ fn no_fix_changes_what_the_platform_resets() {
 }
 
 #[test]
+fn a_scale_up_never_lowers_the_replicas() {
+    let cluster = snapshot(&web("app", "", 10, ""));
+    let result = scale::scale(FixContext::new(&cluster, None), &key("app"), 3);
+    assert!(matches!(result, Err(Blocker::AlreadyLarger)), "{result:?}");
+}
+
+#[test]
 fn a_replica_without_evidence_has_a_condition_and_no_command() {
     let scaled = |replicas, container| {
         let cluster = snapshot(&web("app", "", replicas, container));
