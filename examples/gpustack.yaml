@@ -1,5 +1,6 @@
 # A whole cluster: three control-plane nodes with GPUStack's operator. Kueue has one replica, as in the chart's
-# defaults, and every new pod must pass its webhook.
+# defaults, and every new pod must pass its webhook. The NFS controller has two replicas, which bind a port of the
+# node that the scheduler does not know.
 #
 #   kubectl gpustack-ha placement -f examples/gpustack.yaml --complete
 ---
@@ -640,6 +641,168 @@ spec:
   holderIdentity: kueue-controller-manager-74f7d7bd55-2hbbm_3f7be2d4-6f0b-45ab-9e0f-5a4f6f0f8c22
   leaseDurationSeconds: 15
   renewTime: "2026-01-01T00:00:00.000000Z"
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: csi-nfs-controller
+  namespace: gpustack-system
+  uid: deployment-csi-nfs-controller
+  generation: 1
+  labels: {app: csi-nfs-controller, app.kubernetes.io/instance: gpustack-operator, app.kubernetes.io/managed-by: Helm}
+spec:
+  replicas: 2
+  strategy: {type: RollingUpdate}
+  selector:
+    matchLabels: {app: csi-nfs-controller}
+  template:
+    metadata:
+      labels: {app: csi-nfs-controller}
+    spec:
+      hostNetwork: true
+      containers:
+        - name: csi-provisioner
+          image: docker.io/gpustack/mirrored-csi-provisioner:v6.3.0
+          args: [--leader-election, --leader-election-namespace=gpustack-system]
+        - name: liveness-probe
+          image: docker.io/gpustack/mirrored-csi-livenessprobe:v2.19.0
+          args: [--csi-address=/csi/csi.sock, "--http-endpoint=localhost:29652"]
+        - name: nfs
+          image: docker.io/gpustack/mirrored-csi-nfs-driver:v4.13.4
+          args: [--drivername=nfs.csi.gpustack.ai]
+          livenessProbe:
+            httpGet: {host: localhost, path: /healthz, port: 29652}
+      volumes:
+        - name: socket-dir
+          emptyDir: {}
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+        - {key: CriticalAddonsOnly, operator: Exists}
+status: {observedGeneration: 1, replicas: 2, updatedReplicas: 2, readyReplicas: 2, availableReplicas: 2}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: csi-nfs-controller-5c9f7d5d5b
+  namespace: gpustack-system
+  uid: replicaset-csi-nfs-controller
+  generation: 1
+  labels: {app: csi-nfs-controller, pod-template-hash: 5c9f7d5d5b}
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: Deployment, name: csi-nfs-controller, uid: deployment-csi-nfs-controller, controller: true}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: csi-nfs-controller, pod-template-hash: 5c9f7d5d5b}
+  template:
+    metadata:
+      labels: {app: csi-nfs-controller, pod-template-hash: 5c9f7d5d5b}
+    spec:
+      hostNetwork: true
+      containers:
+        - name: csi-provisioner
+          image: docker.io/gpustack/mirrored-csi-provisioner:v6.3.0
+          args: [--leader-election, --leader-election-namespace=gpustack-system]
+        - name: liveness-probe
+          image: docker.io/gpustack/mirrored-csi-livenessprobe:v2.19.0
+          args: [--csi-address=/csi/csi.sock, "--http-endpoint=localhost:29652"]
+        - name: nfs
+          image: docker.io/gpustack/mirrored-csi-nfs-driver:v4.13.4
+          args: [--drivername=nfs.csi.gpustack.ai]
+          livenessProbe:
+            httpGet: {host: localhost, path: /healthz, port: 29652}
+      volumes:
+        - name: socket-dir
+          emptyDir: {}
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+        - {key: CriticalAddonsOnly, operator: Exists}
+status: {observedGeneration: 1, replicas: 2, readyReplicas: 2, availableReplicas: 2}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: csi-nfs-controller-5c9f7d5d5b-m9k4q
+  namespace: gpustack-system
+  uid: pod-csi-nfs-controller-5c9f7d5d5b-m9k4q
+  labels: {app: csi-nfs-controller, pod-template-hash: 5c9f7d5d5b}
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: ReplicaSet, name: csi-nfs-controller-5c9f7d5d5b, uid: replicaset-csi-nfs-controller, controller: true}
+spec:
+  nodeName: cp-1
+  hostNetwork: true
+  containers:
+    - name: csi-provisioner
+      image: docker.io/gpustack/mirrored-csi-provisioner:v6.3.0
+      args: [--leader-election, --leader-election-namespace=gpustack-system]
+    - name: liveness-probe
+      image: docker.io/gpustack/mirrored-csi-livenessprobe:v2.19.0
+      args: [--csi-address=/csi/csi.sock, "--http-endpoint=localhost:29652"]
+    - name: nfs
+      image: docker.io/gpustack/mirrored-csi-nfs-driver:v4.13.4
+      args: [--drivername=nfs.csi.gpustack.ai]
+      livenessProbe:
+        httpGet: {host: localhost, path: /healthz, port: 29652}
+  volumes:
+    - name: socket-dir
+      emptyDir: {}
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+    - {key: CriticalAddonsOnly, operator: Exists}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+  containerStatuses:
+    - {name: csi-provisioner, ready: true, started: true, state: {running: {}}}
+    - {name: liveness-probe, ready: true, started: true, state: {running: {}}}
+    - {name: nfs, ready: true, started: true, state: {running: {}}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: csi-nfs-controller-5c9f7d5d5b-w2x6t
+  namespace: gpustack-system
+  uid: pod-csi-nfs-controller-5c9f7d5d5b-w2x6t
+  labels: {app: csi-nfs-controller, pod-template-hash: 5c9f7d5d5b}
+  ownerReferences:
+    - {apiVersion: apps/v1, kind: ReplicaSet, name: csi-nfs-controller-5c9f7d5d5b, uid: replicaset-csi-nfs-controller, controller: true}
+spec:
+  nodeName: cp-2
+  hostNetwork: true
+  containers:
+    - name: csi-provisioner
+      image: docker.io/gpustack/mirrored-csi-provisioner:v6.3.0
+      args: [--leader-election, --leader-election-namespace=gpustack-system]
+    - name: liveness-probe
+      image: docker.io/gpustack/mirrored-csi-livenessprobe:v2.19.0
+      args: [--csi-address=/csi/csi.sock, "--http-endpoint=localhost:29652"]
+    - name: nfs
+      image: docker.io/gpustack/mirrored-csi-nfs-driver:v4.13.4
+      args: [--drivername=nfs.csi.gpustack.ai]
+      livenessProbe:
+        httpGet: {host: localhost, path: /healthz, port: 29652}
+  volumes:
+    - name: socket-dir
+      emptyDir: {}
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+    - {key: CriticalAddonsOnly, operator: Exists}
+status:
+  phase: Running
+  conditions:
+    - {type: Ready, status: "True"}
+  containerStatuses:
+    - {name: csi-provisioner, ready: true, started: true, state: {running: {}}}
+    - {name: liveness-probe, ready: true, started: true, state: {running: {}}}
+    - {name: nfs, ready: true, started: true, state: {running: {}}}
+---
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata:
+  name: nfs-csi-gpustack-ai
+  namespace: gpustack-system
+spec: {holderIdentity: cp-1, leaseDurationSeconds: 15, renewTime: "2026-01-01T00:00:00.000000Z"}
 ---
 apiVersion: v1
 kind: Pod

@@ -66,14 +66,8 @@ fn render_svg(commands: [&str; 2], source: &str) -> String {
             "<tspan class=\"sgr2\">$ kubectl gpustack-ha </tspan><tspan class=\"command\">{command}</tspan>"
         ));
         let text = run(&format!("{command} {source}"), &["--color", "always"]);
-        let is_cure = |paragraph: &str| {
-            paragraph.contains("Values for release") || paragraph.contains("kubectl cordon")
-        };
-        let cure = text.split("\n\n").find(|paragraph| is_cure(paragraph));
-        for paragraph in text.split("\n\n").take(2).chain(cure) {
-            lines.extend(paragraph.lines().map(spans));
-            lines.push(String::new());
-        }
+        lines.extend(text.lines().map(spans));
+        lines.push(String::new());
     }
     let (width, height) = (COLUMNS * CHARACTER + 2 * MARGIN, (lines.len() - 1) * LINE + 2 * MARGIN);
     let texts = lines.iter().enumerate().filter(|(_, line)| !line.is_empty()).map(|(row, line)| {
@@ -100,6 +94,7 @@ fn the_picture_shows_the_example_and_its_cure_helps() {
     assert_eq!([&before["verdict"], &after["verdict"]], ["unsafe", "at-risk"]);
     let (command, source) = example.split_once(' ').unwrap();
     let picture = render_svg([command, "drain-preflight cp-2"], source);
+    assert!(picture.contains("webhook is down") && picture.contains("host port is in use"));
     if switches::BLESS.is_on() {
         fs::write(PICTURE, &picture).unwrap();
     }
