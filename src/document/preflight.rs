@@ -1,5 +1,7 @@
 //! The result of `drain-preflight`, field for field as `-o json` shows it.
 
+use std::collections::BTreeMap;
+
 use std::cmp::Reverse;
 
 use serde::Serialize;
@@ -555,6 +557,16 @@ pub struct DrainPreflight {
     /// A sentence for each of GPUStack's known traps that the drain avoids.
     #[serde(skip)]
     pub avoided_traps: Vec<String>,
+    /// By namespace and name. Unlike `losses`, it includes the workloads that recover without an outage.
+    #[serde(skip)]
+    pub ready_counts: BTreeMap<(String, String), ReadyCounts>,
+}
+
+/// The Ready pods of a workload. For one with roles, those of the role that keeps the fewest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ReadyCounts {
+    pub lowest: i64,
+    pub before: i64,
 }
 
 /// Names a workload, or one of its roles, for use in a sentence.

@@ -7,8 +7,8 @@ use crate::document::phrasing::{
     MAX_LISTED_NAMES, join_counts, join_sentences, pluralize, singular_or_plural,
 };
 use crate::document::preflight::{
-    CountRange, DrainPreflight, EvictionRow, NodeReason, PodAction, ReplacementInfo,
-    ReplacementOutcome, WorkloadLoss,
+    CountRange, DrainPreflight, EvictionRow, NodeReason, PodAction, ReadyCounts, ReplacementInfo,
+    ReplacementOutcome,
 };
 use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
@@ -79,34 +79,42 @@ pub(super) fn workload_blocks(doc: &DrainPreflight) -> Vec<Block> {
         replacements.sort_by_key(|new| {
             (new.outcome == ReplacementOutcome::Lands, new.outcome == ReplacementOutcome::None)
         });
+        // The losses also cover the other states in which the drain may start.
         let losses =
             doc.losses.iter().filter(|loss| loss.name == name && loss.namespace == namespace);
-        let (loss, worst) = (losses.min_by_key(|loss| loss.lowest), replacements[0]);
-        let only_moves =
-            worst.outcome == ReplacementOutcome::Lands && loss.is_none_or(|loss| loss.lowest > 0);
+        let counts = doc.ready_counts.get(&(namespace.to_owned(), name.to_owned())).copied();
+        let ready = losses
+            .map(|loss| ReadyCounts { lowest: loss.lowest, before: loss.before })
+            .chain(counts)
+            .min();
+        let worst = replacements[0];
+        let only_moves = worst.outcome == ReplacementOutcome::Lands
+            && ready.is_some_and(|ready| ready.lowest > 0);
         let name = if doc.install_namespace() == Some(namespace) {
             Cell::new(name)
         } else {
             Cell::namespaced(namespace, name, false)
         };
-        rows.push((only_moves, name, loss, worst));
+        rows.push((only_moves, name, ready, worst));
     }
-    rows.sort_by_key(|(only_moves, _, loss, _)| {
-        (*only_moves, !loss.is_some_and(WorkloadLoss::is_down))
+    rows.sort_by_key(|(only_moves, _, ready, _)| {
+        (*only_moves, ready.is_none_or(|ready| ready.lowest > 0))
     });
 
     let mut totals = Vec::new();
     let shown = rows.iter().filter(|(only_moves, ..)| !only_moves).count().max(MAX_LISTED_NAMES);
     if rows.len() > shown + 1 {
-        totals.push(format!("{} more workloads move", rows.len() - shown));
+        totals.push(format!("{} more keep a Ready pod, and move", rows.len() - shown));
         rows.truncate(shown);
     }
     totals.extend(describe_skipped_pods(&doc.evictions));
 
     let mut table = Table::new(&["WORKLOAD", "READY", "REPLACEMENT"], 2).limited("workload", false);
-    for (_, name, loss, replacement) in rows {
-        let ready = loss
-            .map_or_else(|| "-".to_owned(), |loss| format!("{} -> {}", loss.before, loss.lowest));
+    for (_, name, ready, replacement) in rows {
+        let ready = ready.map_or_else(
+            || "-".to_owned(),
+            |ready| format!("{} -> {}", ready.before, ready.lowest),
+        );
         // The evidence of a risk already has the reasons.
         let reasons =
             if doc.risks.is_empty() { replacement_reasons(doc, replacement, false) } else { None };

@@ -3,9 +3,13 @@
 use std::process::Command;
 
 fn run(line: &str) -> (Option<i32>, String) {
+    run_on("examples/gpustack.yaml", line)
+}
+
+fn run_on(file: &str, line: &str) -> (Option<i32>, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(line.split(' '))
-        .args(["-f", "examples/gpustack.yaml", "--complete"])
+        .args(["-f", file, "--complete"])
         .envs([("COLUMNS", "80"), ("KUBERC", "off")])
         .output()
         .unwrap();
@@ -57,4 +61,15 @@ fn a_narrow_terminal_keeps_the_holder_and_the_checklist() {
             && !verify.contains("evidence:"),
         "{verify}"
     );
+}
+
+#[test]
+fn a_safe_drain_names_kueue_whether_or_not_its_replacement_fits() {
+    for cluster in ["ha-three-nodes", "ha-four-nodes"] {
+        let file = format!("tests/clusters/recorded/{cluster}.yaml");
+        let (_, page) = run_on(&file, "drain-preflight n1");
+        assert!(page.contains("Kueue's webhook keeps 2 of 3 endpoints"), "{page}");
+        let (_, page) = run_on(&file, "drain-preflight n1 n2 --one-by-one");
+        assert!(!page.contains("The NFS controller"), "{page}");
+    }
 }

@@ -156,6 +156,7 @@ fn kept_pods() -> Vec<EvictionRow> {
 fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPreflight {
     DrainPreflight {
         avoided_traps: Vec::new(),
+        ready_counts: Default::default(),
         risks: Default::default(),
         header: Header {
             broken_now: Vec::new(),

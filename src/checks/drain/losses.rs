@@ -1,8 +1,10 @@
 //! Computes the document's figures: Ready pods per workload.
 
+use std::collections::BTreeMap;
+
 use crate::catalog::replicas::LeaderOnly;
 use crate::checks::saturating_i64;
-use crate::document::preflight::{CountRange, OutageImpact, WorkloadLoss};
+use crate::document::preflight::{CountRange, OutageImpact, ReadyCounts, WorkloadLoss};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
@@ -11,6 +13,21 @@ use crate::simulation::eviction::trace::{FinalState, Trace};
 
 use super::remaining::{count_not_evicted, count_running, ready_after_drain};
 use super::{CheckContext, leaders, outages};
+
+fn lowest_ready(trace: &Trace<'_>, index: WorkloadId) -> i64 {
+    trace.final_states.iter().map(|end| end.workload_lows[index].possible).min().unwrap_or(0)
+}
+
+pub(super) fn ready_counts(trace: &Trace<'_>) -> BTreeMap<(String, String), ReadyCounts> {
+    let mut all = BTreeMap::new();
+    for (index, entry) in trace.model.workloads.with_ids().filter(|(_, entry)| entry.fully_read) {
+        let counts = ReadyCounts { lowest: lowest_ready(trace, index), before: entry.ready_before };
+        let known =
+            all.entry((entry.key.namespace.clone(), entry.key.name.clone())).or_insert(counts);
+        *known = counts.min(*known);
+    }
+    all
+}
 
 /// Returns the workloads that lose Ready pods, temporarily or not, sorted by fewest pods left.
 pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
@@ -32,12 +49,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             continue;
         }
         let after = ready_after_drain(trace, index);
-        let lowest = trace
-            .final_states
-            .iter()
-            .map(|end| end.workload_lows[index].possible)
-            .min()
-            .unwrap_or(0);
+        let lowest = lowest_ready(trace, index);
         let desired = entry.desired.unwrap_or(entry.ready_before);
         // A workload that is already short of replicas may lose its quorum with the next one.
         let may_lose_majority = !entry.has_groups

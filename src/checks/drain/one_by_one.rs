@@ -219,6 +219,12 @@ fn append_drain(mut combined: DrainPreflight, next: DrainPreflight) -> DrainPref
     );
     combined.leaders.extend(next.leaders);
     WorkloadLoss::merge_into(&mut combined.losses, next.losses);
+    for (workload, counts) in next.ready_counts {
+        let known = combined.ready_counts.entry(workload).or_insert(counts);
+        *known = counts.min(*known);
+    }
+    // These sentences hold only for the first drain.
+    combined.avoided_traps.clear();
     combined.preempted.extend(next.preempted);
     combined.models.extend(next.models);
     if combined.moving.is_empty() {

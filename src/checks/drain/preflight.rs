@@ -177,6 +177,7 @@ pub(crate) fn evaluate_drain(
         header.assumed.extend(context.trace.model.assumed_replicas());
         let mut document = DrainPreflight {
             avoided_traps: Vec::new(),
+            ready_counts: super::losses::ready_counts(context.trace),
             risks: Risks::default(),
             header: Header { provided: summary.provided, ..header },
             nodes: request.nodes.clone(),

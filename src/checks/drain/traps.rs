@@ -13,18 +13,20 @@ pub(super) fn avoided(drain: &DrainPreflight, install: &Install<'_>) -> Vec<Stri
 }
 
 fn kueue_webhook(drain: &DrainPreflight, install: &Install<'_>) -> Option<String> {
-    let loss = drain.losses.iter().find(|loss| {
-        install.component_of(&loss.namespace, &loss.name) == Some(ComponentId::Kueue)
-    })?;
+    let ((namespace, _), ready) =
+        drain.ready_counts.iter().find(|((namespace, name), ready)| {
+            ready.lowest < ready.before
+                && install.component_of(namespace, name) == Some(ComponentId::Kueue)
+        })?;
     // Ready pods are no endpoints if their Service is broken.
-    let prefix = format!("{}/kueue", loss.namespace);
+    let prefix = format!("{namespace}/kueue");
     let is_down = drain
         .unserved
         .iter()
         .filter_map(|row| row.service.as_ref())
         .any(|service| service.starts_with(&prefix));
-    (loss.lowest > 0 && !is_down)
-        .then(|| format!("Kueue's webhook keeps {} of {} endpoints.", loss.lowest, loss.before))
+    (ready.lowest > 0 && !is_down)
+        .then(|| format!("Kueue's webhook keeps {} of {} endpoints.", ready.lowest, ready.before))
 }
 
 fn nfs_port(drain: &DrainPreflight, install: &Install<'_>) -> Option<String> {
