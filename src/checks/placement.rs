@@ -30,8 +30,9 @@ pub fn assess(
     install: Option<&Install<'_>>,
     request: &ViewOptions,
 ) -> PlacementStatus {
-    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster)
+    let mut facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster)
         .within(request.only.as_deref());
+    facts.rollouts_of.clone_from(&request.rollouts_of);
     let about = install.map_or_else(
         || object_ref("Namespace", "", "default"),
         |install| object_ref("Namespace", "", install.namespace),

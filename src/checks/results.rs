@@ -21,6 +21,7 @@ use crate::document::view::View;
 use crate::fixes::repair;
 use crate::gpustack::install::Install;
 use crate::kubernetes::versions;
+use crate::kubernetes::workloads::WorkloadKey;
 
 use super::impact::conclusion::{Alternatives, Conclusion};
 use super::{new_finding, object_ref};
@@ -38,6 +39,8 @@ pub struct ViewOptions {
     pub namespace: Option<String>,
     /// The one namespace to which `whole_cluster` is limited.
     pub only: Option<String>,
+    /// The only workloads whose next rollout is simulated. A proof that reads no other sets this.
+    pub rollouts_of: Option<Vec<WorkloadKey>>,
 }
 
 impl ViewOptions {

@@ -109,7 +109,7 @@ impl ReadOnlyCommand for PdbArgs {
             SimulatedProblems::default(),
             (snapshot, installations.single()),
             request,
-            Some(&|changed, install| pdb::assess(changed, install, request).findings),
+            Some(&|changed, install, options| pdb::assess(changed, install, options).findings),
         );
         let verdict = document.verdict;
         Ok((document, verdict))

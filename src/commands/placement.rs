@@ -144,8 +144,8 @@ impl ReadOnlyCommand for PlacementArgs {
             Failures::simulate(snapshot, install, request, &document, scope)
         });
         let simulated = failures.add_to(&mut document, request);
-        let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {
-            self.assess_named(changed, install, request).findings
+        let checks = |changed: &Snapshot, install: Option<&Install<'_>>, options: &ViewOptions| {
+            self.assess_named(changed, install, options).findings
         };
         document.risks = lasting::advise_on_view(
             &mut document.findings,

@@ -10,7 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::view_failures::FailureCache;
 use crate::document::finding::Verdict;
 use crate::document::verify::Verification;
-use crate::gpustack::install::{self, Install, Installations};
+use crate::gpustack::install::{self, Installations};
 use crate::maintenance::view_failures::{ControlPlaneScope, Failures};
 use crate::remediation::lasting;
 
@@ -134,16 +134,13 @@ impl ReadOnlyCommand for VerifyArgs {
         });
         let simulated = failures.add_to(&mut placement, request);
         let mut document = verify::assess(snapshot, install, request, placement);
-        let checks = |changed: &Snapshot, install: Option<&Install<'_>>| {
-            verify::findings(changed, install, request)
-        };
         document.risks = lasting::advise_on_view(
             &mut document.findings,
             simulated,
             (snapshot, install),
             request,
             // A watch has not read all that the simulation of a cure needs.
-            if self.view.watch { None } else { Some(&checks) },
+            if self.view.watch { None } else { Some(&verify::findings) },
         );
         if !self.view.watch {
             lasting::release::complete_values(&mut document.risks, snapshot, install, request);

@@ -199,6 +199,7 @@ mod tests {
             whole_cluster: false,
             namespace: None,
             only: None,
+            rollouts_of: None,
         };
         let mut document = placement::assess(cluster, Some(&install), &request);
         write_remedies(&mut document.findings, &[], &request.kubectl);

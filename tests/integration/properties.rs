@@ -94,6 +94,7 @@ fn view_documents(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
         whole_cluster: true,
         namespace: None,
         only: None,
+        rollouts_of: None,
     };
     [
         serde_json::to_value(placement::assess(&snapshot, install, &request)).unwrap(),

@@ -58,6 +58,7 @@ fn view_documents() -> Vec<(&'static str, Value)> {
         whole_cluster: false,
         namespace: None,
         only: None,
+        rollouts_of: None,
     };
     let install = Some(&install);
     vec![

@@ -246,6 +246,7 @@ mod tests {
             whole_cluster: false,
             namespace: None,
             only: None,
+            rollouts_of: None,
         };
         let doc = leases::assess_with_other_checks(&cluster, Some(&install), &request);
         let codes = doc

@@ -46,6 +46,8 @@ pub(crate) struct ClusterFacts<'a> {
     pub whole_cluster: bool,
     /// The one namespace to which `whole_cluster` is limited.
     pub only: Option<String>,
+    /// The only workloads whose next rollout is simulated.
+    pub rollouts_of: Option<Vec<WorkloadKey>>,
     /// The webhooks and aggregated APIs that the API server calls, each with its endpoints.
     pub extensions: Vec<(Extension<'a>, ExtensionBackends<'a>)>,
     /// Cached assignment of pods to nodes.
@@ -139,6 +141,7 @@ impl<'a> ClusterFacts<'a> {
             workloads,
             whole_cluster,
             only: None,
+            rollouts_of: None,
             extensions,
             placement: OnceCell::new(),
             rollouts: OnceCell::new(),

@@ -53,7 +53,8 @@ pub(super) fn predict_next_rollouts(
     let mut predictions = BTreeMap::new();
     for workload in workloads {
         let (key, rollout) = (workload.key(), Rollout::update(Some(workload.clone()), workload));
-        if !simulator.is_trouble_free(&rollout) {
+        let is_needed = facts.rollouts_of.as_ref().is_none_or(|keys| keys.contains(&key));
+        if is_needed && !simulator.is_trouble_free(&rollout) {
             predictions.extend(predict_one(facts, &simulator, rollout).map(|it| (key, it)));
         }
     }

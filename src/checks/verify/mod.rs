@@ -129,7 +129,8 @@ pub(crate) fn findings(
     request: &ViewOptions,
 ) -> Vec<Finding> {
     let request = &scoped_request(install, request);
-    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
+    let mut facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
+    facts.rollouts_of.clone_from(&request.rollouts_of);
     Views::assess(&facts, request, placement::assess(snapshot, install, request)).findings
 }
 

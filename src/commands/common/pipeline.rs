@@ -284,6 +284,7 @@ pub fn view_options<C: ReadOnlyCommand>(command: &C, connection: &ConnectionFlag
         whole_cluster: !command.needs_install(),
         namespace: connection.namespace.clone(),
         only: None,
+        rollouts_of: None,
     }
 }
 

@@ -90,7 +90,7 @@ pub(crate) struct Evaluator<'a> {
 
 /// Returns the findings of a view for a cluster.
 pub(crate) type ViewChecks<'a> =
-    &'a (dyn Fn(&Snapshot, Option<&Install<'_>>) -> Vec<Finding> + Sync);
+    &'a (dyn Fn(&Snapshot, Option<&Install<'_>>, &ViewOptions) -> Vec<Finding> + Sync);
 
 impl<'a> Evaluator<'a> {
     pub(crate) fn new(
@@ -159,7 +159,7 @@ impl<'a> Evaluator<'a> {
         if let Some(checks) = self.view
             && events.contains(&Event::View)
         {
-            let findings = checks(snapshot, installations.single());
+            let findings = checks(snapshot, installations.single(), options);
             outcomes.insert(Event::View, problems(snapshot, &Event::View, findings));
         }
         for (event, (problems, unsettled)) in results {

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use crate::checks::results::ViewOptions;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::{EventKind, Problem};
@@ -14,6 +15,7 @@ use crate::document::risk::Cause;
 use crate::fixes::{Cost, Fix, FixKind, lasting};
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::remediation::risks::Hazard;
+use crate::remediation::risks::causes::workload_key;
 use crate::remediation::risks::text::{MANY_EVENTS, describe_occasion};
 use crate::simulation::apply::node_pool;
 use crate::what_if;
@@ -63,6 +65,16 @@ impl<'h> Attempt<'h> {
 
     fn next(mut self) -> Option<Self> {
         Some(Self { current: self.rest.pop_front()?, failures: self.failures + 1, ..self })
+    }
+
+    /// Returns the workloads that have the hazard, and the one that the fix changes.
+    fn workloads(&self) -> Vec<WorkloadKey> {
+        let objects = self
+            .hazard
+            .problems
+            .iter()
+            .flat_map(|problem| [&problem.subject, &problem.finding.object]);
+        objects.map(workload_key).chain(self.current.fix.workload.clone()).collect()
     }
 
     fn changes(&self, object: &ObjectRef) -> bool {
@@ -151,11 +163,16 @@ impl<'a> Simulation<'a> {
         let kinds = BTreeSet::from_iter(
             attempts.iter().flat_map(|it| &it.hazard.problems).map(|it| it.event),
         );
+        // A quick run only decides whether these workloads are cured.
+        let rollouts_of = Some(attempts.iter().flat_map(Attempt::workloads).collect());
+        let options = ViewOptions { rollouts_of, ..self.evaluator.options.clone() };
+        let narrowed =
+            Evaluator { options: &options, drain: self.evaluator.drain.clone(), ..*self.evaluator };
         let quick = |seed| {
             let cluster = self.apply(attempts, seed)?;
             let mut events = self.affected_events(attempts, &cluster);
             events.retain(|it| kinds.contains(&it.kind()));
-            let after = self.evaluator.evaluate(&cluster, &events, Depth::Quick).0;
+            let after = narrowed.evaluate(&cluster, &events, Depth::Quick).0;
             self.check_cured(attempts, &after).map(|()| after)
         };
         if !is_strict {

@@ -38,9 +38,8 @@ impl ReleasePlan {
         install: Option<&Install<'_>>,
         options: &ViewOptions,
     ) -> Self {
-        let checks =
-            |cluster: &Snapshot, install: Option<&Install<'_>>| findings(cluster, install, options);
-        let evaluator = Evaluator { view: Some(&checks), ..Evaluator::new(options, install, None) };
+        let evaluator =
+            Evaluator { view: Some(&findings), ..Evaluator::new(options, install, None) };
         Self::search(&evaluator, snapshot).unwrap_or_default()
     }
 

@@ -116,6 +116,7 @@ fn preflight(
         whole_cluster: true,
         namespace: None,
         only: None,
+        rollouts_of: None,
     };
     assess(
         snapshot,
