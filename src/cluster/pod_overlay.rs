@@ -1,6 +1,6 @@
 //! Replacement pods, stored on top of the pods that were read.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -22,6 +22,8 @@ pub(super) struct PodOverlay {
     block_arena: Arc<boxcar::Vec<OverlayBlock>>,
     /// This clone's blocks, as 1-based positions in `block_arena`. Zero means no block.
     blocks: Vec<u32>,
+    /// Indexes of the replacements that the index by controller does not find.
+    pub(super) with_other_controller: BTreeSet<usize>,
     /// Pod indexes of each node whose pods differ from the original list.
     pub(super) by_node: HashTrieMapSync<Shared<String>, Arc<Vec<u32>>, foldhash::fast::RandomState>,
 }

@@ -88,7 +88,8 @@ impl Listing<Pod> {
         names: &[&str],
     ) -> impl Iterator<Item = &Pod> + use<'_> {
         let stored = names.iter().flat_map(|it| self.indexes_by_controller(namespace, it));
-        let replaced = self.overlay.indexes_in(self.namespace_range(namespace));
+        let replaced =
+            self.overlay.with_other_controller.range(self.namespace_range(namespace)).copied();
         let mut indexes = Vec::from_iter(stored.chain(replaced));
         indexes.sort_unstable();
         indexes.dedup();
@@ -281,6 +282,13 @@ impl Listing<Pod> {
     }
 
     fn apply_replacements(&mut self, replacements: BTreeMap<usize, Pod>) {
+        for (index, pod) in &replacements {
+            let [old, new] = [&self.storage.items[*index], pod]
+                .map(|pod| pod.metadata.controller().map(|owner| &owner.name));
+            if old != new {
+                self.overlay.with_other_controller.insert(*index);
+            }
+        }
         // For each affected node: whether any pod leaves it, and the indexes of arriving pods.
         let mut nodes: HashMap<Shared<String>, (bool, Vec<u32>)> = HashMap::default();
         for (index, pod) in &replacements {
