@@ -182,7 +182,7 @@ fn describe_no_outage(doc: &NodeFailure) -> String {
         }
         (None, Some(longest)) => {
             format!(
-                "every workload keeps a Ready pod, and has all its replicas after {}",
+                "every workload keeps a Ready pod, and replaces its lost pods after {}",
                 longest.format_long()
             )
         }

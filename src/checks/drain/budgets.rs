@@ -18,6 +18,7 @@ use crate::fixes::repair;
 use crate::fixes::{self, Fix};
 use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::eviction::{self, EvictionResponse};
+use crate::kubernetes::pdb_analysis::{self, BestCase};
 use crate::kubernetes::scheduling;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::simulation::eviction::ids::{BudgetId, CandidateId};
@@ -53,6 +54,22 @@ fn best_case_status(context: &CheckContext<'_>, index: BudgetId) -> Option<Budge
         });
     }
     disruption::compute_status(context.snapshot, budget.budget, &pods).ok()
+}
+
+/// Returns whether the PDB allows an eviction once the pods exist that its workloads lack.
+fn allows_with_missing_pods(
+    context: &CheckContext<'_>,
+    entry: &Budget<'_>,
+    best: &BudgetStatus,
+) -> bool {
+    let BudgetStatus::Computed { healthy, .. } = best else { return false };
+    let mut workloads = entry.controllers.iter().map(|id| context.trace.model.workload_of(*id));
+    // The analysis indexes the whole namespace, which is too slow for every blocked drain.
+    if workloads.all(|workload| workload.desired <= Some(*healthy)) {
+        return false;
+    }
+    let (analyses, _) = pdb_analysis::analyze_all(context.snapshot, &[entry.budget]);
+    analyses.iter().any(|analysis| matches!(analysis.best_case, BestCase::Allows(_)))
 }
 
 /// Returns whether the pod, or its future replacement, can count as healthy.
@@ -98,7 +115,9 @@ fn blocking_budget_finding(
     let mut ends = trace.final_states.iter().map(|end| (end, rejected_pods(trace, end, entry)));
     let (end, rejected) = ends.find(|(_, rejected)| !rejected.is_empty())?;
     let best = best_case_status(context, index);
-    let never_allows = best.as_ref().is_some_and(|best| best.disruptions_allowed() == 0);
+    let never_allows = best.as_ref().is_some_and(|best| {
+        best.disruptions_allowed() == 0 && !allows_with_missing_pods(context, entry, best)
+    });
     // The PDB allows the next eviction once a Pending replacement is Ready on a new node.
     let workloads =
         entry.controllers.iter().map(|controller| &trace.model.workload_of(*controller).key);
