@@ -11,6 +11,7 @@ use crate::document::finding::{Finding, Verdict};
 use crate::document::fix::Cost;
 use crate::document::phrasing::capitalize_clause;
 use crate::document::phrasing::with_period;
+use crate::document::risk::Risk;
 use crate::document::view::View;
 use crate::render::opening::{Answer, Lead};
 use crate::render::page::{CURE_HEADING, Prose};
@@ -123,7 +124,8 @@ impl<T: ViewContent> Report for View<T> {
 /// Lists the risks that neither the opening nor a row of the view states.
 fn other_risks<T: ViewContent>(answer: Answer<'_>) -> Table {
     let mut table = Table::new(&["SEVERITY", "OTHER RISKS"], 1).wrapping().limited("risk", false);
-    for risk in answer.counted_risks().skip(1) {
+    let stated = if answer.header.provided.is_some() { first_known_risk(answer) } else { None };
+    for risk in answer.counted_risks().skip(1).filter(|risk| Some(*risk) != stated) {
         if risk.severity == Severity::Unsafe || !risk.lead().is_some_and(T::has_row) {
             let severity =
                 Cell::new(risk.severity.as_str()).tinted(Some(severity_tint(risk.severity)));
@@ -135,6 +137,11 @@ fn other_risks<T: ViewContent>(answer: Answer<'_>) -> Table {
         }
     }
     table
+}
+
+/// Returns the risk that opens a conditional answer.
+fn first_known_risk(answer: Answer<'_>) -> Option<&Risk> {
+    answer.counted_risks().find(|risk| risk.severity != Severity::Unknown)
 }
 
 /// Builds a view's opening. `summary` comes before its first risk, and `good` stands in without one.
@@ -149,8 +156,7 @@ pub(super) fn headline(
         (Some(provided), ..) => {
             let conditions = format!("this holds provided that {}", provided.describe_conditions());
             // Unlike a finding, its risk names the event, and so does not read as a present outage.
-            let known = answer.counted_risks().find(|risk| risk.severity != Severity::Unknown);
-            let text = known.map(|risk| &risk.text).or(provided.why.as_ref());
+            let text = first_known_risk(answer).map(|risk| &risk.text).or(provided.why.as_ref());
             Lead::plain(conditions).after([text.map_or(good, String::as_str).to_owned()])
         }
         (_, Some(risk), _) => Lead::of_risk(risk).after(summary),
