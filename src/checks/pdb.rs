@@ -6,8 +6,7 @@ use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView, ComponentBudgets, PodBudgets};
 use crate::document::codes::Code;
-use crate::document::conditional::ConditionalResult;
-use crate::document::finding::{Finding, Verdict};
+use crate::document::finding::Finding;
 use crate::document::gap::Gap;
 use crate::gpustack::install::Install;
 use crate::kubernetes::pdb_analysis::{BestCase, PdbAnalysis};
@@ -128,12 +127,7 @@ pub(crate) fn retain_budgets_named(document: &mut BudgetView, name: &str) {
     rows.pods.retain(|pod| pod.budgets.iter().any(|budget| budget == name));
     rows.elsewhere = 0;
     document.findings.retain(|finding| is_about(finding, rows));
-    document.verdict = Verdict::from_findings(&document.findings);
-    document.header.provided = document
-        .header
-        .provided
-        .take()
-        .and_then(|provided| ConditionalResult::new(provided.what, &document.findings));
+    document.update_verdict();
 }
 
 fn is_about(finding: &Finding, rows: &BudgetRows) -> bool {

@@ -4,6 +4,7 @@ use std::ops::Deref;
 
 use serde::Serialize;
 
+use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 use crate::document::risk::Risk;
@@ -25,6 +26,16 @@ pub struct View<T> {
     pub rows: T,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
+}
+
+impl<T> View<T> {
+    /// Recomputes the verdict after findings were removed.
+    pub(crate) fn update_verdict(&mut self) {
+        self.verdict = Verdict::from_findings(&self.findings);
+        if let Some(provided) = self.header.provided.take() {
+            self.header.provided = ConditionalResult::new(provided.what, &self.findings);
+        }
+    }
 }
 
 impl<T> Deref for View<T> {

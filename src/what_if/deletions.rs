@@ -36,7 +36,8 @@ pub(super) fn id_of(kind: Kind, meta: &Meta) -> ObjectId {
 
 /// Returns the kind of an object, if it is simulated.
 pub(super) fn kind_of(id: &ObjectId) -> Option<Kind> {
-    Kind::from_type_meta(&format!("{}/", id.group), &id.kind).filter(|it| !it.is_supplementary())
+    Kind::from_type_meta(&format!("{}/", id.group), &id.kind)
+        .filter(|kind| !kind.is_supplementary())
 }
 
 /// Returns the name of an object. A cluster-scoped one loses its default namespace.

@@ -181,7 +181,7 @@ impl Manifests {
             } else if version.is_empty() {
                 return Err(format!("a {kind_name} has no apiVersion"));
             } else if let Some(kind) =
-                Kind::from_type_meta(version, kind_name).filter(|it| !it.is_supplementary())
+                Kind::from_type_meta(version, kind_name).filter(|kind| !kind.is_supplementary())
             {
                 let edit = resolve_name_and_namespace(kind, document, namespace)?;
                 if !has_namespace && merge::describes_whole_workload(&edit) {

@@ -4,8 +4,7 @@ use crate::checks::join_names;
 use crate::checks::results::ViewOptions;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::failure::Failure;
-use crate::document::conditional::ConditionalResult;
-use crate::document::finding::{Finding, ObjectRef, Verdict};
+use crate::document::finding::{Finding, ObjectRef};
 use crate::document::view::View;
 use crate::remediation::lasting::events::{self, Event};
 
@@ -40,12 +39,7 @@ pub(crate) fn retain_findings<T>(
             .any(|problem| problem.subject.namespace.is_none() || is_wanted(&problem.subject))
     };
     view.findings.retain(|finding| is_wanted(&finding.object) || concerns(finding));
-    view.verdict = Verdict::from_findings(&view.findings);
-    view.header.provided = view
-        .header
-        .provided
-        .take()
-        .and_then(|provided| ConditionalResult::new(provided.what, &view.findings));
+    view.update_verdict();
 }
 
 pub(crate) fn not_found(

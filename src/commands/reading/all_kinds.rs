@@ -78,7 +78,7 @@ pub(super) async fn read_add_ons(
         Kind::LonghornSetting,
     ];
     for kind in
-        add_ons.into_iter().chain(Kind::ALL.iter().copied().filter(|it| it.is_supplementary()))
+        add_ons.into_iter().chain(Kind::ALL.iter().copied().filter(|kind| kind.is_supplementary()))
     {
         if snapshot.objects.covered(Kind::Node, &Scope::Cluster)
             && !snapshot.objects.was_attempted(kind)
