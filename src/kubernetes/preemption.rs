@@ -6,7 +6,7 @@
 
 use jiff::Timestamp;
 
-use super::scheduling::{self, Decision, Occupant, Placement, PreparedPod};
+use super::scheduling::{self, Decision, Decisions, NodeSet, Occupant, Placement, PreparedPod};
 use super::selectors;
 use super::versions::PREEMPTION_MATCHES_EMPTY_PDB;
 use crate::cluster::ids::NodeId;
@@ -57,13 +57,17 @@ pub(crate) fn may_preempt(spec: &PodSpec) -> bool {
 /// can resolve.
 pub(crate) fn preemption_candidates(
     placement: &Placement<'_>,
-    decisions: &[Decision],
+    decisions: &Decisions,
     priority: i64,
 ) -> Vec<NodeId> {
-    NodeId::all(decisions.len())
-        .filter(
-            |node| matches!(&decisions[*node], Decision::Refused(refusal) if refusal.resolvable),
-        )
+    let mut resolvable = NodeSet::default();
+    for (decision, nodes) in decisions {
+        if matches!(decision, Decision::Refused(refusal) if refusal.resolvable) {
+            resolvable.union_with(nodes);
+        }
+    }
+    resolvable
+        .iter()
         .filter(|node| {
             placement
                 .node(*node)
@@ -261,7 +265,7 @@ mod tests {
             start_time: &|occupant| snapshot.pods.find("d", occupant.name)?.status.start_time.get(),
             counts_as_fit: &|decision| *decision == Decision::Fits,
         };
-        let decisions = scheduling::decide_per_node(&placement, &incoming);
+        let decisions = scheduling::decide_all(&placement, &incoming);
         let options =
             preemption_candidates(&placement, &decisions, 100).into_iter().filter_map(|node| {
                 select_victims(&placement, &PreparedPod::new(&incoming), &inputs, node, false)
@@ -354,7 +358,7 @@ mod tests {
         let incoming =
             IncomingPod { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
         let placement = Placement::new(&snapshot);
-        preemption_candidates(&placement, &scheduling::decide_per_node(&placement, &incoming), 100)
+        preemption_candidates(&placement, &scheduling::decide_all(&placement, &incoming), 100)
     }
 
     fn node_yaml(spec: &str, cpu: i64) -> String {

@@ -49,7 +49,12 @@ impl<'a> Run<'_, 'a, '_> {
         if self.sampler.failed_preemptions.borrow().contains(&attempt) {
             return false;
         }
-        let decisions = scheduling::decide_per_node(&state.placement, incoming);
+        let decisions = if waiting.is_some() {
+            scheduling::decide_all(&state.placement, incoming)
+        } else {
+            let pod = self.sampler.prepared(state.replacements[index].controller, incoming);
+            scheduling::decide_all_prepared(&state.placement, pod)
+        };
         let preemption_candidates =
             preemption::preemption_candidates(&state.placement, &decisions, priority);
         let key = &self.model.workloads[controller.workload].key;

@@ -183,7 +183,7 @@ impl<'a> GroupRun<'a> {
         {
             return None;
         }
-        let decisions = scheduling::decide_per_node(&self.placement, &incoming);
+        let decisions = scheduling::decide_all(&self.placement, &incoming);
         let mut nodes = preemption::preemption_candidates(&self.placement, &decisions, priority);
         nodes.retain(|node| pod.pinned.is_none_or(|pinned| pinned == *node));
         self.rng.shuffle(&mut nodes);
