@@ -160,6 +160,14 @@ impl RunSummary {
             endpoints: run.endpoints,
         }
     }
+
+    fn ends_like(&self, other: &Self) -> bool {
+        let outcome = |result: &RunResult| {
+            (result.stall.is_some(), result.crash_loop.is_some(), result.lowest, result.nodes.len())
+        };
+        self.results.iter().all(|result| result.preempted.is_empty())
+            && self.results.iter().map(outcome).eq(other.results.iter().map(outcome))
+    }
 }
 
 impl<'a> Simulator<'a> {
@@ -185,10 +193,12 @@ impl<'a> Simulator<'a> {
         let mut runs = simulate(0..min_runs.min(max_runs));
         // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
         let mut templates = plans.iter().flat_map(Plan::parts).map(|plan| &plan.template.spec);
-        if plans.len() > 1
+        let may_vary = plans.len() > 1
             || is_small && templates.any(|it| depends_on_other_pods(it))
-            || runs.iter().any(|run| run.contended)
-        {
+            || runs.iter().any(|run| run.contended);
+        let is_settled =
+            is_small && model.has_few_choices() && runs.iter().all(|run| run.ends_like(&runs[0]));
+        if may_vary && !is_settled {
             runs.extend(simulate(runs.len()..max_runs));
         }
         let is_contended = runs.iter().any(|run| run.contended);

@@ -534,6 +534,15 @@ impl<'a> GroupModel<'a> {
         })
     }
 
+    /// Returns whether the scheduler chooses a node for at most one pod, as for a DaemonSet or a
+    /// single replica. Then no rare combination of its choices exists.
+    pub(super) fn has_few_choices(&self) -> bool {
+        let free = self.pods.iter().filter(|pod| pod.prepared.is_some() && pod.pinned.is_none());
+        self.rollouts.len() == 1
+            && self.pods.iter().all(|pod| pod.rollout.is_some())
+            && free.count() <= 1
+    }
+
     /// Returns whether a pod fits on at least `unplaced` nodes, and has no single-node volume or
     /// quota that could hold it back.
     fn has_room(&self, pod: &PodModel<'a>, unplaced: usize) -> bool {
