@@ -100,7 +100,8 @@ pub(crate) fn select_victims<'a>(
         trial.remove(node, victim.namespace, victim.name);
     }
     let fits = |placement: &Placement<'a>| {
-        (inputs.counts_as_fit)(&scheduling::decide_on_node_prepared(placement, pod, node))
+        !scheduling::is_rejected_locally(placement, pod, node)
+            && (inputs.counts_as_fit)(&scheduling::decide_on_node_prepared(placement, pod, node))
     };
     if !fits(&trial) {
         return None;

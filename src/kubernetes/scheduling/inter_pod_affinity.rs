@@ -5,7 +5,7 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{
@@ -240,15 +240,17 @@ type Label<'a> = (&'a str, &'a str);
 /// Index of pods with required anti-affinity, each stored as its node and position on that node.
 /// The key is one label that a term requires, or `None` if the term has no `matchLabels`.
 #[derive(Clone, Debug)]
-pub(super) struct AntiAffinityIndex<'a>(HashMap<Option<Label<'a>>, BTreeSet<(NodeId, usize)>>);
+pub(super) struct AntiAffinityIndex<'a> {
+    pods: HashMap<Option<Label<'a>>, BTreeSet<(NodeId, usize)>>,
+    /// The namespaces in which a term has ever applied. `None` stands for any.
+    namespaces: HashSet<Option<&'a str>>,
+}
 
 impl<'a> AntiAffinityIndex<'a> {
     pub(super) fn new(nodes: &[NodeState<'a>]) -> Self {
-        let mut index = Self(HashMap::default());
+        let mut index = Self { pods: HashMap::default(), namespaces: HashSet::default() };
         for (node, state) in NodeId::all(nodes.len()).zip(nodes) {
-            for (label, position) in Self::entries(state) {
-                index.0.entry(label).or_default().insert((node, position));
-            }
+            index.add_node(node, state);
         }
         index
     }
@@ -256,12 +258,25 @@ impl<'a> AntiAffinityIndex<'a> {
     /// Replaces a node's entries with those of its new state.
     pub(super) fn replace_node(&mut self, node: NodeId, old: &NodeState<'a>, new: &NodeState<'a>) {
         for (label, position) in Self::entries(old) {
-            if let Some(pods) = self.0.get_mut(&label) {
+            if let Some(pods) = self.pods.get_mut(&label) {
                 pods.remove(&(node, position));
             }
         }
-        for (label, position) in Self::entries(new) {
-            self.0.entry(label).or_default().insert((node, position));
+        self.add_node(node, new);
+    }
+
+    fn add_node(&mut self, node: NodeId, state: &NodeState<'a>) {
+        for pod in state.occupants() {
+            for term in required_anti_affinity(pod.spec) {
+                self.namespaces.insert(if names_namespaces(term) {
+                    None
+                } else {
+                    Some(pod.namespace)
+                });
+            }
+        }
+        for (label, position) in Self::entries(state) {
+            self.pods.entry(label).or_default().insert((node, position));
         }
     }
 
@@ -278,10 +293,13 @@ impl<'a> AntiAffinityIndex<'a> {
         })
     }
 
-    /// Returns the pods whose anti-affinity may match a pod with these labels.
-    fn candidates(&self, labels: &StringMap) -> Vec<(NodeId, usize)> {
-        let labels = labels.iter().map(|(key, value)| Some((key.as_str(), value.as_str())));
-        let pods = labels.chain([None]).filter_map(|label| self.0.get(&label));
+    /// Returns the pods whose anti-affinity may match a pod.
+    fn candidates(&self, pod: &IncomingPod<'_>) -> Vec<(NodeId, usize)> {
+        if !self.namespaces.contains(&Some(pod.namespace)) && !self.namespaces.contains(&None) {
+            return Vec::new();
+        }
+        let labels = pod.labels.iter().map(|(key, value)| Some((key.as_str(), value.as_str())));
+        let pods = labels.chain([None]).filter_map(|label| self.pods.get(&label));
         pods.flatten().copied().collect()
     }
 }
@@ -347,7 +365,7 @@ impl<'a> InterPodAffinity<'a> {
             this.record_existing_anti_affinity(placement, node, pod, incoming);
         }
         let initial = &placement.initial;
-        for (node, position) in initial.anti_affinity.candidates(incoming.labels) {
+        for (node, position) in initial.anti_affinity.candidates(incoming) {
             let (pod, _) = &initial.nodes[node].snapshot_pods[position];
             if placement.is_unmodified(node, pod) {
                 this.record_existing_anti_affinity(

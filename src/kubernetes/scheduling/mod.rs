@@ -216,6 +216,15 @@ pub(crate) fn decide_all(placement: &Placement<'_>, incoming: &IncomingPod<'_>) 
     decide_all_prepared(placement, &PreparedPod::new(incoming))
 }
 
+/// Returns whether a node rejects a pod whatever the other nodes run. This is much cheaper than all filters.
+pub(crate) fn is_rejected_locally(
+    placement: &Placement<'_>,
+    pod: &PreparedPod<'_>,
+    node: NodeId,
+) -> bool {
+    matches!(NodeLocalFilters::new(placement, pod).run(placement.node(node)), Decision::Refused(_))
+}
+
 /// Like [`decide_all`], for a [`PreparedPod`].
 pub(crate) fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
     match external_scheduler_decision(pod.incoming.spec) {
@@ -394,21 +403,26 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         if let Decision::Refused(_) = pre_filter {
             return Err(pre_filter);
         }
-        let filters: Vec<Box<dyn Filter<'a> + 'f>> = vec![
-            Box::new(volumes),
-            Box::new(TopologySpread::new(placement, incoming)),
-            Box::new(InterPodAffinity::new(placement, incoming)),
-            Box::new(resources),
-            #[cfg(test)]
-            Box::new(testing::TestFilter::new(incoming)),
-        ];
-        let cross_node =
-            filters.into_iter().map(|filter| (filter.affected_nodes(placement), filter));
-        let cross_node = cross_node.filter(|(affected, _)| !affected.is_empty());
+        let local = NodeLocalFilters::new(placement, pod);
+        let mut filters = Self { placement, local, pre_filter, cross_node: Vec::new() };
         // These filters need node labels, which are unavailable if Nodes were not read.
-        let has_labels = placement.check_nodes_read().is_ok();
-        let cross_node = if has_labels { cross_node.collect() } else { Vec::new() };
-        Ok(Self { placement, local: NodeLocalFilters::new(placement, pod), pre_filter, cross_node })
+        if placement.check_nodes_read().is_ok() {
+            filters.add(volumes);
+            filters.add(TopologySpread::new(placement, incoming));
+            filters.add(InterPodAffinity::new(placement, incoming));
+            filters.add(resources);
+            #[cfg(test)]
+            filters.add(testing::TestFilter::new(incoming));
+        }
+        Ok(filters)
+    }
+
+    /// Adds a cross-node filter, unless it passes every node.
+    fn add(&mut self, filter: impl Filter<'a> + 'f) {
+        let affected = filter.affected_nodes(self.placement);
+        if !affected.is_empty() {
+            self.cross_node.push((affected, Box::new(filter)));
+        }
     }
 
     /// Combines a node's node-local result with PreFilter and the cross-node filters.

@@ -49,12 +49,12 @@ impl<'a> Run<'_, 'a, '_> {
         if self.sampler.failed_preemptions.borrow().contains(&attempt) {
             return false;
         }
-        let decisions = if waiting.is_some() {
-            scheduling::decide_all(&state.placement, incoming)
+        let pod = if waiting.is_some() {
+            &scheduling::PreparedPod::new(incoming)
         } else {
-            let pod = self.sampler.prepared(state.replacements[index].controller, incoming);
-            scheduling::decide_all_prepared(&state.placement, pod)
+            self.sampler.prepared(state.replacements[index].controller, incoming)
         };
+        let decisions = scheduling::decide_all_prepared(&state.placement, pod);
         let preemption_candidates =
             preemption::preemption_candidates(&state.placement, &decisions, priority);
         let key = &self.model.workloads[controller.workload].key;
@@ -83,7 +83,7 @@ impl<'a> Run<'_, 'a, '_> {
                 "on many nodes pods of a lower priority may have to give way to it",
             );
         }
-        let options = self.preemption_options(state, incoming, priority, &preemption_candidates);
+        let options = self.preemption_options(state, pod, priority, &preemption_candidates);
         if options.is_empty() {
             self.sampler.failed_preemptions.borrow_mut().insert(attempt);
         }
@@ -187,7 +187,7 @@ impl<'a> Run<'_, 'a, '_> {
     fn preemption_options(
         &self,
         state: &RunState<'a>,
-        incoming: &IncomingPod<'a>,
+        pod: &scheduling::PreparedPod<'a>,
         priority: i64,
         preemption_candidates: &[NodeId],
     ) -> Vec<PreemptionOption<'a>> {
@@ -209,9 +209,8 @@ impl<'a> Run<'_, 'a, '_> {
             start_time: &start_time,
             counts_as_fit: &|decision| RunState::is_feasible(self.model, decision),
         };
-        let pod = scheduling::PreparedPod::new(incoming);
         let select = |node, reversed| {
-            preemption::select_victims(&state.placement, &pod, &rules, node, reversed)
+            preemption::select_victims(&state.placement, pod, &rules, node, reversed)
         };
         let forward: Vec<_> =
             preemption_candidates.iter().filter_map(|node| select(*node, false)).collect();
