@@ -379,10 +379,17 @@ fn with_traces<T>(
     loop {
         let templates = PodTemplates::for_drain(baseline.snapshot(), &request.nodes, &victims)
             .with_later_drains(&request.later_nodes, effort);
-        let traces = simulate_all_assumptions(baseline, &templates, request);
-        let next: BTreeSet<_> = traces.iter().flat_map(|trace| trace.victims.clone()).collect();
-        if next.is_empty() || !victims.is_empty() && victims.len() + next.len() > trace::MAX_VICTIMS
-        {
+        let new_victims = |traces: &[Trace<'_>]| {
+            let next: BTreeSet<_> = traces.iter().flat_map(|trace| trace.victims.clone()).collect();
+            let is_too_many =
+                !victims.is_empty() && victims.len() + next.len() > trace::MAX_VICTIMS;
+            if is_too_many { BTreeSet::new() } else { next }
+        };
+        let traces = simulate_all_assumptions(baseline, &templates, request, |traces| {
+            !new_victims(traces).is_empty()
+        });
+        let next = new_victims(&traces);
+        if next.is_empty() {
             return evaluate(&traces);
         }
         victims.extend(next);
@@ -396,6 +403,7 @@ fn simulate_all_assumptions<'a>(
     baseline: &Baseline<'a>,
     pod_templates: &'a PodTemplates,
     request: &DrainRequest,
+    is_discarded: impl Fn(&[Trace<'_>]) -> bool,
 ) -> Vec<Trace<'a>> {
     let mut classes = BTreeSet::new();
     loop {
@@ -411,7 +419,7 @@ fn simulate_all_assumptions<'a>(
             .filter_map(|gap| gap.class)
             .chain(classes.iter().copied())
             .collect();
-        if discovered == classes {
+        if discovered == classes || is_discarded(&traces) {
             return traces;
         }
         classes = discovered;
