@@ -23,13 +23,9 @@ pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "
 /// # Errors
 /// Fails if the API server would reject it.
 pub(super) fn admit(snapshot: &Snapshot, edit: ObjectEdit) -> Result<ObjectEdit, Rejection> {
-    let edit = admit_recreated(snapshot, edit)?;
-    let (Some(old), Some(object)) = (edit.current_object(snapshot), &edit.object) else {
-        return Ok(edit);
-    };
-    let mut scratch = Snapshot::default();
-    let stored = scratch.objects.upsert(edit.kind, object.clone()).ok();
-    let Some(new) = stored.and_then(|()| edit.current_object(&scratch)) else { return Ok(edit) };
+    let (old, mut scratch) = (edit.current_object(snapshot), Snapshot::default());
+    let edit = validate_into(&mut scratch, snapshot, edit, old.as_ref())?;
+    let Some((old, new)) = old.zip(edit.current_object(&scratch)) else { return Ok(edit) };
     if let Some(field) = changed_immutable_field(edit.kind, &old, &new) {
         let cause = match field.as_str() {
             "volumeClaimTemplates" => RejectionCause::ClaimTemplates,
@@ -47,9 +43,19 @@ pub(super) fn admit(snapshot: &Snapshot, edit: ObjectEdit) -> Result<ObjectEdit,
 /// Like [`admit`], for an object that is deleted first, so that any field may change.
 pub(super) fn admit_recreated(
     snapshot: &Snapshot,
-    mut edit: ObjectEdit,
+    edit: ObjectEdit,
 ) -> Result<ObjectEdit, Rejection> {
     let current = edit.current_object(snapshot);
+    validate_into(&mut Snapshot::default(), snapshot, edit, current.as_ref())
+}
+
+/// Validates the new object of an edit, and stores it in `scratch`.
+fn validate_into(
+    scratch: &mut Snapshot,
+    snapshot: &Snapshot,
+    mut edit: ObjectEdit,
+    current: Option<&Value>,
+) -> Result<ObjectEdit, Rejection> {
     let Some(mut object) = edit.object.take() else { return Ok(edit) };
     let invalid = |why: &str| invalid(&edit, why);
     if str_or_empty(&object["metadata"]["name"]) != edit.name
@@ -57,18 +63,16 @@ pub(super) fn admit_recreated(
     {
         return Err(invalid("its name and namespace cannot change"));
     }
-    keep_server_owned_fields(edit.kind, &mut object, current.as_ref());
+    keep_server_owned_fields(edit.kind, &mut object, current);
     if edit.kind == Kind::PersistentVolumeClaim && current.is_none() {
         set_default_class(snapshot, &mut object);
     }
-    let mut scratch = Snapshot::default();
     scratch.objects.upsert(edit.kind, object.clone()).map_err(|error| {
         // The position refers to an internal serialization.
         invalid(error.to_string().split(" at line ").next().unwrap_or_default())
     })?;
     // Files may hold abridged objects. Only the problems that the edit introduces count.
-    let known =
-        current.as_ref().map(|current| validation_errors(edit.kind, current)).unwrap_or_default();
+    let known = current.map(|current| validation_errors(edit.kind, current)).unwrap_or_default();
     if let Some(problem) =
         validation_errors(edit.kind, &object).iter().find(|it| !known.contains(it))
     {

@@ -168,26 +168,30 @@ impl<'a> Simulation<'a> {
         let options = ViewOptions { rollouts_of, ..self.evaluator.options.clone() };
         let narrowed =
             Evaluator { options: &options, drain: self.evaluator.drain.clone(), ..*self.evaluator };
-        let quick = |seed| {
-            let cluster = self.apply(attempts, seed)?;
-            let mut events = self.affected_events(attempts, &cluster);
+        let quick = |cluster: &Snapshot| {
+            let mut events = self.affected_events(attempts, cluster);
             events.retain(|it| kinds.contains(&it.kind()));
-            let after = narrowed.evaluate(&cluster, &events, Depth::Quick).0;
+            let after = narrowed.evaluate(cluster, &events, Depth::Quick).0;
             self.check_cured(attempts, &after).map(|()| after)
         };
+        let cluster = self.apply(attempts, 0)?;
         if !is_strict {
-            return quick(0);
+            return quick(&cluster);
         }
 
-        let cluster = self.apply(attempts, 0)?;
+        let has_same_pods =
+            |other: &Snapshot| cluster.pods.loaded().iter().eq(other.pods.loaded().iter());
         let mut events = self.affected_events(attempts, &cluster);
         // A strategy that moves no pod has no other placements, and affects no other workload.
         let is_contained =
             attempts.iter().all(|attempt| attempt.current.fix.kind == FixKind::Strategy)
-                && cluster.pods.loaded().iter().eq(self.snapshot.pods.loaded().iter());
+                && has_same_pods(self.snapshot);
         if self.is_small() && !is_contained {
             for seed in 1..SEEDS {
-                quick(seed)?;
+                let other = self.apply(attempts, seed)?;
+                if !has_same_pods(&other) {
+                    quick(&other)?;
+                }
             }
             // New pods take room that the workloads of any other node may need.
             events.extend(self.asked.iter().cloned());

@@ -1,7 +1,9 @@
 //! The part of kubectl's command line that `--with` accepts.
 
+use std::cell::RefCell;
+
 use clap::error::ErrorKind;
-use clap::{Args, Parser, Subcommand};
+use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::what_if::other_tools;
@@ -37,7 +39,13 @@ impl KubectlCommand {
     pub(in crate::what_if) fn from_args(
         args: impl IntoIterator<Item = String>,
     ) -> Result<Self, String> {
-        Self::try_parse_from(std::iter::once("kubectl".to_owned()).chain(args)).map_err(|error| {
+        thread_local! {
+            // The proofs of cures parse hundreds of commands, and building the parser costs the most.
+            static PARSER: RefCell<clap::Command> = RefCell::new(KubectlCommand::command());
+        }
+        let args = std::iter::once("kubectl".to_owned()).chain(args);
+        let matches = PARSER.with_borrow_mut(|parser| parser.try_get_matches_from_mut(args));
+        matches.and_then(|matches| Self::from_arg_matches(&matches)).map_err(|error| {
             let text = error.to_string();
             let lines = text.lines().take_while(|line| !line.starts_with("Usage")).map(str::trim);
             let message = Vec::from_iter(lines.filter(|line| !line.is_empty())).join(" ");
