@@ -155,7 +155,10 @@ fn render_reference() -> String {
         }
         if let Some(more) = subcommand.get_after_long_help().or(subcommand.get_after_help()) {
             let more = more.to_string();
+            // The help ends with a pointer to all flags, which this page has.
+            let more = more.split("All flags, and").next().unwrap().trim_end();
             match more.contains('\n') {
+                _ if more.is_empty() => {}
                 true => write!(text, "\n```\n{more}\n```\n").unwrap(),
                 false => write!(text, "\n{more}\n").unwrap(),
             }

@@ -27,7 +27,7 @@ pub(crate) const RENEWAL_SECONDS: u64 = 5;
 /// The time without a renewal after which a run counts as dead.
 pub(crate) const EXPIRY_SECONDS: u64 = 15;
 
-/// The record of one run on one node. `docs/maintenance.md` documents its JSON.
+/// The record of one run on one node. `explain changes-left` documents its JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub(crate) struct Record {
     version: u64,
@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     fn documented_record() -> &'static str {
-        let manual = include_str!("../../../docs/maintenance.md");
+        let manual = include_str!("../../document/explain/changes-left.md");
         manual.split("```json").nth(1).unwrap().split("```").next().unwrap()
     }
 
