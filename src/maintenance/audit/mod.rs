@@ -165,7 +165,11 @@ pub(crate) fn assess(
         let in_scope = evaluator.install.filter(|install| {
             scope.namespace.as_deref().is_none_or(|own| own == install.namespace)
         });
-        plan = ReleasePlan::find(snapshot, in_scope, evaluator.options);
+        let mut known = simulation.before;
+        if evaluator.drain.max_downtime.is_some() {
+            known.clear();
+        }
+        plan = ReleasePlan::find(snapshot, in_scope, evaluator.options, known);
     }
     let is_attached = plan.attach(&mut risks, evaluator.options);
 

@@ -21,7 +21,7 @@ use crate::simulation::rollout::Workload;
 use crate::what_if;
 
 use super::MAX_PODS_OF_VIEW;
-use super::events::{Depth, Evaluator, Event};
+use super::events::{Depth, Evaluator, Event, Outcomes};
 use super::proof::{Attempt, Candidate, SMALL_CLUSTER, Simulation, harmed_objects};
 
 const MAX_ROUNDS: usize = 3;
@@ -33,17 +33,19 @@ pub(crate) struct ReleasePlan {
 }
 
 impl ReleasePlan {
+    /// `known` has the events that were already evaluated for this cluster, without `--max-downtime`.
     pub(crate) fn find(
         snapshot: &Snapshot,
         install: Option<&Install<'_>>,
         options: &ViewOptions,
+        known: Outcomes,
     ) -> Self {
         let evaluator =
             Evaluator { view: Some(&findings), ..Evaluator::new(options, install, None) };
-        Self::search(&evaluator, snapshot).unwrap_or_default()
+        Self::search(&evaluator, snapshot, known).unwrap_or_default()
     }
 
-    fn search(evaluator: &Evaluator<'_>, snapshot: &Snapshot) -> Option<Self> {
+    fn search(evaluator: &Evaluator<'_>, snapshot: &Snapshot, known: Outcomes) -> Option<Self> {
         let install = evaluator.install?;
         if snapshot.pods.loaded().len() > MAX_PODS_OF_VIEW || snapshot.nodes.loaded().len() < 2 {
             return None;
@@ -77,7 +79,7 @@ impl ReleasePlan {
         }
         if plan.fixes.is_empty()
             || !plan.finishes(evaluator, snapshot)
-            || !plan.is_harmless(evaluator, [snapshot, &cluster])
+            || !plan.is_harmless(evaluator, [snapshot, &cluster], known)
         {
             return None;
         }
@@ -175,7 +177,12 @@ impl ReleasePlan {
     }
 
     /// Compares the rollouts of the changed workloads, and the drains and failures of nodes.
-    fn is_harmless(&self, evaluator: &Evaluator<'_>, clusters: [&Snapshot; 2]) -> bool {
+    fn is_harmless(
+        &self,
+        evaluator: &Evaluator<'_>,
+        clusters: [&Snapshot; 2],
+        mut before: Outcomes,
+    ) -> bool {
         let mut events = BTreeSet::new();
         if clusters[0].pods.loaded().len() <= SMALL_CLUSTER {
             events.extend(
@@ -191,8 +198,10 @@ impl ReleasePlan {
             events.extend(pods.filter_map(|pod| pod.node()).flat_map(Event::of_node));
             events.insert(Event::Rollout(key.clone()));
         }
-        let [before, after] =
-            clusters.map(|cluster| evaluator.evaluate(cluster, &events, Depth::Full).0);
+        let after = evaluator.evaluate(clusters[1], &events, Depth::Full).0;
+        before.retain(|event, _| events.contains(event));
+        events.retain(|event| !before.contains_key(event));
+        before.extend(evaluator.evaluate(clusters[0], &events, Depth::Full).0);
         harmed_objects(&before, &after).is_empty()
     }
 
@@ -235,7 +244,7 @@ pub(crate) fn complete_values(
     options: &ViewOptions,
 ) {
     if risks.iter().any(|risk| !risk.cure.values.is_empty()) {
-        ReleasePlan::find(snapshot, install, options).attach(risks, options);
+        ReleasePlan::find(snapshot, install, options, Outcomes::new()).attach(risks, options);
     }
 }
 
