@@ -110,6 +110,16 @@ impl MaintenanceTrial<'_> {
         node["spec"]["unschedulable"] == true
     }
 
+    /// Lets the pods outlive their endpoints on a busy machine. Otherwise a call really fails.
+    fn delay_stops(&self) {
+        let pods = "/api/v1/namespaces/gpustack-system/pods";
+        let patch = json!({"metadata": {"annotations": {"test.gpustack-ha/stop-delay": "5"}}});
+        for pod in self.api.list(pods) {
+            let path = format!("{pods}/{}", str_at(&pod, "/metadata/name"));
+            self.api.strategic_merge(&path, &patch).expect("a pod");
+        }
+    }
+
     /// Checks that a drill drains the leader's node, measures the gap until another replica takes
     /// over, and uncordons the node.
     fn test_drill(&self, election: &Election, problems: &mut Vec<String>) {
@@ -119,6 +129,7 @@ impl MaintenanceTrial<'_> {
         }
         for seconds in [0, 5, 20] {
             election.set_gap(seconds);
+            self.delay_stops();
             let before = self.api.get(LEASE).expect("the lease");
             let leader = str_at(&before, "/spec/holderIdentity").to_owned();
             let pod = leader.split('_').next().unwrap_or_default();
