@@ -20,7 +20,7 @@ use crate::tools::{self, JQ, POSTGRES};
 use crate::{harness, sample};
 
 use super::models::{self, SKIP_MODELS, WORK, count_answering, with_client};
-use super::scene::{self, Scene, finish, until_printed};
+use super::scene::{self, Scene, finish};
 
 /// The variable that names GPUStack's virtual environment in the trial's own process.
 pub const VENV_ENV_VAR: &str = "CONTROL_PLANE_GPUSTACK";
@@ -324,7 +324,8 @@ impl Stack<'_> {
     }
 
     fn interrupt_load(&self, mut run: RunningCommand) -> Step {
-        until_printed(&run, "starting")?;
+        until("the new replica", || run.output().contains("starting"))
+            .map_err(|error| format!("{error}:\n{}", run.output()))?;
         run.interrupt(Interruption::CtrlC);
         finish(run).expect(130, "")
     }
