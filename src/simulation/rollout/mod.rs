@@ -161,12 +161,22 @@ impl RunSummary {
         }
     }
 
-    fn ends_like(&self, other: &Self) -> bool {
+    /// Returns whether this run shows the same risks as the first. Victims of a preemption may always vary.
+    fn ends_like(&self, first: &Self) -> bool {
         let outcome = |result: &RunResult| {
-            (result.stall.is_some(), result.crash_loop.is_some(), result.lowest, result.nodes.len())
+            let faults = [
+                result.stall.is_some(),
+                result.crash_loop.is_some(),
+                result.broken_spread.is_some(),
+                result.shared_claim.is_some(),
+            ];
+            (faults, result.lowest, result.nodes.len())
         };
+        let service = |endpoints: &Endpoints| (endpoints.lost, endpoints.ready);
         self.results.iter().all(|result| result.preempted.is_empty())
-            && self.results.iter().map(outcome).eq(other.results.iter().map(outcome))
+            && self.results.iter().map(outcome).eq(first.results.iter().map(outcome))
+            && self.endpoints.iter().map(service).eq(first.endpoints.iter().map(service))
+            && self.gaps.is_subset(&first.gaps)
     }
 }
 
@@ -313,4 +323,81 @@ fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
             .any(|node| !nodes_before.contains(node.as_str())),
         worst: worst?.clone(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::scheduling::Placement;
+    use crate::kubernetes::testing::snapshot;
+    use crate::kubernetes::workloads::WorkloadKey;
+
+    /// Builds the model of a restart of `web`, which is behind a webhook.
+    fn with_model(kind: &str, replicas: usize, more: &str, check: impl FnOnce(&GroupModel<'_>)) {
+        let status = "{allocatable: {pods: '9'}, conditions: [{type: Ready, status: 'True'}]}";
+        let cluster = snapshot(&format!(
+            "
+{{apiVersion: v1, kind: Node, metadata: {{name: a}}, status: {status}}}
+---
+{{apiVersion: v1, kind: Node, metadata: {{name: b}}, status: {status}}}
+---
+apiVersion: apps/v1
+kind: {kind}
+metadata: {{name: web, namespace: shop}}
+spec:
+  replicas: {replicas}
+  selector: {{matchLabels: {{app: web}}}}
+  template: {{metadata: {{labels: {{app: web}}}}, spec: {{containers: [{{name: web}}]}}}}
+---
+{{apiVersion: v1, kind: Service, metadata: {{name: web, namespace: shop}}, spec: {{selector: {{app: web}}, ports: [{{port: 443}}]}}}}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {{name: web}}
+webhooks: [{{name: web, clientConfig: {{service: {{name: web, namespace: shop}}}}}}]
+---
+{more}"
+        ));
+        let simulator = Simulator::new(Placement::new(&cluster));
+        let rollouts =
+            [Rollout::restart(&cluster, &WorkloadKey::new(kind, "shop", "web")).unwrap()];
+        check(&GroupModel::new(&simulator, &simulator.plans(&rollouts)));
+    }
+
+    #[test]
+    fn choices_are_few_unless_several_pods_pick_a_node() {
+        let rival = "{apiVersion: v1, kind: Pod, metadata: {name: rival, namespace: shop}}";
+        with_model("Deployment", 1, "", |model| assert!(model.has_few_choices()));
+        with_model("DaemonSet", 2, "", |model| assert!(model.has_few_choices()));
+        with_model("Deployment", 2, "", |model| assert!(!model.has_few_choices()));
+        with_model("DaemonSet", 2, rival, |model| assert!(!model.has_few_choices()));
+    }
+
+    #[test]
+    fn runs_with_a_different_risk_do_not_end_alike() {
+        let differences: [fn(&mut RunSummary); 10] = [
+            |run| run.results[0].stall = Some(Stall::Paused),
+            |run| run.results[0].crash_loop = Some(Stall::Paused),
+            |run| run.results[0].lowest += 1,
+            |run| run.results[0].nodes.push("b".to_owned()),
+            |run| run.results[0].preempted.extend([Default::default()]),
+            |run| run.results[0].shared_claim = Some("data".to_owned()),
+            |run| {
+                run.results[0].broken_spread =
+                    Some(BrokenSpread { topology_key: "zone".to_owned(), max_skew: 1, most: 2 });
+            },
+            |run| run.endpoints[0].lost ^= true,
+            |run| run.endpoints[0].ready += 1,
+            |run| run.gaps.extend([Gap::undecided("the node", "it was not read")]),
+        ];
+        with_model("Deployment", 1, "", |model| {
+            let first = RunSummary::new(model, 0);
+            for (index, change) in differences.iter().enumerate() {
+                let mut run = RunSummary::new(model, index);
+                assert!(run.ends_like(&first));
+                change(&mut run);
+                assert!(!run.ends_like(&first), "difference {index}");
+            }
+        });
+    }
 }
