@@ -45,7 +45,12 @@ pub fn run_trial(venv: &Path, components: &Path) -> Vec<String> {
             })
         });
         if result.is_err() {
-            println!("{}", scene.admin("tail -n 25 *.log")?);
+            println!(
+                "{}",
+                scene.admin(
+                    "kubectl get pods -o wide; find . -name '*.log' -exec tail -n 25 {} +"
+                )?
+            );
         }
         result
     })
@@ -85,10 +90,13 @@ impl Stack<'_> {
     }
 
     /// Starts GPUStack in a PID namespace, so that its subprocesses end with it.
+    ///
+    /// The server's cache is off. It can store a list that changed while it was read (`locked_cached` in
+    /// `gpustack/server/cache.py`). A replica whose watch starts from that list never gets its pod.
     fn spawn_gpustack(&mut self, name: &str, flags: &str) {
         let (venv, root) = (self.venv.display(), env!("CARGO_MANIFEST_DIR"));
         self.spawn(name, &format!(
-            "unshare --pid --fork --kill-child --mount-proc env GPUSTACK_RUNTIME_DEPLOY=Kubernetes \
+            "unshare --pid --fork --kill-child --mount-proc env GPUSTACK_SERVER_CACHE_TTL_SECONDS=-1 GPUSTACK_RUNTIME_DEPLOY=Kubernetes \
              GPUSTACK_RUNTIME_KUBERNETES_NAMESPACE=default GPUSTACK_RUNTIME_KUBERNETES_NODE_NAME={name} \
              '{venv}/bin/python' '{root}/tests/control_plane/writes/start_gpustack.py' start --data-dir $PWD/{name} \
              --gateway-mode disabled --system-default-container-registry {EMPTY} {flags}"
@@ -100,7 +108,7 @@ impl Stack<'_> {
         let token = self.call("GET", "clusters/1/registration-token", &Value::Null)?;
         self.spawn_gpustack(node, &format!(
             "--server-url {SERVER} --token {} --worker-ifname lo --disable-worker-metrics --worker-name {node} --worker-ip {} \
-             --worker-port 1115{index} --service-port-range 4{index}000-4{index}063 --config-file worker.json",
+             --worker-port 1115{index} --service-port-range 2{index}000-2{index}063 --config-file worker.json",
             str_at(&token, "/token"), node_address(index)
         ));
         Ok(())
