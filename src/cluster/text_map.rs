@@ -1,6 +1,7 @@
 //! A compact map for labels and similar data. A large cluster has about 100,000 such maps, most
 //! with fewer than ten entries, so each is a single sorted vector.
 
+use std::borrow::Borrow;
 use std::fmt;
 use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut};
@@ -12,6 +13,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::shared::Shared;
 
+/// Up to this size a scan beats a binary search, because most keys already differ in length.
+const MAX_SCANNED: usize = 16;
+
 /// A sorted map with interned string keys. Unlike [`LiteMap`], it does not deserialize from a list.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TextMap<V>(LiteMap<Shared<String>, V>);
@@ -19,6 +23,16 @@ pub struct TextMap<V>(LiteMap<Shared<String>, V>);
 impl<V> TextMap<V> {
     pub const fn new() -> Self {
         Self(LiteMap::new_vec())
+    }
+
+    pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
+    where
+        Shared<String>: Borrow<Q>,
+    {
+        if self.len() > MAX_SCANNED {
+            return self.0.get(key);
+        }
+        self.iter().find(|&(name, _)| name.borrow() == key).map(|(_, value)| value)
     }
 }
 
@@ -129,6 +143,16 @@ mod tests {
         assert_eq!(map, [("b".to_owned(), 3), ("a".to_owned(), 2)].into());
         assert_eq!(serde_json::to_string(&map).unwrap(), r#"{"a":2,"b":3}"#);
         assert_eq!(serde_json::to_string(&TextMap::<i64>::new()).unwrap(), "{}");
+    }
+
+    #[test]
+    fn small_and_large_maps_find_exactly_their_keys() {
+        for size in [0, 3, MAX_SCANNED, MAX_SCANNED + 1] {
+            let map: TextMap<usize> = (0..size).map(|index| (index.to_string(), index)).collect();
+            for index in 0..=size {
+                assert_eq!(map.get(index.to_string().as_str()), (index < size).then_some(&index));
+            }
+        }
     }
 
     #[test]
