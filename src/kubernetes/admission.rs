@@ -193,6 +193,10 @@ fn requires_exact_version(webhook: &Webhook) -> bool {
 fn rule_matches(rule: &WebhookRule, request: &AdmissionRequest<'_>, exact_version: bool) -> bool {
     let listed =
         |items: &[String], wanted: &str| items.iter().any(|item| item == "*" || item == wanted);
+    // Most rules are for another group.
+    if !listed(&rule.api_groups, request.group) {
+        return false;
+    }
     let scope = match rule.scope.as_deref() {
         None | Some("" | "*") => true,
         Some("Namespaced") => !is_cluster_scoped(request),
@@ -201,7 +205,6 @@ fn rule_matches(rule: &WebhookRule, request: &AdmissionRequest<'_>, exact_versio
     };
     scope
         && listed(&rule.operations, request.operation.as_str())
-        && listed(&rule.api_groups, request.group)
         // A rule without versions matches nothing, even with `matchPolicy: Equivalent`.
         && (listed(&rule.api_versions, request.version) || !exact_version && !rule.api_versions.is_empty())
         && rule.resources.iter().any(|item| {

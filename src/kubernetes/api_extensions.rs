@@ -101,6 +101,8 @@ pub(crate) fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
             ));
         }
     }
+    // The webhooks of one configuration mostly share their Service, which leaves few to sort.
+    extensions.dedup();
     // Sort fail-closed webhooks first, so that they are the ones that deduplication keeps.
     extensions.sort_by(|a, b| {
         (a.kind, a.name, a.service, a.port, b.fails_closed).cmp(&(

@@ -212,6 +212,10 @@ fn restore_default_tolerations(pod: &mut Value, current: &Value) {
 
 /// Returns the first field of `spec` that changed although it is immutable.
 fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<String> {
+    // Proofs of cures change Deployments often, and a template is costly to normalize.
+    if kind == Kind::Deployment && old["spec"]["selector"] == new["spec"]["selector"] {
+        return None;
+    }
     let (old, new) = (&normalize_spec(&old["spec"]), &normalize_spec(&new["spec"]));
     let immutable: &[&str] = match kind {
         Kind::Pod => return changed_pod_field(old, new),
