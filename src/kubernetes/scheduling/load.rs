@@ -76,8 +76,8 @@ impl NodeState<'_> {
                 .flatten()
                 .map(|slots| slots.saturating_sub(self.pod_count()));
         };
-        let allocatable = self.allocatable.get(name).copied().unwrap_or(Some(0));
-        let used = self.requested.get(name).copied().unwrap_or(Some(0));
+        let allocatable = resources_fit::amount_of(&self.allocatable, name);
+        let used = resources_fit::amount_of(&self.requested, name);
         allocatable.zip(used).map(|(allocatable, used)| allocatable.saturating_sub(used))
     }
 }

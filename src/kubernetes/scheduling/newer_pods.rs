@@ -47,9 +47,8 @@ impl LabelMask {
 }
 
 impl<'a> ByNamespace<'a> {
-    fn insert(&mut self, node: NodeId, pod: Occupant<'a>) {
-        Arc::make_mut(self.0.entry(pod.namespace).or_default())
-            .push((LabelMask::new(pod.labels), (node, pod)));
+    fn insert(&mut self, mask: LabelMask, node: NodeId, pod: Occupant<'a>) {
+        Arc::make_mut(self.0.entry(pod.namespace).or_default()).push((mask, (node, pod)));
     }
 
     /// Removes a pod. Returns whether it was there.
@@ -70,9 +69,10 @@ fn is_same((own, other): &BoundPod<'_>, node: NodeId, pod: &Occupant<'_>) -> boo
 
 impl<'a> NewerPods<'a> {
     pub(super) fn insert(&mut self, node: NodeId, pod: Occupant<'a>) {
-        self.all.insert(node, pod);
+        let mask = LabelMask::new(pod.labels);
+        self.all.insert(mask, node, pod);
         if !required_anti_affinity(pod.spec).is_empty() {
-            self.repelling.insert(node, pod);
+            self.repelling.insert(mask, node, pod);
         }
         if repels_other_namespaces(pod.spec) {
             self.far_reaching.push((node, pod));

@@ -74,6 +74,12 @@ impl<'a> PodUsage<'a> {
             bound_ports: OnceLock::new(),
         }
     }
+
+    /// Returns the host ports that the pod with this spec binds, unless there are none.
+    fn bound_ports(&self, spec: &PodSpec) -> Option<&[BoundPort]> {
+        let ports = self.bound_ports.get_or_init(|| host_ports::bound_ports(spec));
+        (!ports.is_empty()).then_some(ports)
+    }
 }
 
 /// Cache key made of the addresses of the shared spec and status data that determine a pod's usage.
@@ -120,7 +126,7 @@ impl<'a> UsageCache<'a> {
         let pods =
             || snapshot.pods.loaded_on_node(&node.metadata.name).filter(|pod| !pod.is_finished());
         let mut state = self.empty_node_state(node);
-        state.snapshot_pods.reserve_exact(pods().count());
+        Arc::make_mut(&mut state.snapshot_pods).reserve_exact(pods().count());
         pods().for_each(|pod| state.add_snapshot_pod(pod, self.pod_usage(pod)));
         state.update_score_inputs();
         state
@@ -133,8 +139,8 @@ pub struct NodeState<'a> {
     pub(super) node: &'a Node,
     pub(super) cordoned: bool,
     pub(super) health: NodeHealth,
-    /// Pods that the snapshot has on this node, with their usage.
-    pub(super) snapshot_pods: Vec<(&'a Pod, Arc<PodUsage<'a>>)>,
+    /// Pods that the snapshot has on this node, with their usage. Most copies only add pods, and share this list.
+    pub(super) snapshot_pods: Arc<Vec<(&'a Pod, Arc<PodUsage<'a>>)>>,
     /// Pods that were bound or modified since.
     pub(super) newer: Vec<(Occupant<'a>, Arc<PodUsage<'a>>)>,
     pub(super) allocatable: Arc<SchedulerAmounts<'a>>,
@@ -159,7 +165,7 @@ impl<'a> NodeState<'a> {
             node,
             cordoned: node.spec.unschedulable,
             health: NodeHealth::Unchanged,
-            snapshot_pods: Vec::new(),
+            snapshot_pods: Arc::default(),
             newer: Vec::new(),
             allocatable,
             requested: SchedulerAmounts::new(),
@@ -202,13 +208,15 @@ impl<'a> NodeState<'a> {
         i128::try_from(self.snapshot_pods.len() + self.newer.len()).unwrap_or(i128::MAX)
     }
 
-    /// Returns the ports that its pods bind, unless they are terminating.
-    pub(crate) fn bound_ports(&self) -> impl Iterator<Item = &BoundPort> {
-        let old = self.snapshot_pods.iter().map(|(pod, usage)| (Occupant::from_pod(pod), usage));
-        let all = old.chain(self.newer.iter().map(|(pod, usage)| (*pod, usage)));
-        all.filter(|(pod, _)| !pod.terminating).flat_map(|(pod, usage)| {
-            usage.bound_ports.get_or_init(|| host_ports::bound_ports(pod.spec))
-        })
+    /// Returns each pod that binds host ports, with those ports.
+    pub(crate) fn bound_ports(&self) -> impl Iterator<Item = (Occupant<'a>, &[BoundPort])> {
+        let old = self.snapshot_pods.iter().filter_map(|(pod, usage)| {
+            let ports = usage.bound_ports(&pod.spec)?;
+            Some((Occupant::from_pod(pod), ports))
+        });
+        old.chain(
+            self.newer.iter().filter_map(|(pod, usage)| Some((*pod, usage.bound_ports(pod.spec)?))),
+        )
     }
 
     /// Returns the usage of each pod on the node.
@@ -236,14 +244,15 @@ impl<'a> NodeState<'a> {
     /// Returns the pods' total request for a resource, in millicores for `cpu` and whole units
     /// otherwise. Returns `None` if a quantity is invalid.
     pub fn requested(&self, resource: &str) -> Option<i128> {
-        self.requested.get(resource).copied().unwrap_or(Some(0))
+        resources_fit::amount_of(&self.requested, resource)
     }
 
     /// Returns the requested and allocatable amounts of a resource, in the filters' units. Unknown
     /// amounts are 0.
     pub fn usage(&self, resource: &str) -> (i64, i64) {
         let amount = |amounts: &SchedulerAmounts<'_>| {
-            amounts.get(resource).copied().flatten().and_then(|amount| i64::try_from(amount).ok())
+            resources_fit::amount_of(amounts, resource)
+                .and_then(|amount| i64::try_from(amount).ok())
         };
         (amount(&self.requested).unwrap_or(0), amount(&self.allocatable).unwrap_or(0))
     }
@@ -271,7 +280,7 @@ impl<'a> NodeState<'a> {
     pub(super) fn add_snapshot_pod(&mut self, pod: &'a Pod, usage: Arc<PodUsage<'a>>) {
         resources_fit::add_requests(&mut self.requested, &usage.requests);
         self.has_anti_affinity |= !required_anti_affinity(&pod.spec).is_empty();
-        self.snapshot_pods.push((pod, usage));
+        Arc::make_mut(&mut self.snapshot_pods).push((pod, usage));
     }
 
     /// Adds pods from a later snapshot to the node's snapshot pods.
@@ -279,7 +288,7 @@ impl<'a> NodeState<'a> {
         for pod in pods.into_iter().filter(|pod| !pod.is_finished()) {
             let usage = cache.pod_usage(pod);
             resources_fit::add_requests(&mut self.requested, &usage.requests);
-            self.snapshot_pods.push((pod, usage));
+            Arc::make_mut(&mut self.snapshot_pods).push((pod, usage));
         }
         self.update_score_inputs();
     }
@@ -305,7 +314,7 @@ impl<'a> NodeState<'a> {
         let is_snapshot_pod =
             |(pod, _): &(&Pod, _)| pod.metadata.name == name && pod.metadata.namespace == namespace;
         if let Some(index) = self.snapshot_pods.iter().position(is_snapshot_pod) {
-            let (pod, usage) = self.snapshot_pods.remove(index);
+            let (pod, usage) = Arc::make_mut(&mut self.snapshot_pods).remove(index);
             return Some((Occupant::from_pod(pod), usage));
         }
         let is_target = |pod: &Occupant<'_>| pod.name == name && pod.namespace == namespace;

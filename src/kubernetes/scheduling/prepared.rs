@@ -164,7 +164,13 @@ impl<'a> PreparedPod<'a> {
             });
         let (changed, mut decisions) = match cached {
             Some((changed, index)) => (changed, latest.remove(index).decisions),
-            None => (placement.changed_ids.clone(), initial.clone()),
+            None => {
+                let passing = initial
+                    .iter()
+                    .filter(|(decision, _)| !matches!(decision, Decision::Refused(_)));
+                let copies = passing.map(|(decision, nodes)| (decision.clone(), nodes.clone()));
+                (placement.changed_ids.clone(), copies.collect())
+            }
         };
         for nodes in decisions.values_mut() {
             nodes.subtract(&changed);
@@ -178,9 +184,7 @@ impl<'a> PreparedPod<'a> {
             }
         }
         decisions.entry(Decision::Fits).or_default().union_with(&fits);
-        decisions.retain(|decision, nodes| {
-            !nodes.is_empty() && !matches!(decision, Decision::Refused(_))
-        });
+        decisions.retain(|_, nodes| !nodes.is_empty());
         latest.truncate(1);
         latest.push(NodeLocalDecisions {
             origin: origin.clone(),

@@ -4,8 +4,6 @@
 //! Since 1.36, a DeviceClass can provide an extended resource that the node does not report. The
 //! availability of its devices is not modeled.
 
-use std::collections::BTreeMap;
-
 use litemap::LiteMap;
 
 use super::dynamic_resources::is_device_class_resource;
@@ -21,11 +19,17 @@ use crate::kubernetes::quantity::Quantity;
 const PLUGIN: FilterPlugin = FilterPlugin::new("NodeResourcesFit").with_retry_on_pod_deletion();
 
 /// Exact amounts by resource. `None` marks an invalid quantity.
-type QuantityMap<'a> = BTreeMap<&'a str, Option<Quantity>>;
+type QuantityMap<'a> = LiteMap<&'a str, Option<Quantity>>;
 
 /// Amounts in the scheduler's units: millicores for `cpu` and whole units otherwise. `None` marks
 /// an unknown amount.
 pub(super) type SchedulerAmounts<'a> = LiteMap<&'a str, Option<i128>>;
+
+/// Returns the amount of a resource, which is 0 if it is not listed.
+pub(super) fn amount_of(amounts: &SchedulerAmounts<'_>, resource: &str) -> Option<i128> {
+    // The few names mostly differ in length, so a scan beats a binary search.
+    amounts.iter().find(|(name, _)| **name == resource).map_or(Some(0), |(_, amount)| *amount)
+}
 
 fn parse_quantity(text: &QuantityText) -> Option<Quantity> {
     text.try_into().ok()
@@ -40,6 +44,10 @@ fn merge<'a>(
     other: &QuantityMap<'a>,
     combine: impl Fn(Quantity, Quantity) -> Quantity,
 ) {
+    if list.is_empty() {
+        list.clone_from(other);
+        return;
+    }
     for (name, amount) in other {
         list.entry(name)
             .and_modify(|present| *present = present.zip(*amount).map(|(a, b)| combine(a, b)))
@@ -244,12 +252,9 @@ pub(super) fn filter(
         .iter()
         .filter(|(name, _)| is_checked_resource(name) && !is_device_class_resource(name))
     {
-        let allocatable = if node.allocatable.is_empty() {
-            None
-        } else {
-            node.allocatable.get(name).copied().unwrap_or(Some(0))
-        };
-        let used = node.requested.get(name).copied().unwrap_or(Some(0));
+        let allocatable =
+            if node.allocatable.is_empty() { None } else { amount_of(&node.allocatable, name) };
+        let used = amount_of(&node.requested, name);
         match (*wanted, allocatable, used) {
             (Some(wanted), ..) if wanted <= 0 => {}
             (Some(_), Some(0), _) if is_provided_by_class(classes, name) => {
@@ -313,7 +318,7 @@ pub(crate) fn nodes_too_small<'n>(
     let is_too_small = move |resources: &ResourceList| {
         let allocatable = parse_allocatable(resources);
         let lacks = |(name, amount): &(String, i64)| {
-            let has = allocatable.get(name.as_str()).copied().unwrap_or(Some(0));
+            let has = amount_of(&allocatable, name);
             is_checked_resource(name) && has.is_some_and(|has| has < i128::from(*amount))
         };
         !allocatable.is_empty() && wanted.iter().any(lacks)
@@ -480,5 +485,13 @@ mod tests {
         assert!(
             filter_results(&there, &pod_with_cpu("4"))[0].starts_with("? whether node a has room")
         );
+    }
+
+    #[test]
+    fn an_unlisted_amount_is_zero_and_an_invalid_one_is_unknown() {
+        let amounts: SchedulerAmounts<'_> =
+            [("cpu", Some(250)), ("memory", None)].into_iter().collect();
+        let found = ["cpu", "memory", "gpu"].map(|name| amount_of(&amounts, name));
+        assert_eq!(found, [Some(250), None, Some(0)]);
     }
 }

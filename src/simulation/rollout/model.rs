@@ -6,18 +6,15 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use foldhash::HashMap;
-
 use crate::catalog::drainers::current_hold;
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{Pod, PodSpec, Webhook};
+use crate::cluster::objects::{Pod, Webhook};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::gap::Gap;
 use crate::document::phrasing::format_duration;
 use crate::gpustack::tenants;
 use crate::kubernetes::admission;
 use crate::kubernetes::api_extensions::{self, Extension};
-use crate::kubernetes::cache::address_of;
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::{Prospects, Stage};
@@ -207,8 +204,6 @@ pub(super) struct GroupModel<'a> {
     /// The quotas, each with the change of its usage since it was read.
     pub quotas: Vec<(Quota<'a>, QuotaUsage)>,
     pub gaps: RefCell<BTreeSet<Gap>>,
-    /// The host ports of pods, by the address of their spec.
-    ports: RefCell<HashMap<usize, Rc<[BoundPort]>>>,
 }
 
 /// One rollout, with what can stop its new pods.
@@ -281,8 +276,8 @@ pub(super) struct Disk<'a> {
 
 impl<'a> GroupModel<'a> {
     pub(super) fn new(simulator: &'a Simulator<'a>, plans: &'a [Plan<'a>]) -> Self {
-        let (rollouts, pods, quotas, gaps, ports) = Default::default();
-        let mut model = Self { simulator, rollouts, pods, quotas, gaps, ports };
+        let (rollouts, pods, quotas, gaps) = Default::default();
+        let mut model = Self { simulator, rollouts, pods, quotas, gaps };
         let namespaces = plans.iter().map(|plan| plan.template.metadata.namespace.as_str());
         BTreeSet::from_iter(namespaces).into_iter().for_each(|it| model.add_quotas(it));
         let own: BTreeSet<_> = plans.iter().flat_map(Plan::existing_pods).map(Pod::key).collect();
@@ -299,15 +294,6 @@ impl<'a> GroupModel<'a> {
 
     pub(super) fn snapshot(&self) -> &'a Snapshot {
         self.simulator.placement.snapshot()
-    }
-
-    /// Like [`host_ports::bound_ports`], but parses each spec only once.
-    pub(super) fn bound_ports(&self, spec: &'a PodSpec) -> Rc<[BoundPort]> {
-        let mut known = self.ports.borrow_mut();
-        known
-            .entry(address_of(spec))
-            .or_insert_with(|| host_ports::bound_ports(spec).into())
-            .clone()
     }
 
     pub(super) fn add_gap(&self, gap: Gap) {

@@ -412,8 +412,7 @@ impl GroupRun<'_> {
         };
         let state = self.placement.node(node);
         let mut holders = Vec::new();
-        for occupant in state.occupants() {
-            let ports = self.model.bound_ports(occupant.spec);
+        for (occupant, ports) in state.bound_ports() {
             let is_wanted =
                 |port: &&_| wanted.iter().any(|it| host_ports::ports_conflict(it, port));
             let Some(port) = ports.iter().find(is_wanted).cloned() else { continue };

@@ -635,6 +635,8 @@ impl<'a> RunState<'a> {
                 .placement
                 .node(node)
                 .bound_ports()
+                .filter(|(pod, _)| !pod.terminating)
+                .flat_map(|(_, taken)| taken)
                 .any(|taken| ports.iter().any(|port| host_ports::ports_conflict(port, taken)))
     }
 
