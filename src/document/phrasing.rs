@@ -121,7 +121,7 @@ pub(crate) fn format_finding_subject(finding: &Finding) -> String {
 pub(crate) fn capitalize_clause(clause: &str) -> String {
     const COMMON_WORDS: &str = "a after all an any aggregated both by could each every everything if \
         in it its lease model models no none nothing one only pod pods replacements that the then \
-        there they this up webhook webhooks what where whether which without your";
+        there they this up webhook webhooks what when where whether which without your";
     let first = clause.split(' ').next().unwrap_or_default();
     if COMMON_WORDS.split(' ').any(|word| word == first) {
         capitalize(clause)
