@@ -20,7 +20,7 @@ use crate::gpustack::values;
 use crate::kubernetes::workloads::{
     self, WorkloadKey, desired_replicas, find_autoscaler, pod_template,
 };
-use crate::kubernetes::{eviction, selectors};
+use crate::kubernetes::{disruption, eviction, selectors};
 
 use super::owner::{Owner, conflict};
 use super::{Blocker, Cost, Fix, FixContext, FixKind, patch};
@@ -318,20 +318,45 @@ pub(crate) fn can_protect(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
 }
 
 /// Returns a PDB for all pods of a LeaderWorkerSet. They have several controllers, so it needs an
-/// integer `minAvailable`.
+/// integer `minAvailable`. An existing PDB of exactly these pods gets that threshold instead.
 fn for_groups(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Fix> {
     let groups =
         Replicas::of(snapshot, workloads::pods_of(snapshot, key).first()?)?.complete(|_| true);
     let size = i64::try_from(groups.first()?.len()).ok()?;
     let replicas = desired_replicas(snapshot, key).filter(|count| *count > 1)?;
-    let mut budgets = snapshot.budgets.in_namespace(&key.namespace).ok()?.iter();
-    if budgets.any(|budget| groups.iter().flatten().any(|pod| eviction::selects(budget, pod))) {
-        return None;
+    let WorkloadKey { namespace, name, .. } = key;
+    let total = replicas.saturating_mul(size);
+    let cost = Cost::Trade(format!(
+        "when you scale {name}, set minAvailable to its number of pods minus one"
+    ));
+
+    let pods = || groups.iter().flatten();
+    let mut budgets = snapshot.budgets.in_namespace(namespace).ok()?.iter();
+    if let Some(old) = budgets.find(|budget| pods().any(|pod| eviction::selects(budget, pod))) {
+        let needs_integer = old.status.expected_pods == total
+            && old.status.desired_healthy < total
+            && pods().all(|pod| eviction::selects(old, pod))
+            && pods().any(|pod| disruption::may_overlook(snapshot, old, pod));
+        if !needs_integer {
+            return None;
+        }
+        let mut fix =
+            lasting_edit(snapshot, old, &BudgetEdit::IntegerMinAvailable(total - 1)).ok()?;
+        fix.text = format!(
+            "give PDB {} an integer minAvailable, so that it waits for the workers of a new leader",
+            old.metadata.name
+        );
+        fix.costs.push(cost);
+        return Some(Fix {
+            plural: "set an integer minAvailable in the PDBs of",
+            kind: FixKind::StricterBudget,
+            workload: Some(key.clone()),
+            ..fix
+        });
     }
 
-    let WorkloadKey { namespace, name, .. } = key;
     let selector = format!("--selector={LEADER_WORKER_SET_NAME}={name}");
-    let threshold = format!("--min-available={}", replicas.saturating_mul(size) - 1);
+    let threshold = format!("--min-available={}", total - 1);
     let create = ["create", "poddisruptionbudget", name, "-n", namespace, &selector, &threshold];
     Some(Fix {
         text: format!("add a PDB for all pods of {name} that allows one eviction at a time"),
@@ -339,9 +364,7 @@ fn for_groups(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Fix> {
             PlanAction::Kubectl(create.map(str::to_owned).to_vec()),
             release_unready_pods(key),
         ],
-        costs: vec![Cost::Trade(format!(
-            "when you scale {name}, set minAvailable to its number of pods minus one"
-        ))],
+        costs: vec![cost],
         ..create_named(key, "poddisruptionbudget", name.clone(), &StringMap::new())
     })
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{IntOrPercent, OwnerReference, PodDisruptionBudget};
+use crate::cluster::objects::{IntOrPercent, OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// A pod that counts toward a PDB.
@@ -106,6 +106,21 @@ pub(crate) fn reported_expected_pods(budget: &PodDisruptionBudget) -> Option<i64
         && status.expected_pods > 0
         && !failed;
     current.then_some(status.expected_pods)
+}
+
+/// Returns whether a PDB may stop expecting this pod while its group restarts.
+///
+/// The StatefulSet of a LeaderWorkerSet's workers is deleted with their leader pod. Only controllers
+/// of existing pods count (`getExpectedScale`), so a Ready new leader can pass for the whole group.
+pub(crate) fn may_overlook(snapshot: &Snapshot, budget: &PodDisruptionBudget, pod: &Pod) -> bool {
+    if matches!(budget.spec.min_available, Some(IntOrPercent::Int(_))) {
+        return false;
+    }
+    let owner = pod.metadata.controller().filter(|owner| owner.kind == WorkloadKind::StatefulSet);
+    let set =
+        owner.and_then(|owner| snapshot.stateful_sets.find(&pod.metadata.namespace, &owner.name));
+    set.and_then(|set| set.metadata.controller())
+        .is_some_and(|parent| parent.kind == WorkloadKind::Pod)
 }
 
 /// Sums the scales of the pods' controllers. Pods without a controller add nothing.
@@ -393,5 +408,32 @@ mod tests {
             custom_owner_has_scale(&crd_spec("example.org", "Rollout", "v1", "{scale: {}}")),
             Some(false)
         );
+    }
+
+    #[test]
+    fn only_a_relative_threshold_overlooks_the_workers_of_a_leader_pod() {
+        let overlooks = |threshold: &str, parent: &str| {
+            let cluster = crate::kubernetes::testing::snapshot(&format!(
+                "
+{{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {{name: m, namespace: ai}}, spec: {{{threshold}}}}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{name: m, namespace: ai, ownerReferences: [{{kind: {parent}, name: m, controller: true}}]}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {{name: m-1, namespace: ai, ownerReferences: [{{kind: StatefulSet, name: m, controller: true}}]}}"
+            ));
+            may_overlook(
+                &cluster,
+                &cluster.budgets.loaded()[0],
+                cluster.pods.find("ai", "m-1").unwrap(),
+            )
+        };
+        assert!(overlooks("maxUnavailable: 1", "Pod"));
+        assert!(overlooks("minAvailable: 60%", "Pod"));
+        assert!(!overlooks("minAvailable: 3", "Pod"));
+        assert!(!overlooks("maxUnavailable: 1", "LeaderWorkerSet"));
     }
 }

@@ -291,6 +291,12 @@ fn no_ready_pod_issue(
             }
         },
         evidence: std::iter::once(why_no_ready_pod(trace, index).to_owned())
+            .chain(trace.model.overlooking_budget(entry).map(|budget| {
+                format!(
+                    "PDB {} does not count the workers of a new leader until they exist",
+                    budget.metadata.name
+                )
+            }))
             .chain(trace.model.doubt_about_role(entry))
             .chain(
                 operators::workload_operator(context, index)

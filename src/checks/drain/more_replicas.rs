@@ -43,6 +43,9 @@ pub(super) fn add_budget_remedy(
 ) -> Option<Advice> {
     let (model, key) = (&context.trace.model, &entry.key);
     let several = entry.ready_before > 1 && !model.flags.disable_eviction;
+    if several && model.overlooking_budget(entry).is_some() {
+        return budget::create(context.fixes(), key).ok().map(Advice::from);
+    }
     let unprotected =
         entry.members.iter().all(|member| model.candidates[*member].budgets.is_empty());
     // Replicas that share a single-node volume must run together, so a PDB would block forever.

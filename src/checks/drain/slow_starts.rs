@@ -19,6 +19,7 @@ use crate::document::preflight::name_with_role;
 use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
 use crate::fixes::{FixContext, budget};
+use crate::kubernetes::disruption;
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -157,7 +158,10 @@ fn is_held_by_budget(snapshot: &Snapshot, replicas: &Replicas<'_>, pods: &[Vec<&
         && budgets.any(|budget| {
             let may_be_missing = budget.status.expected_pods - budget.status.desired_healthy;
             may_be_missing < saturating_i64(pods.len())
-                && pods.iter().flatten().all(|pod| eviction::selects(budget, pod))
+                && pods.iter().flatten().all(|pod| {
+                    eviction::selects(budget, pod)
+                        && !disruption::may_overlook(snapshot, budget, pod)
+                })
         })
 }
 

@@ -137,7 +137,11 @@ fn workload_impact(
         return None;
     }
     let ends_with = |count| trace.frequency(|end| count_running(trace, end, index, true) == count);
-    let (outage, loss) = (outage(context, index), find_loss(context, entry));
+    let (mut outage, loss) = (outage(context, index), find_loss(context, entry));
+    // A PDB that may fail to hold back the drain is graded like a missing one.
+    if outage.goes_down == Frequency::Sometimes && trace.model.overlooking_budget(entry).is_some() {
+        outage.goes_down = Frequency::Always;
+    }
     let size = entry.replica_size();
     let impact = WorkloadImpact {
         role,

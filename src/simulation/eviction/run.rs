@@ -32,7 +32,7 @@ use crate::kubernetes::scheduling::IncomingPod;
 
 pub(super) use self::scheduler::MANY_PODS;
 use super::chooser::Chooser;
-use super::ids::{BudgetId, CandidateId, IdVec};
+use super::ids::{BudgetId, CandidateId, IdVec, ReplacementId};
 use super::model::{Model, saturating_i64};
 use super::sampling::{PlacementStrategy, Sampler, counted_by_spread};
 use super::state::{PodFate, RunState};
@@ -374,9 +374,28 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         }
     }
 
+    /// Returns the new workers that may not exist yet when these PDBs allow an eviction. They do exist
+    /// if an earlier round has already waited for their leader.
+    fn overlooked_replacements(
+        &self,
+        state: &RunState<'a>,
+        budgets: &[BudgetId],
+    ) -> Vec<ReplacementId> {
+        let replacement_of = |old: &CandidateId| {
+            state.replacements.with_ids().find(|(_, new)| new.replaces == Some(*old))
+        };
+        let workers = budgets.iter().flat_map(|id| &self.model.budgets[*id].overlooked);
+        let recent = workers.filter(|worker| {
+            let peers = self.model.candidates[**worker].restarts.iter();
+            !peers.filter_map(replacement_of).any(|(_, peer)| peer.certainly_ready)
+        });
+        recent.filter_map(replacement_of).map(|(id, _)| id).collect()
+    }
+
     /// Applies one round of removals and lets the cluster settle.
     fn run_round(&mut self, state: &mut RunState<'a>, mut removals: RoundRemovals) {
         state.round += 1;
+        let overlooked = self.overlooked_replacements(state, &removals.budgets);
         // If a PDB allows another eviction on the same node, it has seen the earlier replacements
         // become Ready.
         if state.round == 1 {
@@ -390,6 +409,9 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
             for replacement in state.replacements.iter_mut() {
                 replacement.certainly_ready |= guarded[replacement.controller];
             }
+        }
+        for id in overlooked {
+            state.replacements[id].certainly_ready = false;
         }
         self.fail_late_removals(state, &mut removals);
         for index in &removals.failed {

@@ -100,12 +100,19 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
         let (pods, shared) = self.scope.baseline.pods_selected_by(budget);
         let pods: Vec<&Pod> = pods.iter().map(|pod| self.scope.baseline.pod(*pod)).collect();
         let manager = operators::identify_manager_with_pods(self.scope.snapshot, budget, &pods);
+        let mut overlooked = candidates.clone();
+        overlooked.retain(|id| {
+            let candidate = &self.scope.candidates[*id];
+            !candidate.restarts.is_empty()
+                && disruption::may_overlook(self.scope.snapshot, budget, candidate.pod)
+        });
         let mut entry = Budget {
             budget,
             unread: false,
             others: Vec::new(),
             starting: Vec::new(),
             candidates,
+            overlooked,
             controllers: Vec::from_iter(residents.controllers.iter().copied().filter(|id| {
                 let pair = budget.spec.selector.as_ref().zip(self.owners.controllers[*id].template);
                 pair.is_some_and(|(selector, it)| selectors::matches(selector, it.labels))
@@ -199,6 +206,7 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
                 others: Vec::new(),
                 starting: Vec::new(),
                 candidates,
+                overlooked: Vec::new(),
                 controllers: workload
                     .map(|id| self.owners.workloads[id].controllers.clone())
                     .unwrap_or_default(),

@@ -210,6 +210,8 @@ pub struct Budget<'a> {
     pub starting: Vec<&'a str>,
     /// The selected candidates.
     pub candidates: Vec<CandidateId>,
+    /// The candidates whose replacements it may not wait for, because it does not expect them.
+    pub overlooked: Vec<CandidateId>,
     /// The controllers whose replacements the PDB selects.
     pub controllers: Vec<ControllerId>,
     /// The PDB's status in the snapshot.
@@ -461,6 +463,17 @@ impl<'a> Model<'a> {
             Some(candidate) => is_up(candidate),
             None => pod.is_ready() && self.baseline.is_kubelet_reachable(pod),
         }))
+    }
+
+    /// Returns a PDB that may allow an eviction before a restarted group of the workload is complete.
+    pub(crate) fn overlooking_budget(
+        &self,
+        workload: &Workload<'_>,
+    ) -> Option<&'a PodDisruptionBudget> {
+        workload.members.iter().find_map(|member| {
+            let mut budgets = self.candidates[*member].budgets.iter().map(|id| &self.budgets[*id]);
+            Some(budgets.find(|entry| entry.overlooked.contains(member))?.budget)
+        })
     }
 
     /// Returns a sentence if nothing shows that the workload's model needs its role.
