@@ -342,7 +342,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
         final_states
     }
 
-    /// Returns whether a run takes long enough to be worth a thread, or to be abandoned early.
+    /// Returns whether a run takes long enough to be worth a thread.
     fn is_large(&self) -> bool {
         self.model.candidates.len() > MANY_PODS
     }
@@ -355,7 +355,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
         max_runs: usize,
     ) -> Option<Vec<RunState<'a>>> {
         let mut chooser = Chooser::exhaustive();
-        chooser.abandon_above(if self.is_large() { max_runs } else { usize::MAX });
+        chooser.abandon_above(max_runs);
         let mut final_states = vec![self.run_once(strategy, &mut chooser)];
         if chooser.path_estimate() > max_runs {
             return None;
