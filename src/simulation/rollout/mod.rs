@@ -53,6 +53,9 @@ const SMALL_CLUSTER: usize = 120;
 /// Number of simulated pods above which the runs are spread across the CPUs.
 const LARGE_ROLLOUT: usize = 500;
 
+/// The first seeds give a likely, the worst and the best run.
+const RUNS_OF_SIMPLE_ROLLOUT: usize = 3;
+
 /// Budget of one prediction in simulated pods, so that results do not depend on machine speed.
 const MAX_SIMULATED_PODS: usize = 8_000;
 
@@ -186,7 +189,8 @@ impl<'a> Simulator<'a> {
         let plans = self.plans(rollouts);
         let model = GroupModel::new(self, &plans);
         let is_small = self.placement.node_count() <= SMALL_CLUSTER;
-        let (min_runs, max_runs) = match (is_small, model.is_roomy()) {
+        let is_roomy = model.is_roomy();
+        let (min_runs, max_runs) = match (is_small, is_roomy) {
             (true, true) => (6, 6),
             (true, false) => (16, 96),
             (false, true) => (1, 1),
@@ -200,7 +204,14 @@ impl<'a> Simulator<'a> {
                 false => Vec::from_iter(seeds.iter().map(|seed| RunSummary::new(&model, *seed))),
             }
         };
-        let mut runs = simulate(0..min_runs.min(max_runs));
+        let min_runs = min_runs.min(max_runs);
+        // Pods that cannot affect each other have no rare order, unless one of them has to wait.
+        let replaces_one_pod = model.pods.len() <= 2 && model.has_few_choices();
+        let is_simple = is_small && (model.is_node_local() || is_roomy && replaces_one_pod);
+        let mut runs = simulate(0..if is_simple { RUNS_OF_SIMPLE_ROLLOUT } else { min_runs });
+        if runs.iter().any(|run| run.contended || !run.ends_like(&runs[0])) {
+            runs.extend(simulate(runs.len()..min_runs));
+        }
         // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
         let mut templates = plans.iter().flat_map(Plan::parts).map(|plan| &plan.template.spec);
         let may_vary = plans.len() > 1
@@ -228,12 +239,15 @@ impl<'a> Simulator<'a> {
                 lasts: Frequency::of(&endpoints, |run| run[index].ready == 0),
             })
         });
-        Prediction {
-            outages: outages.collect(),
-            rollouts: plans.iter().zip(results).filter_map(summarize).collect(),
-            gaps,
-            is_contended,
+        let mut rollouts: Vec<Predicted> =
+            plans.iter().zip(results).filter_map(summarize).collect();
+        for (index, predicted) in rollouts.iter_mut().enumerate() {
+            // All sampled runs may have returned the pods to their nodes.
+            if !predicted.moves && predicted.stalls == Frequency::Never {
+                predicted.moves = model.fits_elsewhere(index);
+            }
         }
+        Prediction { outages: outages.collect(), rollouts, gaps, is_contended }
     }
 
     /// Returns whether a rollout certainly finishes, and keeps its spread. This is much cheaper than
@@ -328,6 +342,7 @@ fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::snapshot::Snapshot;
     use crate::kubernetes::scheduling::Placement;
     use crate::kubernetes::testing::snapshot;
     use crate::kubernetes::workloads::WorkloadKey;
@@ -371,6 +386,69 @@ webhooks: [{{name: web, clientConfig: {{service: {{name: web, namespace: shop}}}
         with_model("DaemonSet", 2, "", |model| assert!(model.has_few_choices()));
         with_model("Deployment", 2, "", |model| assert!(!model.has_few_choices()));
         with_model("DaemonSet", 2, rival, |model| assert!(!model.has_few_choices()));
+    }
+
+    /// Returns a cluster with one pod of `db` on `n0`. The scheduler prefers that node, which is the largest.
+    fn cluster_with_db(kind: &str, nodes: usize, spec: &str) -> Snapshot {
+        let ready = "conditions: [{type: Ready, status: 'True'}]";
+        let containers = "containers: [{name: db, resources: {requests: {cpu: '1'}}}]";
+        let mut text = format!(
+            "
+apiVersion: apps/v1
+kind: {kind}
+metadata: {{name: db, namespace: shop}}
+spec:
+  replicas: 1
+  selector: {{matchLabels: {{app: db}}}}
+  template: {{metadata: {{labels: {{app: db}}}}, spec: {{{containers}, {spec}}}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {{name: db-0, namespace: shop, labels: {{app: db}}, ownerReferences: [{{apiVersion: apps/v1, kind: {kind}, name: db, controller: true}}]}}
+spec: {{nodeName: n0, {containers}, {spec}}}
+status: {{phase: Running, {ready}}}"
+        );
+        for index in 0..nodes {
+            let cpu = [64, 2].get(index).unwrap_or(&0);
+            text += &format!(
+                "
+---
+apiVersion: v1
+kind: Node
+metadata: {{name: n{index}, labels: {{host: n{index}}}}}
+status: {{allocatable: {{pods: '9', cpu: '{cpu}'}}, {ready}}}"
+            );
+        }
+        snapshot(&text)
+    }
+
+    #[test]
+    fn a_pod_may_move_although_the_scheduler_prefers_its_node() {
+        for nodes in [2, SMALL_CLUSTER + 1] {
+            for (spec, moves) in [("", true), ("nodeSelector: {host: n0}", false)] {
+                let cluster = cluster_with_db("StatefulSet", nodes, spec);
+                let key = WorkloadKey::new("StatefulSet", "shop", "db");
+                let rollouts = [Rollout::restart(&cluster, &key).unwrap()];
+                let prediction = Simulator::new(Placement::new(&cluster)).predict(&rollouts);
+                assert_eq!(prediction.rollouts[0].moves, moves, "{nodes} nodes, {spec}");
+            }
+        }
+    }
+
+    #[test]
+    fn only_a_daemon_set_with_independent_pods_is_node_local() {
+        let is_node_local = |kind, nodes, spec| {
+            let cluster = cluster_with_db(kind, nodes, spec);
+            let key = WorkloadKey::new(kind, "shop", "db");
+            let rollouts = [Rollout::restart(&cluster, &key).unwrap()];
+            let simulator = Simulator::new(Placement::new(&cluster));
+            GroupModel::new(&simulator, &simulator.plans(&rollouts)).is_node_local()
+        };
+        let spread = "topologySpreadConstraints: [{maxSkew: 1, topologyKey: host, whenUnsatisfiable: DoNotSchedule}]";
+        assert!(is_node_local("DaemonSet", 1, ""));
+        assert!(!is_node_local("DaemonSet", 1, spread));
+        assert!(!is_node_local("StatefulSet", 1, ""));
+        assert!(!is_node_local("DaemonSet", 2, ""), "a node lacks its pod");
     }
 
     #[test]

@@ -19,7 +19,7 @@ use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::{Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
-use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement, PreparedPod};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, Placement, PreparedPod};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::kubernetes::{node_plugins, preemption, probes, readiness, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
@@ -518,6 +518,35 @@ impl<'a> GroupModel<'a> {
                 && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))
                 && self.pods[rollout.new.clone()].iter().all(|pod| self.has_room(pod, unplaced))
         })
+    }
+
+    /// Returns whether a new pod of a rollout fits on a node that has none of its pods now.
+    pub(super) fn fits_elsewhere(&self, rollout: usize) -> bool {
+        let (rollout, placement) = (&self.rollouts[rollout], &self.simulator.placement);
+        let existing = rollout.plan.existing_pods();
+        let used: NodeSet = existing.filter_map(|pod| placement.node_id(pod.node()?)).collect();
+        let free = self.pods[rollout.new.clone()].iter().filter(|pod| pod.pinned.is_none());
+        free.filter_map(|pod| pod.prepared.as_ref()).any(|prepared| {
+            let decisions = scheduling::feasible_nodes(placement, prepared);
+            decisions.get(&Decision::Fits).is_some_and(|nodes| !nodes.split(&used).0.is_empty())
+        })
+    }
+
+    /// Returns whether this is one healthy DaemonSet whose pods on different nodes do not affect each other.
+    pub(super) fn is_node_local(&self) -> bool {
+        let [rollout] = self.rollouts.as_slice() else { return false };
+        let is_isolated = |pod: &PodModel<'_>| {
+            pod.rollout.is_some()
+                && pod.quotas.is_empty()
+                && pod.backends.is_empty()
+                && pod.disks.is_empty()
+                && pod.exclusive_claims.is_empty()
+                && !scheduling::depends_on_other_pods(&pod.pod.spec)
+        };
+        matches!(rollout.plan.rollout.workload, Workload::DaemonSet(_))
+            && rollout.old.len() == rollout.new.len()
+            && rollout.plan.old.iter().all(|pod| is_ready(self.snapshot(), pod))
+            && self.pods.iter().all(is_isolated)
     }
 
     /// Returns whether the scheduler chooses a node for at most one pod, as for a DaemonSet or a
