@@ -170,7 +170,12 @@ pub(crate) fn summarize_empty_dirs(spec: &PodSpec) -> EmptyDirSummary<'_> {
 
 fn classify_mount(spec: &PodSpec, container: &Container, mount: &str) -> EmptyDirContent {
     let path = Path::new(mount);
-    let within = |directories: &[&str]| directories.iter().any(|it| path.starts_with(it));
+    // Comparing paths is slow, and the first component rules out most directories.
+    let top = mount.split('/').find(|name| !["", "."].contains(name)).unwrap_or_default();
+    let is_inside = |directory: &&str| {
+        directory.trim_start_matches('/').starts_with(top) && path.starts_with(directory)
+    };
+    let within = |directories: &[&str]| directories.iter().any(is_inside);
     // Charts with a read-only root file system mount these inside the data directory.
     let scratch = ["cache", "log", "logs", "run", "tmp"].iter().any(|name| path.ends_with(name));
     if scratch || within(SCRATCH_DIRECTORIES) {

@@ -255,17 +255,21 @@ impl<T: Object> Listing<T> {
     /// # Errors
     /// Returns the reason if it was not.
     pub fn covered(&self, scope: &Scope) -> Result<(), NotRead> {
-        match (self.storage.coverage.get(&Scope::Cluster), self.storage.coverage.get(scope)) {
-            (Some(Ok(())), _) | (_, Some(Ok(()))) => Ok(()),
-            (_, Some(Err(missing))) => Err(missing.clone()),
+        let cluster_error = match self.storage.coverage.get(&Scope::Cluster) {
+            Some(Ok(())) => return Ok(()),
+            Some(Err(missing)) => Some(missing),
+            None => None,
+        };
+        match (cluster_error, self.storage.coverage.get(scope)) {
+            (_, Some(result)) => result.clone(),
             // Listing the pods of one node needs the same permission as listing all pods.
-            (Some(Err(missing)), None)
+            (Some(missing), None)
                 if missing.reason == NotReadReason::Forbidden
                     && matches!(scope, Scope::Node(_)) =>
             {
                 Err(NotRead { scope: scope.clone(), ..missing.clone() })
             }
-            (Some(Err(missing)), None) => Err(missing.clone()),
+            (Some(missing), None) => Err(missing.clone()),
             (None, None) => Err(NotRead {
                 kind: self.kind,
                 scope: scope.clone(),

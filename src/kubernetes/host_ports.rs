@@ -49,7 +49,7 @@ pub(crate) fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
     }
     let arguments = long_running_containers(spec).flat_map(|container| {
         parse_flags(container).into_iter().filter_map(move |(flag, value)| {
-            let (address, port) = listen_address(&flag, &value)?;
+            let (address, port) = listen_address(flag, value)?;
             Some((
                 address,
                 port,
@@ -122,14 +122,14 @@ fn is_loopback(host: &str) -> bool {
 }
 
 /// Parses `--flag=value` and `--flag value` pairs from a container's command line.
-fn parse_flags(container: &Container) -> Vec<(String, String)> {
+fn parse_flags(container: &Container) -> Vec<(&str, &str)> {
     let words: Vec<&str> =
         container.command.iter().chain(&container.args).map(String::as_str).collect();
     let mut flags = Vec::new();
     for (index, word) in words.iter().enumerate().filter(|(_, word)| word.starts_with('-')) {
         match (word.split_once('='), words.get(index + 1)) {
-            (Some((flag, value)), _) => flags.push((flag.to_owned(), value.to_owned())),
-            (None, Some(value)) => flags.push(((*word).to_owned(), (*value).to_owned())),
+            (Some(pair), _) => flags.push(pair),
+            (None, Some(value)) => flags.push((*word, *value)),
             _ => {}
         }
     }
@@ -172,6 +172,10 @@ fn listen_address(flag: &str, value: &str) -> Option<(String, u16)> {
         "target",
         "upstream",
     ];
+    // Most values are not a port or an address.
+    if !value.ends_with(|last: char| last.is_ascii_digit()) {
+        return None;
+    }
     let flag = flag.trim_start_matches('-').to_ascii_lowercase();
     let words: Vec<&str> = flag.split(['-', '_', '.']).collect();
     if words.iter().any(|word| REMOTE_PEER_WORDS.contains(word))

@@ -239,16 +239,18 @@ type Label<'a> = (&'a str, &'a str);
 
 /// Index of pods with required anti-affinity, each stored as its node and position on that node.
 /// The key is one label that a term requires, or `None` if the term has no `matchLabels`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct AntiAffinityIndex<'a> {
     pods: HashMap<Option<Label<'a>>, BTreeSet<(NodeId, usize)>>,
     /// The namespaces in which a term has ever applied. `None` stands for any.
     namespaces: HashSet<Option<&'a str>>,
+    /// The keys of the indexed labels. A cluster uses only a few, so most labels need no lookup.
+    label_keys: Vec<&'a str>,
 }
 
 impl<'a> AntiAffinityIndex<'a> {
     pub(super) fn new(nodes: &[NodeState<'a>]) -> Self {
-        let mut index = Self { pods: HashMap::default(), namespaces: HashSet::default() };
+        let mut index = Self::default();
         for (node, state) in NodeId::all(nodes.len()).zip(nodes) {
             index.add_node(node, state);
         }
@@ -276,6 +278,11 @@ impl<'a> AntiAffinityIndex<'a> {
             }
         }
         for (label, position) in Self::entries(state) {
+            if let Some((key, _)) = label
+                && !self.label_keys.contains(&key)
+            {
+                self.label_keys.push(key);
+            }
             self.pods.entry(label).or_default().insert((node, position));
         }
     }
@@ -298,7 +305,8 @@ impl<'a> AntiAffinityIndex<'a> {
         if !self.namespaces.contains(&Some(pod.namespace)) && !self.namespaces.contains(&None) {
             return Vec::new();
         }
-        let labels = pod.labels.iter().map(|(key, value)| Some((key.as_str(), value.as_str())));
+        let indexed = pod.labels.iter().filter(|(key, _)| self.label_keys.contains(&key.as_str()));
+        let labels = indexed.map(|(key, value)| Some((key.as_str(), value.as_str())));
         let pods = labels.chain([None]).filter_map(|label| self.pods.get(&label));
         pods.flatten().copied().collect()
     }
@@ -375,6 +383,9 @@ impl<'a> InterPodAffinity<'a> {
                     incoming,
                 );
             }
+        }
+        if own_terms.is_empty() {
+            return this;
         }
         let mut namespaces: BTreeSet<&str> =
             own_terms.iter().flat_map(|term| &term.namespaces).map(String::as_str).collect();

@@ -241,7 +241,9 @@ pub(crate) fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'
 /// Like [`decide_all`], but cached, and returns only the nodes that fit or may fit.
 pub(crate) fn feasible_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Rc<Decisions> {
     pod.cached_decisions(placement, || match external_scheduler_decision(pod.incoming.spec) {
-        Some(decision) => Decisions::from([(decision, NodeSet::first_n(placement.node_count()))]),
+        Some(decision) => {
+            Rc::new(Decisions::from([(decision, NodeSet::first_n(placement.node_count()))]))
+        }
         None => passing_nodes(placement, pod),
     })
 }
@@ -255,14 +257,17 @@ pub(crate) fn feasible_nodes_any_scheduler(
     pod.cached_decisions(placement, || passing_nodes(placement, pod))
 }
 
-fn passing_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
+fn passing_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Rc<Decisions> {
     let local = NodeLocalFilters::new(placement, pod).passing_results();
     // In a full cluster most attempts end here, before the costly counting of other pods.
     if local.is_empty() {
         return local;
     }
-    Filters::new(placement, pod)
-        .map_or_else(|_| Decisions::new(), |filters| filters.run_on_all_nodes(local, false))
+    let Ok(filters) = Filters::new(placement, pod) else { return Rc::default() };
+    if filters.affected_nodes().is_empty() {
+        return local;
+    }
+    Rc::new(filters.run_on_all_nodes(Rc::unwrap_or_clone(local), false))
 }
 
 /// Returns whether only node-local filters apply, so that volumes and pods on other nodes do not

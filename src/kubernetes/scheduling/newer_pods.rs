@@ -35,7 +35,8 @@ struct LabelMask(u64);
 impl LabelMask {
     fn new(labels: &StringMap) -> Self {
         let bits = labels.into_iter().map(|(key, value)| {
-            let hash = FixedState::default().hash_one((key.as_str(), value.as_str()));
+            // Keys are long and few, so their length tells them apart well enough.
+            let hash = FixedState::default().hash_one((key.len(), value.as_str()));
             (1 << (hash % 64)) | (1 << (hash / 64 % 64))
         });
         Self(bits.fold(0, |all, bits| all | bits))

@@ -1,5 +1,6 @@
 //! The filters that read only one node and its pods, and the caching of their results.
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use super::{
@@ -162,7 +163,7 @@ impl<'f, 'a> NodeLocalFilters<'f, 'a> {
     }
 
     /// Like [`Self::all_results`], without the rejected nodes.
-    pub(super) fn passing_results(&self) -> Decisions {
+    pub(super) fn passing_results(&self) -> Rc<Decisions> {
         self.pod.latest_node_local(self.placement, &self.initial_results(), |node| self.run(node))
     }
 }

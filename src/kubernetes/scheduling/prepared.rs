@@ -28,7 +28,7 @@ pub(super) struct NodeLocalCache {
     /// Results for the initial state, with that state's identity token.
     pub(super) initial: OnceCell<(Arc<()>, Arc<Decisions>)>,
     /// Results for up to two recent placements: the one before the drain and one derived from it.
-    latest: RefCell<Vec<NodeLocalDecisions>>,
+    latest: RefCell<Vec<CachedDecisions>>,
     /// Each node's resource score.
     pub(super) scores: Incremental<Vec<i16>>,
     /// The nodes that lack capacity only because of the pods on them.
@@ -63,20 +63,12 @@ impl<T> Incremental<T> {
     }
 }
 
-/// The cached result of all filters for one version of a placement.
+/// Filter results for one version of a placement, without rejections.
 #[derive(Debug)]
 struct CachedDecisions {
     origin: Arc<()>,
     version: usize,
     decisions: Rc<Decisions>,
-}
-
-/// The cached node-local results for one version of a placement, without rejections.
-#[derive(Debug)]
-struct NodeLocalDecisions {
-    origin: Arc<()>,
-    version: usize,
-    decisions: Decisions,
 }
 
 impl<'a> PreparedPod<'a> {
@@ -128,7 +120,7 @@ impl<'a> PreparedPod<'a> {
     pub(super) fn cached_decisions(
         &self,
         placement: &Placement<'_>,
-        evaluate: impl FnOnce() -> Decisions,
+        evaluate: impl FnOnce() -> Rc<Decisions>,
     ) -> Rc<Decisions> {
         let origin = &placement.initial.origin;
         if let Some(cached) = &*self.cached.borrow()
@@ -137,7 +129,9 @@ impl<'a> PreparedPod<'a> {
         {
             return cached.decisions.clone();
         }
-        let decisions = Rc::new(evaluate());
+        // The node-local cache may share the stale result, and can then update it without a copy.
+        self.cached.take();
+        let decisions = evaluate();
         *self.cached.borrow_mut() = Some(CachedDecisions {
             origin: origin.clone(),
             version: placement.version,
@@ -153,7 +147,7 @@ impl<'a> PreparedPod<'a> {
         placement: &Placement<'n>,
         initial: &Decisions,
         evaluate: impl Fn(&NodeState<'n>) -> Decision,
-    ) -> Decisions {
+    ) -> Rc<Decisions> {
         let origin = &placement.initial.origin;
         let mut latest = self.node_local.latest.borrow_mut();
         latest.retain(|cached| Arc::ptr_eq(&cached.origin, origin));
@@ -162,16 +156,17 @@ impl<'a> PreparedPod<'a> {
             latest.iter().enumerate().rev().find_map(|(index, cached)| {
                 Some((placement.changed_since(cached.version)?, index))
             });
-        let (changed, mut decisions) = match cached {
+        let (changed, mut shared) = match cached {
             Some((changed, index)) => (changed, latest.remove(index).decisions),
             None => {
                 let passing = initial
                     .iter()
                     .filter(|(decision, _)| !matches!(decision, Decision::Refused(_)));
                 let copies = passing.map(|(decision, nodes)| (decision.clone(), nodes.clone()));
-                (placement.changed_ids.clone(), copies.collect())
+                (placement.changed_ids.clone(), Rc::new(copies.collect()))
             }
         };
+        let decisions = Rc::make_mut(&mut shared);
         for nodes in decisions.values_mut() {
             nodes.subtract(&changed);
         }
@@ -186,12 +181,12 @@ impl<'a> PreparedPod<'a> {
         decisions.entry(Decision::Fits).or_default().union_with(&fits);
         decisions.retain(|_, nodes| !nodes.is_empty());
         latest.truncate(1);
-        latest.push(NodeLocalDecisions {
+        latest.push(CachedDecisions {
             origin: origin.clone(),
             version: placement.version,
-            decisions: decisions.clone(),
+            decisions: shared.clone(),
         });
-        decisions
+        shared
     }
 }
 
