@@ -178,5 +178,6 @@ fn budget_row(analysis: &PdbAnalysis<'_>) -> BudgetRow {
         allowed_now: analysis.allowed_now,
         can_ever_allow: analysis.can_ever_allow(),
         why: budgets::explain_allowance(analysis),
+        overlooks_workers: analysis.overlooks_workers,
     }
 }

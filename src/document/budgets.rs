@@ -75,6 +75,9 @@ pub struct BudgetRow {
     pub can_ever_allow: Option<bool>,
     /// The reason for `canEverAllow`.
     pub why: String,
+    /// Whether `why` warns that the PDB may not wait for the workers of a new leader.
+    #[serde(skip)]
+    pub overlooks_workers: bool,
 }
 
 /// A pod and the PDBs that select it. Evicting a pod with more than one PDB fails.

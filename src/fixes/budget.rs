@@ -49,6 +49,15 @@ pub(crate) enum BudgetEdit {
 }
 
 impl BudgetEdit {
+    /// Allows one eviction of this many pods, with a threshold that waits for their replacements.
+    pub(crate) fn allow_one(snapshot: &Snapshot, budget: &PodDisruptionBudget, pods: i64) -> Self {
+        if overlooks_workers(snapshot, budget) {
+            Self::IntegerMinAvailable((pods - 1).max(0))
+        } else {
+            Self::AllowOneOf(pods)
+        }
+    }
+
     /// Returns the field that gets the new threshold, and its value.
     fn threshold(&self, old: &PodDisruptionBudget) -> (&'static str, Value) {
         let status = &old.status;
@@ -161,7 +170,24 @@ pub(crate) fn lasting_edit(
     change: &BudgetEdit,
 ) -> Result<Fix, Blocker> {
     let kind = if change.swaps_field(budget) { Edit::SwapField } else { Edit::SetField };
-    Ok(next_apply::account_for(edit(snapshot, budget, change)?, &budget.metadata, kind))
+    let mut fix = next_apply::account_for(edit(snapshot, budget, change)?, &budget.metadata, kind);
+    if matches!(change, BudgetEdit::IntegerMinAvailable(_)) && overlooks_workers(snapshot, budget) {
+        fix.costs.push(cost_of_integer("the LeaderWorkerSet"));
+    }
+    Ok(fix)
+}
+
+fn overlooks_workers(snapshot: &Snapshot, budget: &PodDisruptionBudget) -> bool {
+    let mut pods = snapshot.pods.loaded_in_namespace(&budget.metadata.namespace).iter();
+    pods.any(|pod| {
+        disruption::may_overlook(snapshot, budget, pod) && eviction::selects(budget, pod)
+    })
+}
+
+fn cost_of_integer(workload: &str) -> Cost {
+    Cost::Trade(format!(
+        "when you scale {workload}, set minAvailable to its number of pods minus one"
+    ))
 }
 
 fn reference(budget: &PodDisruptionBudget) -> ObjectRef {
@@ -222,7 +248,7 @@ pub(crate) fn allow_one_eviction(
     let spare = find_autoscaler(snapshot, key)
         .map_or(0, |scaler| (replicas - scaler.spec.min_replicas.unwrap_or(1)).max(0));
     let fewest = budget.status.expected_pods.max(replicas) - spare;
-    let change = BudgetEdit::AllowOneOf(fewest);
+    let change = BudgetEdit::allow_one(snapshot, budget, fewest);
     let mut fix = lasting_edit(snapshot, budget, &change)?;
     let (field, value) = change.threshold(budget);
     fix.goals.push(ChartGoal::Threshold { budget: budget.metadata.name.clone(), field, value });
@@ -326,9 +352,6 @@ fn for_groups(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Fix> {
     let replicas = desired_replicas(snapshot, key).filter(|count| *count > 1)?;
     let WorkloadKey { namespace, name, .. } = key;
     let total = replicas.saturating_mul(size);
-    let cost = Cost::Trade(format!(
-        "when you scale {name}, set minAvailable to its number of pods minus one"
-    ));
 
     let pods = || groups.iter().flatten();
     let mut budgets = snapshot.budgets.in_namespace(namespace).ok()?.iter();
@@ -336,7 +359,7 @@ fn for_groups(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Fix> {
         let needs_integer = old.status.expected_pods == total
             && old.status.desired_healthy < total
             && pods().all(|pod| eviction::selects(old, pod))
-            && pods().any(|pod| disruption::may_overlook(snapshot, old, pod));
+            && overlooks_workers(snapshot, old);
         if !needs_integer {
             return None;
         }
@@ -346,7 +369,6 @@ fn for_groups(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Fix> {
             "give PDB {} an integer minAvailable, so that it waits for the workers of a new leader",
             old.metadata.name
         );
-        fix.costs.push(cost);
         return Some(Fix {
             plural: "set an integer minAvailable in the PDBs of",
             kind: FixKind::StricterBudget,
@@ -364,7 +386,7 @@ fn for_groups(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Fix> {
             PlanAction::Kubectl(create.map(str::to_owned).to_vec()),
             release_unready_pods(key),
         ],
-        costs: vec![cost],
+        costs: vec![cost_of_integer(name)],
         ..create_named(key, "poddisruptionbudget", name.clone(), &StringMap::new())
     })
 }

@@ -79,6 +79,8 @@ pub(crate) struct PdbAnalysis<'a> {
     pub allowed_now: i64,
     /// Whether the status is from an older generation of the spec, which blocks every eviction.
     pub stale: bool,
+    /// Whether it may allow an eviction before the workers of a new leader exist.
+    pub overlooks_workers: bool,
     /// Whether the PDB can ever allow an eviction.
     pub best_case: BestCase,
 }
@@ -150,6 +152,8 @@ fn analyze<'a>(
         Some(missing) => (None, BestCase::Unknown(missing)),
         None => best_case(budget, &covered, &computed),
     };
+    let mut pods = covered.iter().flat_map(|workload| &workload.pods);
+    let overlooks_workers = pods.any(|pod| disruption::may_overlook(snapshot, budget, pod));
     PdbAnalysis {
         budget,
         covered,
@@ -157,6 +161,7 @@ fn analyze<'a>(
         best_case_status,
         allowed_now: if stale { 0 } else { budget.status.disruptions_allowed },
         stale,
+        overlooks_workers,
         best_case,
     }
 }

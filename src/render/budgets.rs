@@ -145,7 +145,10 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
         if namespaces {
             cells.insert(0, Cell::new(&budget.namespace));
         }
-        let self_explanatory = budget.allowed_now > 0 && !wide && !budget.wants.ends_with('%');
+        let self_explanatory = budget.allowed_now > 0
+            && !wide
+            && !budget.wants.ends_with('%')
+            && !budget.overlooks_workers;
         table.push(cells, if self_explanatory { Vec::new() } else { vec![budget.why.clone()] });
         table.grade_last(verdict, false);
     }

@@ -5,6 +5,7 @@ nodeFields: {a1: &node {allocatable: {nvidia.com/gpu: '4'}}, a2: *node, a3: *nod
 run:
   relative/m: &leaders
     on: [a1, a2]
+    startup: 600
     kind: StatefulSet
     owner: leaderworkerset.x-k8s.io/v1/LeaderWorkerSet
     selector: {leaderworkerset.sigs.k8s.io/name: m, leaderworkerset.sigs.k8s.io/worker-index: '0'}
@@ -17,6 +18,7 @@ run:
     on: [a3]
     kind: StatefulSet
     owner: v1/Pod
+    startup: 600
     container: *gpu
     selector: {leaderworkerset.sigs.k8s.io/name: m, leaderworkerset.sigs.k8s.io/group-index: '0', worker: 'true'}
   relative/m-1: &second
@@ -49,6 +51,24 @@ cases:
     verdict: safe
     outcome: finishes
     exit: 0
+  the list of PDBs warns of the threshold:
+    {ask: [pdb, -n, relative], verdict: safe, exit: 0, shows: [needs an integer minAvailable]}
+  the list of PDBs does not warn of an integer minAvailable:
+    {ask: [pdb, -n, absolute], verdict: safe, exit: 0, hides: [needs an integer]}
+  a PDB that allows no eviction gets an integer minAvailable:
+    ask: [pdb, -n, relative, --with, 'kubectl patch pdb m -n relative --type=merge -p ''{"spec":{"maxUnavailable":0}}''']
+    verdict: unsafe
+    exit: 0
+    findings: [pdb-never-allows: unsafe]
+    shows: ['"minAvailable":3', When you scale]
+  kured may take the next node before the workers of a new leader are Ready:
+    ask: [drain-plan, a1, a2, --by, kured]
+    outcome: finishes
+    verdict: at-risk
+    exit: 1
+    findings: [single-replica: at-risk]
+  kured waits for the whole group under an integer minAvailable:
+    {ask: [drain-plan, b1, b2, --by, kured], verdict: safe, outcome: finishes, exit: 0}
   an integer minAvailable waits for the whole group:
     ask: [b3]
     verdict: safe

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use crate::catalog::models::leader_worker_set;
 use crate::catalog::operators::identify_operator;
 use crate::checks::budgets::{self, format_threshold};
 use crate::checks::drain::operators;
@@ -189,6 +190,11 @@ pub(crate) fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
         BestCase::Uncomputable(why) => Some(format!("its status cannot be computed: {why}")),
         BestCase::Unknown(missing) => Some(format!("unknown: {missing}")),
     });
+    if analysis.overlooks_workers && matches!(analysis.best_case, BestCase::Allows(_)) {
+        parts.push(
+            "needs an integer minAvailable to wait for the workers of a new leader".to_owned(),
+        );
+    }
     parts.join("; ")
 }
 
@@ -340,10 +346,18 @@ pub(crate) fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     })
 }
 
+/// Returns whether all of a PDB's workloads are StatefulSets of the same LeaderWorkerSet.
+fn covers_one_leader_worker_set(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> bool {
+    let keys = analysis.covered.iter().map(|covered| covered.key.as_ref());
+    let owners: BTreeSet<Option<&str>> =
+        keys.map(|key| leader_worker_set(facts.snapshot, key?)).collect();
+    owners.len() == 1 && !owners.contains(&None)
+}
+
 /// Reports PDBs that count the pods of several workloads together.
 pub(crate) fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |analysis| {
-        if analysis.covered.len() < 2 {
+        if analysis.covered.len() < 2 || covers_one_leader_worker_set(facts, analysis) {
             return None;
         }
         let meta = &analysis.budget.metadata;
@@ -427,7 +441,11 @@ fn with_eviction_fixes(
     // A percentage or `maxUnavailable` needs an owner with a scale subresource.
     let edit = match scalable.is_empty() {
         true => BudgetEdit::MinAvailable(IntOrPercent::Int(largest_useful_min_available(analysis))),
-        false => BudgetEdit::AllowOneOf(saturating_i64(analysis.pods().count())),
+        false => BudgetEdit::allow_one(
+            snapshot,
+            analysis.budget,
+            saturating_i64(analysis.pods().count()),
+        ),
     };
     let relaxed = match budget::lasting_edit(snapshot, analysis.budget, &edit) {
         Ok(fix) => fix,
@@ -441,8 +459,10 @@ fn with_eviction_fixes(
             return finding.with_remedy(remedy);
         }
     };
-    let info = pod.and_then(|pod| identify_operator(snapshot, pod));
-    if let Some(remedy) = info.and_then(|info| operators::add_replica_remedy(facts.kubectl, &info))
+    // Any other threshold requires more pods as the workload grows.
+    if matches!(analysis.budget.spec.min_available, Some(IntOrPercent::Int(_)))
+        && let Some(info) = pod.and_then(|pod| identify_operator(snapshot, pod))
+        && let Some(remedy) = operators::add_replica_remedy(facts.kubectl, &info)
     {
         return finding.with_remedy(remedy);
     }
