@@ -73,7 +73,7 @@ fn has_node_without_room(context: FixContext<'_>, key: &WorkloadKey) -> bool {
     let Some(deployment) = context.deployment(key) else { return false };
     let (snapshot, spec) = (context.snapshot, &deployment.spec.template.spec);
     let constraints = NodeConstraints::from_spec(spec);
-    let mut small = scheduling::nodes_too_small(snapshot.nodes.loaded().iter(), spec);
+    let mut small = scheduling::nodes_too_small(snapshot, spec).into_iter();
     small.any(|node| scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits)
 }
 

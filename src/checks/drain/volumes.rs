@@ -57,8 +57,7 @@ pub(super) fn excludes_large_nodes(context: &CheckContext<'_>, pod: &Occupant<'_
     }
 
     let drained = context.drained_nodes();
-    let is_large =
-        |node| scheduling::nodes_too_small(std::iter::once(node), pod.spec).next().is_none();
+    let is_large = |node| !scheduling::is_too_small(node, pod.spec);
     let others = snapshot
         .nodes
         .loaded()

@@ -12,7 +12,7 @@ use crate::cluster::objects::Node;
 use crate::cluster::objects::{
     Container, ContainerStatus, DeviceClass, PodSpec, PodStatus, QuantityText, ResourceList,
 };
-use crate::cluster::snapshot::MISSING_NODE_STATUS;
+use crate::cluster::snapshot::{MISSING_NODE_STATUS, Snapshot};
 use crate::kubernetes::cache::address_of;
 use crate::kubernetes::quantity::Quantity;
 
@@ -309,26 +309,32 @@ fn is_provided_by_class(classes: &[DeviceClass], resource: &str) -> bool {
     names.any(|name| name == resource)
 }
 
-/// Returns the nodes that have less of a resource than a pod requests.
-pub(crate) fn nodes_too_small<'n>(
-    nodes: impl Iterator<Item = &'n Node>,
-    spec: &PodSpec,
-) -> impl Iterator<Item = &'n Node> {
-    let wanted = requests(spec);
-    let is_too_small = move |resources: &ResourceList| {
-        let allocatable = parse_allocatable(resources);
-        let lacks = |(name, amount): &(String, i64)| {
-            let has = amount_of(&allocatable, name);
-            is_checked_resource(name) && has.is_some_and(|has| has < i128::from(*amount))
-        };
-        !allocatable.is_empty() && wanted.iter().any(lacks)
+/// Returns whether a node has less of a resource than a pod requests.
+pub(crate) fn is_too_small(node: &Node, spec: &PodSpec) -> bool {
+    let allocatable = parse_allocatable(&node.status.allocatable);
+    let lacks = |(name, amount): &(String, i64)| {
+        let has = amount_of(&allocatable, name);
+        is_checked_resource(name) && has.is_some_and(|has| has < i128::from(*amount))
     };
-    // Nodes of one size share their list. Parsing it for each would dominate on a large cluster.
-    let mut by_list = foldhash::HashMap::default();
-    nodes.filter(move |node| {
-        let resources: &ResourceList = &node.status.allocatable;
-        *by_list.entry(address_of(resources)).or_insert_with(|| is_too_small(resources))
-    })
+    !allocatable.is_empty() && requests(spec).iter().any(lacks)
+}
+
+/// Returns the nodes that are too small for a pod. It checks only one node of each size.
+pub(crate) fn nodes_too_small<'n>(snapshot: &'n Snapshot, spec: &PodSpec) -> Vec<&'n Node> {
+    let (nodes, sizes) = (snapshot.nodes.loaded(), snapshot.nodes.cached_summary(group_by_size));
+    let small = sizes.iter().filter(|group| is_too_small(&nodes[group[0]], spec));
+    small.flatten().map(|index| &nodes[*index]).collect()
+}
+
+/// Groups the indexes of nodes that share their list of allocatable resources.
+fn group_by_size(nodes: &[Node]) -> Vec<Vec<usize>> {
+    let mut groups: foldhash::HashMap<usize, Vec<usize>> = foldhash::HashMap::default();
+    for (index, node) in nodes.iter().enumerate() {
+        groups.entry(address_of::<ResourceList>(&node.status.allocatable)).or_default().push(index);
+    }
+    let mut groups: Vec<Vec<usize>> = groups.into_values().collect();
+    groups.sort_unstable();
+    groups
 }
 
 #[cfg(test)]
@@ -493,5 +499,17 @@ mod tests {
             [("cpu", Some(250)), ("memory", None)].into_iter().collect();
         let found = ["cpu", "memory", "gpu"].map(|name| amount_of(&amounts, name));
         assert_eq!(found, [Some(250), None, Some(0)]);
+    }
+
+    #[test]
+    fn every_node_of_a_small_size_is_too_small() {
+        let nodes = [("a", 1), ("b", 4), ("c", 1)].map(|(name, cpu)| {
+            format!("{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, status: {{allocatable: {{cpu: '{cpu}'}}}}}}")
+        });
+        let snapshot = crate::kubernetes::testing::snapshot(&nodes.join("\n---\n"));
+        let pod = pod("{spec: {containers: [{name: app, resources: {requests: {cpu: '2'}}}]}}");
+        let small = nodes_too_small(&snapshot, &pod.spec);
+        let names: Vec<&str> = small.iter().map(|node| node.metadata.name.as_str()).collect();
+        assert_eq!(names, ["a", "c"]);
     }
 }
