@@ -1,11 +1,33 @@
 //! A label index, which avoids scanning every object for each selector.
 
+use std::hash::BuildHasher;
+
 use compact_str::CompactString;
 use foldhash::HashMap;
+use foldhash::fast::FixedState;
 
 use crate::cluster::objects::{LabelSelector, StringMap};
 use crate::cluster::shared::Shared;
 use crate::kubernetes::selectors::matches;
+
+/// A Bloom filter of labels, which rules out most pods without comparing strings.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LabelMask(u64);
+
+impl LabelMask {
+    pub(crate) fn new(labels: &StringMap) -> Self {
+        let bits = labels.into_iter().map(|(key, value)| {
+            // Keys are long and few, so their length tells them apart well enough.
+            let hash = FixedState::default().hash_one((key.len(), value.as_str()));
+            (1 << (hash % 64)) | (1 << (hash / 64 % 64))
+        });
+        Self(bits.fold(0, |all, bits| all | bits))
+    }
+
+    pub(crate) fn may_contain(self, other: Self) -> bool {
+        self.0 & other.0 == other.0
+    }
+}
 
 /// Index from labels to positions in a list of objects. Objects with identical labels share one
 /// entry, so a selector is evaluated once per distinct label set.
@@ -89,5 +111,14 @@ mod tests {
             let matching: Vec<usize> = (0..objects.len()).filter(|position| matches(&selector, &objects[*position])).collect();
             prop_assert_eq!(LabelIndex::new(objects.iter()).matching(&selector), matching);
         }
+    }
+
+    #[test]
+    fn a_mask_contains_the_subsets_of_its_labels() {
+        let mask = |json: &str| LabelMask::new(&serde_json::from_str(json).unwrap());
+        let pod = mask(r#"{"app": "web", "tier": "front"}"#);
+        assert!(pod.may_contain(mask("{}")));
+        assert!(pod.may_contain(mask(r#"{"app": "web"}"#)));
+        assert!(!pod.may_contain(mask(r#"{"app": "db", "tier": "back"}"#)));
     }
 }

@@ -33,7 +33,7 @@ pub(crate) mod health;
 pub(crate) mod host_paths;
 pub(crate) mod host_ports;
 pub(crate) mod inference_pools;
-mod label_index;
+pub(crate) mod label_index;
 pub mod leases;
 pub(crate) mod new_pod;
 pub(crate) mod node_lifecycle;

@@ -1,15 +1,14 @@
 //! An index of the pods that a simulation has bound or modified.
 
-use std::hash::BuildHasher;
 use std::sync::Arc;
 
 use foldhash::HashMap;
-use foldhash::fast::FixedState;
 
 use super::Occupant;
 use super::inter_pod_affinity::{repels_other_namespaces, required_anti_affinity};
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{LabelSelector, StringMap};
+use crate::cluster::objects::LabelSelector;
+use crate::kubernetes::label_index::LabelMask;
 use crate::kubernetes::selectors::matches;
 
 /// A pod and its node.
@@ -27,25 +26,6 @@ pub(super) struct NewerPods<'a> {
 
 #[derive(Clone, Debug, Default)]
 struct ByNamespace<'a>(HashMap<&'a str, Arc<Vec<(LabelMask, BoundPod<'a>)>>>);
-
-/// A Bloom filter of labels, which rules out most pods without comparing strings.
-#[derive(Clone, Copy, Debug)]
-struct LabelMask(u64);
-
-impl LabelMask {
-    fn new(labels: &StringMap) -> Self {
-        let bits = labels.into_iter().map(|(key, value)| {
-            // Keys are long and few, so their length tells them apart well enough.
-            let hash = FixedState::default().hash_one((key.len(), value.as_str()));
-            (1 << (hash % 64)) | (1 << (hash / 64 % 64))
-        });
-        Self(bits.fold(0, |all, bits| all | bits))
-    }
-
-    fn may_contain(self, other: Self) -> bool {
-        self.0 & other.0 == other.0
-    }
-}
 
 impl<'a> ByNamespace<'a> {
     fn insert(&mut self, mask: LabelMask, node: NodeId, pod: Occupant<'a>) {

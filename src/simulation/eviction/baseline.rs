@@ -15,6 +15,7 @@ use crate::kubernetes::cache::{Cache, address_of};
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::eviction;
+use crate::kubernetes::label_index::LabelMask;
 use crate::kubernetes::leases::HolderIndex;
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
@@ -64,6 +65,8 @@ pub struct WorkloadPod {
 #[derive(Clone, Debug, Default)]
 struct MembershipCache {
     workloads: OnceLock<HashMap<WorkloadKey, Arc<Vec<ControllerPods>>>>,
+    /// The `matchLabels` of each PDB, in the order of the listing.
+    budget_masks: OnceLock<Vec<Option<LabelMask>>>,
     /// By the address of the PDB.
     budgets: Cache<HashMap<usize, (PodIds, bool)>>,
     /// By the addresses of the Service and its port.
@@ -90,6 +93,27 @@ impl<'a> Baseline<'a> {
             lowest_priority: Arc::default(),
             providers: Arc::default(),
         }
+    }
+
+    /// Returns a superset of a namespace's PDBs that select one of these pods.
+    pub(crate) fn candidate_budgets<'p>(
+        &self,
+        namespace: &str,
+        pods: impl Iterator<Item = &'p Pod>,
+    ) -> Vec<&'a PodDisruptionBudget> {
+        let budgets = self.placement.snapshot().budgets.loaded_in_namespace(namespace);
+        if budgets.is_empty() {
+            return Vec::new();
+        }
+        let members = self.members(namespace);
+        let masks = members.budget_masks.get_or_init(|| {
+            let selectors = budgets.iter().map(|budget| budget.spec.selector.as_ref());
+            selectors.map(|selector| Some(LabelMask::new(&selector?.match_labels))).collect()
+        });
+        let pods: Vec<LabelMask> = pods.map(|pod| LabelMask::new(&pod.metadata.labels)).collect();
+        let may_select = |needed| pods.iter().any(|pod| pod.may_contain(needed));
+        let candidates = budgets.iter().zip(masks).filter(|(_, mask)| mask.is_some_and(may_select));
+        candidates.map(|(budget, _)| budget).collect()
     }
 
     /// Advances to `snapshot`, which must differ from the current one only in `pods`. Keeps the

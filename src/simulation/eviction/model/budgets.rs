@@ -59,8 +59,9 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
         }
         for (namespace, residents) in namespaces.iter().filter(|(_, it)| it.needs_budgets) {
             match self.scope.snapshot.budgets.in_namespace(namespace) {
-                Ok(budgets) => {
-                    for budget in budgets {
+                Ok(_) => {
+                    let pods = residents.candidates.iter().map(|id| self.scope.candidates[*id].pod);
+                    for budget in self.scope.baseline.candidate_budgets(namespace, pods) {
                         self.add_budget(budget, residents);
                     }
                 }
