@@ -14,7 +14,7 @@ use crate::kubernetes::scheduling::{
 };
 
 use super::model::Model;
-use super::sampling::constrain_each_other;
+use super::sampling::order::constrain_each_other;
 
 /// A group of equivalent Pending pods that compete with replacements. Pods are grouped if they have
 /// the same controller, or if they need the same from a node and only compete for resources.

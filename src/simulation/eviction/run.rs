@@ -34,7 +34,8 @@ pub(super) use self::scheduler::MANY_PODS;
 use super::chooser::Chooser;
 use super::ids::{BudgetId, CandidateId, IdVec, ReplacementId};
 use super::model::{Model, saturating_i64};
-use super::sampling::{PlacementStrategy, Sampler, counted_by_spread};
+use super::sampling::order::counted_by_spread;
+use super::sampling::{PlacementStrategy, Sampler};
 use super::state::{PodFate, RunState};
 
 /// The delay before kubectl retries an eviction after a 429 response.
