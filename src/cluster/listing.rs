@@ -307,10 +307,14 @@ impl<T: Object> Listing<T> {
             controlled.sort_by_cached_key(key);
             controlled
         });
-        let start = sorted.partition_point(|it| key(it) < Some((namespace, name)));
+        // The objects are sorted by namespace too, so these two searches read none of them.
+        let range = self.namespace_range(namespace);
+        let position = |bound| sorted.partition_point(|index| (*index as usize) < bound);
+        let sorted = &sorted[position(range.start)..position(range.end)];
+        let start = sorted.partition_point(|index| key(index).is_some_and(|(_, own)| own < name));
         // The byte that follows `name` in each controller's name. Hyphens sort before letters.
         let next_bytes = sorted[start..].iter().map_while(|index| {
-            let (_, controller) = key(index).filter(|(own, _)| *own == namespace)?;
+            let (_, controller) = key(index)?;
             let next = controller.strip_prefix(name)?.bytes().next();
             (next <= Some(b'-')).then_some((*index as usize, next))
         });
@@ -516,6 +520,37 @@ mod tests {
 
     fn ranges(listing: &Listing<Service>) -> [Range<usize>; 4] {
         ["a", "a-b", "b", "c"].map(|namespace| listing.namespace_range(namespace))
+    }
+
+    #[test]
+    fn a_lookup_by_controller_stays_in_its_namespace() {
+        let controlled = |(namespace, name, controller): (&str, &str, &str)| {
+            let owner =
+                serde_json::json!({"kind": "Deployment", "name": controller, "controller": true});
+            let object = serde_json::json!({
+                "metadata": {"namespace": namespace, "name": name, "ownerReferences": [owner]}
+            });
+            serde_json::from_value(object).unwrap()
+        };
+        let objects = [
+            ("a", "before", "web"),
+            ("b", "exact", "web"),
+            ("b", "hashed", "web-5d4f"),
+            ("b", "other", "api"),
+            ("c", "after", "web"),
+            ("c", "longer", "website"),
+        ];
+        let mut listing: Listing<Service> = Listing::new(Kind::Service);
+        listing.upsert_all(objects.map(controlled).into());
+        listing.upsert(service("b", "bare"));
+        let names = |namespace| -> Vec<&str> {
+            let found = listing.maybe_controlled_by(namespace, "web");
+            found.map(|service| service.metadata.name.as_str()).collect()
+        };
+        assert_eq!(names("a"), ["before"]);
+        assert_eq!(names("b"), ["exact", "hashed"]);
+        assert_eq!(names("c"), ["after"]);
+        assert!(names("d").is_empty());
     }
 
     #[test]
