@@ -457,6 +457,39 @@ mod tests {
     }
 
     #[test]
+    fn a_relative_threshold_over_a_leaders_workers_becomes_an_integer() {
+        let edit = |threshold: &str, selected: &str, parent: &str| {
+            let cluster = snapshot(&format!(
+                "apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{name: model, namespace: app}}
+spec: {{{threshold}, selector: {{matchLabels: {{app: {selected}}}}}}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: model-0
+  namespace: app
+  ownerReferences: [{{apiVersion: v1, kind: {parent}, name: model-0, controller: true}}]
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: model-0-1
+  namespace: app
+  labels: {{app: model}}
+  ownerReferences: [{{apiVersion: apps/v1, kind: StatefulSet, name: model-0, controller: true}}]"
+            ));
+            BudgetEdit::allow_one(&cluster, cluster.budgets.find("app", "model").unwrap(), 4)
+        };
+        assert_eq!(edit("maxUnavailable: 0", "model", "Pod"), BudgetEdit::IntegerMinAvailable(3));
+        assert_eq!(edit("minAvailable: 100%", "model", "Pod"), BudgetEdit::IntegerMinAvailable(3));
+        assert_eq!(edit("minAvailable: 4", "model", "Pod"), BudgetEdit::AllowOneOf(4));
+        assert_eq!(edit("maxUnavailable: 0", "other", "Pod"), BudgetEdit::AllowOneOf(4));
+        assert_eq!(edit("maxUnavailable: 0", "model", "Database"), BudgetEdit::AllowOneOf(4));
+    }
+
+    #[test]
     fn an_integer_min_available_replaces_max_unavailable() {
         assert_eq!(
             patch_of("maxUnavailable: 1", BudgetEdit::IntegerMinAvailable(2)),

@@ -312,3 +312,32 @@ fn container_ports(pod: &Pod) -> impl Iterator<Item = (&Option<String>, &Contain
     containers
         .flat_map(|container| container.ports.iter().map(|port| (&container.restart_policy, port)))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn candidate_budgets_include_every_pdb_that_selects_a_pod() {
+        let specs = [
+            ("by-expression", "selector: {matchExpressions: [{key: app, operator: Exists}]}"),
+            ("by-label", "selector: {matchLabels: {app: web}}"),
+            ("empty-selector", "selector: {}"),
+            ("no-selector", ""),
+        ];
+        let mut yaml = String::from(
+            "{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: app, labels: {app: web}}}",
+        );
+        for (name, spec) in specs {
+            yaml += &format!(
+                "\n---\n{{apiVersion: policy/v1, kind: PodDisruptionBudget, \
+                 metadata: {{name: {name}, namespace: app}}, spec: {{{spec}}}}}"
+            );
+        }
+        let cluster = snapshot(&yaml);
+        let candidates = Baseline::new(&cluster).candidate_budgets("app", cluster.pods.loaded());
+        let names: Vec<&str> = candidates.iter().map(|pdb| pdb.metadata.name.as_str()).collect();
+        assert_eq!(names, ["by-expression", "by-label", "empty-selector"]);
+    }
+}
