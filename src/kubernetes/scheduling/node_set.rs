@@ -1,7 +1,4 @@
 //! A bitset of nodes.
-//!
-//! The loops over words use indexes, because iterator adapters are not inlined at the optimization
-//! level of `cargo install`.
 
 use smallvec::SmallVec;
 

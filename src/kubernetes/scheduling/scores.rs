@@ -4,9 +4,6 @@
 //!
 //! Image locality and the preferred affinity of existing pods are omitted, because they rarely
 //! change the result.
-//!
-//! The loops over nodes use indexes, because iterator adapters are not inlined at the optimization
-//! level of `cargo install`.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -426,10 +423,9 @@ fn count_soft_taints(
 fn min_max(raw: &[i64]) -> (i64, i64) {
     let first = raw.first().copied().unwrap_or(0);
     let (mut least, mut most) = (first, first);
-    // `Ord::min` and `Ord::max` are not inlined at the optimization level of `cargo install`.
     for score in raw {
-        least = if *score < least { *score } else { least };
-        most = if *score > most { *score } else { most };
+        least = least.min(*score);
+        most = most.max(*score);
     }
     (least, most)
 }

@@ -171,10 +171,10 @@ impl<'a> RunState<'a> {
         nodes: &NodeSet,
     ) -> NodeSet {
         let controller = &model.controllers[self.replacements[index].controller];
-        match controller.ports.is_empty() && controller.obstacles.is_empty() {
-            true => NodeSet::default(),
-            false => nodes.iter().filter(|node| self.crashes(model, index, *node)).collect(),
+        if controller.ports.is_empty() && controller.obstacles.is_empty() {
+            return NodeSet::default();
         }
+        nodes.iter().filter(|node| self.crashes(model, index, *node)).collect()
     }
 
     /// Returns a replacement as the scheduler's filters see a pod to be scheduled.
