@@ -24,9 +24,18 @@ impl view::ViewContent for BudgetRows {
         let guarding: Vec<&BudgetRow> =
             doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
+        let name = view::shared_name(doc.budgets.iter().map(|budget| &budget.name));
         let state = match (doc.budgets.len(), guarding.len()) {
             _ if doc.unevaluated > 0 => {
                 format!("{} cannot be checked without the pods", pluralize(doc.unevaluated, "PDB"))
+            }
+            (_, 0) if let Some(name) = name => format!("PDB {name} selects no pod"),
+            (_, all) if let Some(name) = name => {
+                if open == all {
+                    format!("PDB {name} allows an eviction now")
+                } else {
+                    format!("PDB {name} allows no eviction until more pods are Ready")
+                }
             }
             (0, _) if doc.header.provided.is_some() => {
                 "No PDB is among the objects that were read".to_owned()
@@ -45,8 +54,9 @@ impl view::ViewContent for BudgetRows {
         if names.is_empty() {
             return state;
         }
+        let none = if name.is_some() { "no PDB" } else { "none" };
         format!(
-            "{state}, but none protects the replicas of {}",
+            "{state}, but {none} protects the replicas of {}",
             abbreviated_sentence_list(&names, 2)
         )
     }

@@ -21,6 +21,11 @@ impl view::ViewContent for LeaseRows {
         let (alone, leaders) = count_leaders(doc);
         let gap = doc.leases.iter().filter_map(|lease| Some(lease.gap_after_loss?[1])).max();
         let is_known = leaders == doc.leases.len();
+        let name = view::shared_name(doc.leases.iter().map(|lease| &lease.name));
+        let subject = match name {
+            Some(name) => format!("The holder of {name}"),
+            None => "Every leader".to_owned(),
+        };
         match gap {
             _ if doc.leases.is_empty() && doc.missing.is_empty() => {
                 "No leader election found".to_owned()
@@ -28,15 +33,18 @@ impl view::ViewContent for LeaseRows {
             _ if alone > 0 => {
                 format!("{}, and no other node could run one", describe_standbys(alone, leaders))
             }
-            _ if leaders == 0 => "No lease is held by a pod of a known workload".to_owned(),
+            _ if leaders == 0 => match name {
+                Some(name) => format!("Lease {name} is not held by a pod of a known workload"),
+                None => "No lease is held by a pod of a known workload".to_owned(),
+            },
             Some(seconds)
                 if is_known && doc.leases.iter().all(|lease| lease.gap_after_loss.is_some()) =>
             {
                 format!(
-                    "Every leader has a standby, which takes over within {seconds} s if its node fails"
+                    "{subject} has a standby, which takes over within {seconds} s if its node fails"
                 )
             }
-            _ if is_known => "Every leader has a standby on another node".to_owned(),
+            _ if is_known => format!("{subject} has a standby on another node"),
             _ => "Every leader of a known workload has a standby on another node".to_owned(),
         }
     }
@@ -81,7 +89,7 @@ fn count_leaders(doc: &LeaseStatus) -> (usize, usize) {
 
 fn describe_standbys(alone: usize, leaders: usize) -> String {
     match (alone, leaders) {
-        (_, 1) => "the only leader has no standby".to_owned(),
+        (_, 1) => "the leader has no standby".to_owned(),
         _ if alone == leaders => format!("none of the {leaders} leaders has a standby"),
         _ => format!(
             "{alone} of the {leaders} leaders {} no standby",

@@ -52,6 +52,12 @@ impl view::ViewContent for PlacementRows {
             "no workload with a Ready replica was found".to_owned()
         } else if let ([only], true) = (doc.nodes.as_slice(), doc.single_node) {
             format!("{} is the only node, so everything fails with it wherever it runs", only.name)
+        } else if let Some(name) = view::shared_name(doc.components.iter().map(|row| &row.name)) {
+            if on_one_node.is_empty() {
+                format!("Workload {name} keeps a Ready replica when any one node fails")
+            } else {
+                format!("Workload {name} stops if its node fails, but nothing waits for it")
+            }
         } else if on_one_node.is_empty() {
             let whose = if doc.other_workloads > 0 { " of GPUStack" } else { "" };
             format!("every workload{whose} keeps a Ready replica when any one node fails")

@@ -121,6 +121,14 @@ impl<T: ViewContent> Report for View<T> {
     }
 }
 
+/// Returns the name that all rows have, if there is one. The user may have selected them by that
+/// name, so the headline must not speak of every object.
+pub(super) fn shared_name<'a>(names: impl IntoIterator<Item = &'a String>) -> Option<&'a str> {
+    let mut names = names.into_iter();
+    let first = names.next()?;
+    names.all(|name| name == first).then_some(first)
+}
+
 /// Lists the risks that neither the opening nor a row of the view states.
 fn other_risks<T: ViewContent>(answer: Answer<'_>) -> Table {
     let mut table = Table::new(&["SEVERITY", "OTHER RISKS"], 1).wrapping().limited("risk", false);
@@ -224,6 +232,15 @@ mod tests {
         let mut cluster = files::read(&[file], true).unwrap();
         cluster.observed_at = Some("2026-01-01T00:00:04Z".parse().unwrap());
         cluster
+    }
+
+    #[test]
+    fn rows_share_a_name_only_if_all_have_it() {
+        let [web, api] = ["web", "api"].map(str::to_owned);
+        assert_eq!(super::shared_name([]), None);
+        assert_eq!(super::shared_name([&web]), Some("web"));
+        assert_eq!(super::shared_name([&web, &web]), Some("web"));
+        assert_eq!(super::shared_name([&web, &web, &api]), None);
     }
 
     #[test]
