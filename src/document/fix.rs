@@ -132,9 +132,9 @@ impl Cost {
                     "If your own chart wraps that one, put the values below its name".to_owned()
                 }
                 Self::Outage(_) => {
-                    format!("That is an outage of {names}, whose rollout stops all pods first")
+                    format!("This change causes an outage of {names}, whose rollout stops all pods first")
                 }
-                Self::Restarts(_) => format!("That restarts {names}"),
+                Self::Restarts(_) => format!("This change restarts {names}"),
                 Self::Git { program, .. } if all.is_empty() => {
                     format!("Set that in git, too, or {program} undoes it")
                 }
@@ -369,7 +369,7 @@ mod tests {
         assert_eq!(
             Cost::describe_all(&Vec::from_iter(all)),
             [
-                "That restarts a and b",
+                "This change restarts a and b",
                 "Set that in Helm release shop, too, or its next upgrade undoes it"
             ]
         );

@@ -16,7 +16,7 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     let Some(whole) = &cure.whole_release else { return own_blocks(cure, wide) };
     let mut blocks = if wide { own_blocks(cure, wide) } else { Vec::new() };
     blocks.push(
-        Prose::text("One upgrade with these values makes the other cures of the release, too.")
+        Prose::text("These values also cure the other risks of the release, in one upgrade.")
             .into(),
     );
     blocks.extend(own_blocks(whole, false));

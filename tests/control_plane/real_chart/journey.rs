@@ -140,7 +140,7 @@ fn paste_values(user: &User<'_>) -> Step {
     }
 
     let down = user.upgrade_as_predicted(&values)?;
-    let announced = paragraph(&page, "That is an outage of");
+    let announced = paragraph(&page, "This change causes an outage of");
     ensure(
         down.iter().all(|name| announced.contains(name)),
         &format!("{down:?} went down unannounced"),
