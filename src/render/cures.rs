@@ -16,8 +16,7 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     let Some(whole) = &cure.whole_release else { return own_blocks(cure, wide) };
     let mut blocks = if wide { own_blocks(cure, wide) } else { Vec::new() };
     blocks.push(
-        Prose::text("These values also cure the other risks of the release, in one upgrade.")
-            .into(),
+        Prose::text("These values also cure other risks of the release, in one upgrade.").into(),
     );
     blocks.extend(own_blocks(whole, false));
     blocks
