@@ -4,12 +4,25 @@ run:
   app/web: {on: [n1, n2]}
   app/solo: {on: [n3], budget: {minAvailable: 1}}
   app/api: {on: [n1, n2]}
+  app/idle: {on: []}
+  # The worker makes the garbage collector a part of GPUStack, which knows that nothing waits for it.
+  app/worker:
+    on: [n1, n2]
+    labels: {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator, app.kubernetes.io/instance: gpustack-operator}
+  app/node-feature-discovery-gc:
+    on: [n2]
+    labels: {app.kubernetes.io/name: node-feature-discovery, app.kubernetes.io/instance: gpustack-operator, role: gc}
 cases:
   placement opens with the named workload:
     ask: [placement, web]
     verdict: safe
     exit: 0
     opens: [Workload web keeps a Ready replica]
+  placement says that the named workload stops without harm:
+    ask: [placement, node-feature-discovery-gc]
+    verdict: safe
+    exit: 0
+    opens: [Workload node-feature-discovery-gc stops if its node fails]
   pdb opens with the named PDB:
     ask: [pdb, web]
     verdict: safe
@@ -20,6 +33,11 @@ cases:
     verdict: safe
     exit: 0
     opens: [PDB api allows no eviction until more pods are Ready]
+  pdb says that the PDB of a workload without replicas selects no pod:
+    ask: [pdb, idle]
+    verdict: safe
+    exit: 0
+    opens: [PDB idle selects no pod]
   leases opens with the named lease:
     ask: [leases, web-lock]
     verdict: safe
@@ -31,6 +49,16 @@ cases:
     exit: 0
     findings: [leader-without-standby: at-risk]
     opens: [The leader has no standby]
+  leases says that the holder of the named lease is no known pod:
+    ask: [leases, external-lock]
+    verdict: safe
+    exit: 0
+    opens: [Lease external-lock is not held by a pod of a known workload]
+---
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: external-lock, namespace: app}
+spec: {holderIdentity: outside-the-cluster, leaseDurationSeconds: 15, renewTime: '2026-01-05T10:00:00.000000Z'}
 ---
 apiVersion: coordination.k8s.io/v1
 kind: Lease
@@ -54,3 +82,9 @@ metadata: {name: api, namespace: app}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app: api}}}
 # The controller has not yet seen the second pod become Ready.
 status: {currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0, expectedPods: 2}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: idle, namespace: app}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: idle}}}
+status: {currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0}
