@@ -3,7 +3,10 @@
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 
+use std::path::Path;
 use std::process::Command;
+
+use crate::support::screen;
 
 /// Writes a cluster in which 30 workloads go down with `n1`.
 fn crowded_cluster(annotation: &str) -> NamedTempFile {
@@ -33,9 +36,9 @@ fn crowded_cluster(annotation: &str) -> NamedTempFile {
 }
 
 /// Returns the standard output and the standard error of a command at 80 columns.
-fn run(arguments: &str, cluster: &NamedTempFile) -> [String; 2] {
+fn run(arguments: &str, cluster: &impl AsRef<Path>) -> [String; 2] {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
-    command.args(arguments.split(' ')).args(["--complete", "-f"]).arg(cluster.path());
+    command.args(arguments.split(' ')).args(["--complete", "-f"]).arg(cluster.as_ref());
     let output = command.env("COLUMNS", "80").env("KUBERC", "off").output().unwrap();
     [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap())
 }
@@ -51,6 +54,41 @@ fn answers_with_many_problems_have_a_short_opening() {
         assert!(counts && page.contains("application-0"), "{page}");
         assert!(run(&format!("{arguments} -o wide"), &cluster)[0].contains("application-29"));
     }
+}
+
+#[test]
+fn pasted_blocks_do_not_count_as_lines_to_read() {
+    let page = "UNSAFE\n  To do\n\n  kubectl scale \\\n    web\n\nValues for a:\n  b: 1\nNote\n";
+    assert_eq!(screen::count_lines_to_read(page), 5);
+}
+
+#[test]
+fn preflights_of_healthy_recorded_installations_fit_one_screen() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");
+    let mut checked = 0;
+    for entry in std::fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_name().unwrap().to_str().unwrap();
+        let is_installation = name.starts_with("default-") || name.starts_with("ha-");
+        if !is_installation || !name.ends_with(".yaml") {
+            continue;
+        }
+        let list: Value = serde_yaml::from_slice(&std::fs::read(&path).unwrap()).unwrap();
+        let items = list["items"].as_array().unwrap();
+        let nodes = Vec::from_iter(items.iter().filter(|item| item["kind"] == "Node"));
+        // A cluster with a cordoned node is in maintenance, and has more risks to show.
+        if nodes.iter().any(|node| node["spec"]["unschedulable"] == true) {
+            continue;
+        }
+
+        for node in nodes.iter().map(|node| node["metadata"]["name"].as_str().unwrap()) {
+            let [page, errors] = run(&format!("drain-preflight {node}"), &path);
+            let count = screen::count_lines_to_read(&page);
+            assert!((1..=screen::HEIGHT).contains(&count), "{name}, {node}:\n{page}{errors}");
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
 }
 
 #[test]

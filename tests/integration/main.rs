@@ -8,6 +8,7 @@ mod support {
     pub mod documents;
     pub mod sample;
     pub mod schema;
+    pub mod screen;
     pub mod style;
     pub mod switches;
 }

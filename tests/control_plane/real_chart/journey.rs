@@ -14,7 +14,7 @@ use serde_json::Value;
 use crate::api::{Api, has_condition, str_at};
 use crate::harness::{Harness, plugin_binary};
 use crate::kubelet::Kubelets;
-use crate::{observed, settling};
+use crate::{observed, screen, settling};
 
 use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
 
@@ -99,15 +99,8 @@ fn check_screens(user: &User<'_>) -> Result<String, String> {
     let mut pages = String::new();
     for node in ["n1", "n2", "n3", "n4"] {
         let page = user.run(&format!("kubectl gpustack-ha drain-preflight {node}")).page;
-        let (mut count, mut is_pasted) = (0, false);
-        for line in page.lines() {
-            is_pasted = is_pasted && line.starts_with(' ')
-                || ["  kubectl ", "After the work: ", "Values for "]
-                    .iter()
-                    .any(|start| line.starts_with(start));
-            count += usize::from(!is_pasted);
-        }
-        ensure(count <= 24, &format!("the preflight of {node} has {count} lines"))?;
+        let count = screen::count_lines_to_read(&page);
+        ensure(count <= screen::HEIGHT, &format!("the preflight of {node} has {count} lines"))?;
         pages.push_str(&page);
     }
     Ok(pages)
