@@ -3,6 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
+
 use crate::catalog::operators;
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::snapshot::Snapshot;
@@ -38,6 +40,7 @@ pub(super) fn operator_plan(
     before.dedup();
     let mut undo = vec![PlanAction::Uncordon(request.nodes.clone())];
     undo.extend(before.iter().filter_map(undo_scale_up));
+    undo.extend(before.iter().filter_map(undo_patch));
     let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
     Some(Plan {
         downtime: problems.downtime,
@@ -108,6 +111,28 @@ fn undo_scale_up(action: &PlanAction) -> Option<PlanAction> {
         replicas: (*current)?,
         current: Some(*replicas),
     })
+}
+
+/// Reverts a patch of the catalog. The PDB exists now, so a switch had the opposite value.
+fn undo_patch(action: &PlanAction) -> Option<PlanAction> {
+    let PlanAction::Run(words) = action else { return None };
+    let [_, verb, kind, name, .., patch] = words.as_slice() else { return None };
+    if verb != "patch" {
+        return None;
+    }
+
+    let mut patch: Value = serde_json::from_str(patch).ok()?;
+    let (mut value, mut path) = (&mut patch, Vec::new());
+    while value.as_object().is_some_and(|fields| !fields.is_empty()) {
+        let (key, inner) = value.as_object_mut()?.iter_mut().next()?;
+        path.push(key.clone());
+        value = inner;
+    }
+    let Value::Bool(switch) = value else {
+        return Some(PlanAction::Manual(format!("restore {} of {kind}/{name}", path.join("."))));
+    };
+    *switch = !*switch;
+    Some(PlanAction::Run([&words[..words.len() - 1], &[patch.to_string()]].concat()))
 }
 
 #[cfg(test)]

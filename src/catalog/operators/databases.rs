@@ -67,8 +67,7 @@ pub(super) const CLOUD_NATIVE_PG: Operator = Operator {
                     "kubectl get pods -n {namespace} -l cnpg.io/cluster={name} -o wide",
                 ),
                 Advice::always(
-                    "or switch off its PDBs for the time of the drain: enablePDB: false in \
-                        {kind}/{name}",
+                    "turn off the PDBs of {kind}/{name} during the drain",
                     r#"kubectl patch {argument} {name} -n {namespace} --type=merge -p {"spec":{"enablePDB":false}}"#,
                 ),
             ],
@@ -224,7 +223,7 @@ pub(super) const PERCONA_XTRADB: Operator = Operator {
                 "kubectl get pods -n {namespace} -l app.kubernetes.io/instance={name} -o wide",
             ),
             Advice::always(
-                "or change podDisruptionBudget in spec.pxc of {kind}/{name}, in spec.haproxy or \
+                "change podDisruptionBudget in spec.pxc of {kind}/{name}, in spec.haproxy or \
                     spec.proxysql for its proxies",
                 "kubectl edit {argument}/{name} -n {namespace}",
             ),
@@ -254,7 +253,7 @@ pub(super) const PERCONA_MONGO: Operator = Operator {
                 "kubectl get pods -n {namespace} -l app.kubernetes.io/instance={name} -o wide",
             ),
             Advice::always(
-                "or change podDisruptionBudget in spec.replsets of {kind}/{name}",
+                "change podDisruptionBudget in spec.replsets of {kind}/{name}",
                 "kubectl edit {argument}/{name} -n {namespace}",
             ),
         ],
@@ -449,7 +448,7 @@ pub(super) const ELASTIC: Operator = Operator {
                 "kubectl get {argument} {name} -n {namespace}",
             ),
             Advice::always(
-                "or switch off the PDB for the time of the drain",
+                "turn off the PDB during the drain",
                 r#"kubectl patch {argument} {name} -n {namespace} --type=merge -p {"spec":{"podDisruptionBudget":{}}}"#,
             ),
         ],
