@@ -222,9 +222,9 @@ impl<'a> DeadBackend<'_, 'a> {
         let (facts, first) = (self.facts, self.callers[0]);
         let (namespace, name) = first.service;
         let mut step = format!("restore Service {namespace}/{name} and its pods");
-        // Deleting a CRD would delete its objects.
-        if first.kind != ExtensionKind::Conversion {
-            step.push_str(&format!(". If they were uninstalled, remove {}", extension_name(first)));
+        let leftovers = objects_calling(facts.snapshot, first.service);
+        if !leftovers.is_empty() {
+            step.push_str(&format!(". If they were uninstalled, delete {}", leftovers.join(", ")));
         }
         let restore =
             inspect(facts, step, &["get", "services,pods", "-n", namespace, "-o", "wide"]);
@@ -292,4 +292,33 @@ impl<'a> DeadBackend<'_, 'a> {
         finding.aliases = keys.iter().map(workload_ref).collect();
         Some(cause.explain(finding, &keys))
     }
+}
+
+/// Returns kubectl's names for the webhook configurations and APIServices that call a Service. CRDs
+/// are left out, because deleting one would delete its objects.
+fn objects_calling(snapshot: &Snapshot, (namespace, name): (&str, &str)) -> Vec<String> {
+    let mut names = Vec::new();
+    for (kind, configurations) in [
+        ("mutatingwebhookconfiguration", snapshot.mutating_webhooks.loaded()),
+        ("validatingwebhookconfiguration", snapshot.validating_webhooks.loaded()),
+    ] {
+        for configuration in configurations {
+            let mut services =
+                configuration.webhooks.iter().flat_map(|webhook| &webhook.client_config.service);
+            if services.any(|service| service.namespace == namespace && service.name == name) {
+                names.push(format!("{kind}/{}", configuration.metadata.name));
+            }
+        }
+    }
+    for api in snapshot.api_services.loaded() {
+        if api
+            .spec
+            .service
+            .as_ref()
+            .is_some_and(|service| service.namespace == namespace && service.name == name)
+        {
+            names.push(format!("apiservice/{}", api.metadata.name));
+        }
+    }
+    names
 }
