@@ -1,14 +1,11 @@
-# GPUStack's operator, as available as 3 nodes can make it.
-# The worker and Kueue have a replica for every node: that of a drained one is Pending until its
-# uncordon.
+# The recommended values of GPUStack's operator for 3 nodes.
+# The worker has a replica on every node. After a drain, one is Pending until the uncordon.
 
 worker:
   replicas: 3
-  # A drain takes one at a time.
   podDisruptionBudget:
     enabled: true
     minAvailable: 2
-  # On different nodes, so that losing one takes one replica.
   topologySpreadConstraints:
     - maxSkew: 1
       topologyKey: kubernetes.io/hostname
@@ -17,11 +14,10 @@ worker:
 kueue:
   controllerManager:
     replicas: 3
-    # A drain takes one at a time.
     podDisruptionBudget:
       enabled: true
       minAvailable: 2
-    # The chart adds no selector here, and without one it would count no pod.
+    # The chart adds no labelSelector here. Without one, the spread counts no pod.
     topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
@@ -34,30 +30,26 @@ kueue:
 
 node-feature-discovery:
   master:
-    replicaCount: 3
-    # `enable`, not `enabled`, in this one.
+    replicaCount: 2
+    # NFD spells this key `enable`, not `enabled`.
     podDisruptionBudget:
       enable: true
-      minAvailable: 2
-    # Its chart has no spread. Its own preference for control-plane nodes stays.
+      minAvailable: 1
     affinity:
       podAntiAffinity:
-        preferredDuringSchedulingIgnoredDuringExecution:
-          - weight: 100
-            podAffinityTerm:
-              topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/name: node-feature-discovery
-                  role: master
+        requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/name: node-feature-discovery
+                role: master
+            matchLabelKeys: [pod-template-hash]
 
 csi-driver-nfs:
   controller:
-    # A second replica. Both bind the same port, so they need a node each, and an upgrade a third
-    # one.
     replicas: 2
     strategyType: RollingUpdate
-    # Never leave this out with two replicas.
+    # The replicas bind the same host port, so they must never share a node.
     topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
@@ -70,7 +62,7 @@ csi-driver-s3:
   controller:
     replicas: 2
     strategyType: RollingUpdate
-    # Without the nodeAffinity the chart would drop the rest, too.
+    # The chart drops an affinity that has no nodeAffinity.
     affinity:
       nodeAffinity:
         requiredDuringSchedulingIgnoredDuringExecution:
@@ -80,10 +72,9 @@ csi-driver-s3:
                   operator: In
                   values: [linux]
       podAntiAffinity:
-        preferredDuringSchedulingIgnoredDuringExecution:
-          - weight: 100
-            podAffinityTerm:
-              topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: csi-s3-controller
+        requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app: csi-s3-controller
+            matchLabelKeys: [pod-template-hash]

@@ -33,7 +33,7 @@ pub(crate) fn harm_of_second_pod(template: &PodTemplate) -> Option<&'static str>
 /// The flags with which controllers enable leader election.
 const ELECTION_FLAGS: [&str; 3] = ["leader-elect", "leader-election", "enable-leader-election"];
 
-/// Returns whether a flag turns leader election off.
-pub(crate) fn elects_no_leader(deployment: &Deployment) -> bool {
-    ELECTION_FLAGS.iter().any(|flag| flag_value(deployment, None, flag) == Some("false"))
+/// Returns the flag that turns leader election off, if there is one.
+pub(crate) fn disabled_election_flag(deployment: &Deployment) -> Option<&'static str> {
+    ELECTION_FLAGS.iter().copied().find(|flag| flag_value(deployment, None, flag) == Some("false"))
 }

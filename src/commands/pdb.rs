@@ -10,8 +10,9 @@ use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::named;
 use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
-use crate::gpustack::install::Installations;
+use crate::gpustack::install::{Install, Installations};
 use crate::remediation::lasting::{self, SimulatedProblems};
+use crate::remediation::risks::notes;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
@@ -104,13 +105,24 @@ impl ReadOnlyCommand for PdbArgs {
                 return Err(named::not_found(Self::NAME, &format!("PDB {name}"), request, &others));
             }
         }
+        let checks = |changed: &Snapshot, install: Option<&Install<'_>>, options: &ViewOptions| {
+            pdb::assess(changed, install, options).findings
+        };
+        // This view reads too little to simulate the rollout that GPUStack's values may start.
+        let mut fixes = document.findings.iter().filter_map(|finding| finding.lasting_fix());
+        let needs_rollout = fixes.any(|fix| !fix.values.is_empty() && fix.restarts_pods());
         document.risks = lasting::advise_on_view(
             &mut document.findings,
             SimulatedProblems::default(),
             (snapshot, installations.single()),
             request,
-            Some(&|changed, install, options| pdb::assess(changed, install, options).findings),
+            if needs_rollout { None } else { Some(&checks) },
         );
+        document.risks.extend(notes::missing_budgets(
+            snapshot,
+            &document.findings,
+            &request.kubectl,
+        ));
         let verdict = document.verdict;
         Ok((document, verdict))
     }

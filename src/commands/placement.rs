@@ -149,15 +149,13 @@ impl ReadOnlyCommand for PlacementArgs {
         };
         document.risks = lasting::advise_on_view(
             &mut document.findings,
-            simulated,
+            lasting::SimulatedProblems { covers_release: self.name.is_none(), ..simulated },
             (snapshot, install),
             request,
             // A watch has not read all that the simulation of a cure needs.
             if self.view.watch { None } else { Some(&checks) },
         );
-        if !self.view.watch && self.name.is_none() {
-            lasting::release::complete_values(&mut document.risks, snapshot, install, request);
-        }
+
         let verdict = document.verdict;
         Ok((document, verdict))
     }

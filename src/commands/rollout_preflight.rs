@@ -237,6 +237,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
             max_downtime: self.downtime.max_downtime,
             request,
             searches_fixes: self.output.output.shows_plans(),
+            run_limit: None,
         };
         let changed = change.snapshot.clone();
         let mut document = rollout::assess(snapshot, change, &options);

@@ -136,15 +136,13 @@ impl ReadOnlyCommand for VerifyArgs {
         let mut document = verify::assess(snapshot, install, request, placement);
         document.risks = lasting::advise_on_view(
             &mut document.findings,
-            simulated,
+            lasting::SimulatedProblems { covers_release: true, ..simulated },
             (snapshot, install),
             request,
             // A watch has not read all that the simulation of a cure needs.
             if self.view.watch { None } else { Some(&verify::findings) },
         );
-        if !self.view.watch {
-            lasting::release::complete_values(&mut document.risks, snapshot, install, request);
-        }
+
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -211,6 +211,14 @@ impl Remedy {
         Self { values_key: values_key.into(), ..self }
     }
 
+    pub(crate) fn with_values<'a>(
+        self,
+        settings: impl IntoIterator<Item = &'a HelmSetting>,
+    ) -> Self {
+        let mut settings = settings.into_iter().cloned();
+        Self { values_key: settings.next(), more_values: settings.collect(), ..self }
+    }
+
     /// Returns the Helm values that apply the remedy.
     pub(crate) fn releases(&self) -> Vec<ReleaseValues> {
         ReleaseValues::merge(self.values_key.iter().chain(&self.more_values))

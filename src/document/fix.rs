@@ -59,6 +59,10 @@ pub enum Cost {
     Restarts(String),
     /// The same, with a strategy that stops all of its pods first.
     Outage(String),
+    /// Nothing keeps the replicas of the workload with this name apart.
+    NotSpread(String),
+    /// The commands spread the workload with this name, but no key of its chart is known to do so.
+    SpreadNotInValues(String),
     /// The object may have a manifest. The outcome is known if `kubectl apply` has applied it.
     Manifest(Option<NextApply>),
     /// A GitOps controller applies the object again.
@@ -92,6 +96,10 @@ impl Cost {
                 | Self::Manifest(_)
                 | Self::PatchFirst
                 | Self::AssumesTopChart => (cost.clone(), ""),
+                Self::NotSpread(name) => (Self::NotSpread(String::new()), name.as_str()),
+                Self::SpreadNotInValues(name) => {
+                    (Self::SpreadNotInValues(String::new()), name.as_str())
+                }
                 Self::Outage(name) => (Self::Outage(String::new()), name.as_str()),
                 Self::Restarts(name) => (Self::Restarts(String::new()), name.as_str()),
                 Self::Helm(name, next) => (Self::Helm(String::new(), *next), name.as_str()),
@@ -134,6 +142,12 @@ impl Cost {
                 Self::Outage(_) => {
                     format!("This change causes an outage of {names}, whose rollout stops all pods first")
                 }
+                Self::NotSpread(_) => {
+                    format!("Nothing keeps the replicas of {names} apart, so a drain may leave them on one node")
+                }
+                Self::SpreadNotInValues(_) => {
+                    format!("These values do not keep the replicas of {names} apart, because no key for that is known")
+                }
                 Self::Restarts(_) => format!("This change restarts {names}"),
                 Self::Git { program, .. } if all.is_empty() => {
                     format!("Set that in git, too, or {program} undoes it")
@@ -171,6 +185,7 @@ pub enum FixKind {
     PreferredSpread,
     MovePod,
     Strategy,
+    Tolerations,
     NewBudget,
     LooserBudget,
     StricterBudget,
@@ -190,6 +205,7 @@ impl FixKind {
             Self::Spread | Self::PreferredSpread => "a better spread",
             Self::MovePod => "move a pod",
             Self::Strategy => "another strategy",
+            Self::Tolerations => "other tolerations",
             Self::NewBudget => "a PDB",
             Self::LooserBudget => "a looser PDB",
             Self::StricterBudget => "a stricter PDB",
@@ -236,6 +252,8 @@ pub struct Fix {
     pub goals: Vec<ChartGoal>,
     /// Whether the actions only imitate the chart, so that `--with` can try the values.
     pub needs_chart: bool,
+    /// Whether its replicas crash without its spread.
+    pub needs_spread: bool,
     /// Whether it is for one maintenance, and so cures nothing in an audit.
     pub is_temporary: bool,
     pub costs: Vec<Cost>,
@@ -278,6 +296,10 @@ impl Fix {
         self.settings().next().is_some() && !self.costs.contains(&Cost::PatchFirst)
     }
 
+    pub(crate) fn restarts_pods(&self) -> bool {
+        self.costs.iter().any(|cost| matches!(cost, Cost::Restarts(_) | Cost::Outage(_)))
+    }
+
     /// Keeps the actions only for the simulation.
     pub(crate) fn without_commands(self) -> Self {
         Self { stand_in: Some(self.simulated_actions().to_vec()), actions: Vec::new(), ..self }
@@ -304,11 +326,7 @@ impl Fix {
         }
         self.undo.extend(first.undo);
         self.values.extend(first.values);
-        // The values alone would make only a part of the change.
-        if first.other_values.is_empty() && self.costs.contains(&Cost::AssumesTopChart) {
-            self.other_values.clear();
-            self.costs.retain(|cost| *cost != Cost::AssumesTopChart);
-        }
+
         self.other_values.extend(first.other_values);
         self.goals.extend(first.goals);
         self.costs.extend(first.costs);

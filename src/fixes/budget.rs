@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::next_apply::{self, Edit};
+use super::recommended::Recommended;
 use crate::catalog::models::{LEADER_WORKER_SET_NAME, leader_worker_set, reported_workload};
 use crate::catalog::operators;
 use crate::catalog::replicas::{LeaderOnly, Replicas};
@@ -13,10 +14,10 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction};
 use crate::document::chart_goal::ChartGoal;
 use crate::document::finding::ObjectRef;
-use crate::document::helm_values::HelmSetting;
 use crate::document::object_change::UNMATCHED_LABEL;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::values;
+use crate::gpustack::values::settings::budget_setting;
+use crate::gpustack::values::{Budget, Field};
 use crate::kubernetes::workloads::{
     self, WorkloadKey, desired_replicas, find_autoscaler, pod_template,
 };
@@ -242,6 +243,11 @@ pub(crate) fn allow_one_eviction(
     budget: &PodDisruptionBudget,
     key: &WorkloadKey,
 ) -> Result<Fix, Blocker> {
+    let rendered = Recommended::find(context, key)
+        .filter(|own| matches!(own.recommendation.subject.current.budget, Budget::MinAvailable(_)));
+    if let Some(fix) = rendered.as_ref().and_then(|own| own.fix(Field::Budget).ok()) {
+        return Ok(fix);
+    }
     let snapshot = context.snapshot;
     let replicas = desired_replicas(snapshot, key).unwrap_or(1);
     // An autoscaler may lower the number, and the PDB has to allow an eviction then, too.
@@ -252,22 +258,27 @@ pub(crate) fn allow_one_eviction(
     let mut fix = lasting_edit(snapshot, budget, &change)?;
     let (field, value) = change.threshold(budget);
     fix.goals.push(ChartGoal::Threshold { budget: budget.metadata.name.clone(), field, value });
-    if let Some(value) = helm_value(context, key, replicas) {
+    // This is the way out if the recommended replicas do not fit.
+    if rendered.is_some() {
         fix.costs.retain(|cost| !matches!(cost, Cost::Helm(..)));
-        fix.values.push(value);
+        fix.values
+            .extend(context.setting(key, |id| budget_setting(id, (replicas - 1).try_into().ok()?)));
     }
+
     fix.costs.extend(conflict(&budget.metadata, OwnedField::BudgetThreshold));
     Ok(Fix { workload: Some(key.clone()), ..fix })
 }
 
-/// Returns the chart's setting for a PDB that allows one eviction of `replicas`.
-pub(super) fn helm_value(
+/// Returns the edit that imitates new values for a PDB of GPUStack's chart.
+pub(super) fn edit_rendered(
     context: FixContext<'_>,
-    key: &WorkloadKey,
-    replicas: i64,
-) -> Option<HelmSetting> {
-    let min_available = u32::try_from(replicas - 1).ok()?;
-    context.setting(key, |location, id| values::budget_advice(location, id, min_available))
+    budget: &PodDisruptionBudget,
+    change: &BudgetEdit,
+) -> Result<Fix, Blocker> {
+    let mut fix = lasting_edit(context.snapshot, budget, change)?;
+    fix.costs.retain(|cost| !matches!(cost, Cost::Helm(..)));
+    fix.costs.extend(conflict(&budget.metadata, OwnedField::BudgetThreshold));
+    Ok(fix)
 }
 
 /// Returns the first PDB that selects the pods of a workload.
@@ -285,6 +296,15 @@ pub(super) fn of_workload<'a>(
 /// # Errors
 /// Fails if it has or may have a PDB, because two fail every eviction.
 pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
+    let fix = create_only(context, key)?;
+    match Recommended::find(context, key) {
+        Some(recommended) if !fix.values.is_empty() => recommended.fix(Field::Budget),
+        _ => Ok(fix),
+    }
+}
+
+/// Like [`create`], without the other settings that a component of GPUStack needs for it.
+pub(super) fn create_only(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
     let snapshot = context.snapshot;
     if !can_protect(snapshot, key) {
         return Err(Blocker::NotApplicable);
@@ -318,7 +338,10 @@ pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, 
     let mut fix = Fix {
         costs,
         text: format!("add a PDB for {} that allows one eviction at a time", key.name),
-        values: helm_value(context, key, replicas).into_iter().collect(),
+        values: context
+            .setting(key, |id| budget_setting(id, (replicas - 1).try_into().ok()?))
+            .into_iter()
+            .collect(),
         goals: vec![ChartGoal::Budget(fewest)],
         ..create_named(key, "poddisruptionbudget", key.name.clone(), &selector.match_labels)
     };
@@ -401,7 +424,7 @@ fn release_unready_pods(key: &WorkloadKey) -> PlanAction {
 }
 
 /// Returns the cost of a PDB that GPUStack's chart renders. Only NFD's lets unready pods go.
-pub(super) fn cost_of_rendered_budget(context: FixContext<'_>, key: &WorkloadKey) -> Option<Cost> {
+fn cost_of_rendered_budget(context: FixContext<'_>, key: &WorkloadKey) -> Option<Cost> {
     let (_, id) = context.component(key)?;
     let text = "the chart's PDB lacks unhealthyPodEvictionPolicy: AlwaysAllow, so pods that crash can hold a drain";
     (id != ComponentId::NfdMaster).then(|| Cost::Trade(text.to_owned()))

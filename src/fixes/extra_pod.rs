@@ -69,8 +69,10 @@ pub(crate) fn can_add_pod(
         (ExtraPodMethod::Rollout, Some(deployment)) => check_surge(snapshot, deployment),
         (ExtraPodMethod::Rollout, None) => Err(Blocker::NoEvidence),
         (ExtraPodMethod::Scale, _) if replicas > 1 => Ok(ExtraPodEvidence::Replicated),
-        (ExtraPodMethod::Scale, Some(deployment)) if singletons::elects_no_leader(deployment) => {
-            Err(Blocker::Singleton("its leader election is off, so two pods would both act"))
+        (ExtraPodMethod::Scale, Some(deployment))
+            if let Some(flag) = singletons::disabled_election_flag(deployment) =>
+        {
+            Err(Blocker::LeaderElectionOff(flag))
         }
         (ExtraPodMethod::Scale, _) if autoscaler_allows_two(snapshot, key) => {
             Ok(ExtraPodEvidence::Autoscaled)

@@ -2,8 +2,10 @@
 //! so one problem gets the same fix from all of them.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use super::owner::Owner;
+use super::recommended::Recommended;
 use crate::catalog::{models, operators, scalable};
 use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
@@ -12,7 +14,8 @@ use crate::fixes::repair;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install;
 use crate::gpustack::serving::{self, ServingComponent};
-use crate::gpustack::values;
+use crate::gpustack::values::Field;
+use crate::gpustack::values::ZONE_LABEL;
 use crate::kubernetes::autoscaling;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
@@ -20,7 +23,7 @@ use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_temp
 use crate::simulation::rollout::Workload;
 
 use super::strategy::{self, Patch};
-use super::{Blocker, Cost, Fix, FixContext, budget, exemption, extra_pod, scale, spread};
+use super::{Blocker, Cost, Fix, FixContext, FixKind, budget, exemption, extra_pod, scale, spread};
 
 /// Another replica of a larger workload rarely prevents an outage, and is slow to simulate.
 const MAX_REPLICAS: i64 = 8;
@@ -33,7 +36,7 @@ pub(crate) fn pods_of<'a>(
     workloads::pods_of(snapshot, key).into_iter().filter(|it| !it.is_finished())
 }
 
-/// Returns one more replica: alone, and with a spread in case that two are put on one node.
+/// Returns the ways to add a replica, starting with those that keep the replicas apart.
 ///
 /// # Errors
 /// Fails if the workload may not get another replica.
@@ -55,32 +58,66 @@ pub(crate) fn with_replicas(
     replicas: i64,
 ) -> Result<Vec<Fix>, Blocker> {
     let mut plain = scale::scale_if_supported(context, key, replicas)?;
-    // `values lint` expects a PDB with more than one replica.
-    let has_budget = budget::of_workload(context.snapshot, key).is_some();
-    if !has_budget && let Some(value) = budget::helm_value(context, key, replicas) {
-        plain.values.push(value);
-        plain.costs.extend(budget::cost_of_rendered_budget(context, key));
+    if let Some(recommended) = Recommended::find(context, key) {
+        let recommendation = &recommended.recommendation;
+        return if recommendation.changes(Field::Replicas) {
+            Ok(vec![recommended.fix(Field::Replicas)?])
+        } else if recommendation.nodes.ready <= recommendation.wanted.replicas {
+            Err(Blocker::NoOtherNode)
+        } else {
+            Err(Blocker::NoHelmValue)
+        };
     }
     if spread::binds_host_port(context, key) {
-        if spread::constraints_over_nodes(context, key).is_ok() {
-            plain = with_node_each(
-                context,
-                key,
-                replicas,
-                plain.after(spread::over_nodes(context, key)?),
-            )?;
-        }
-        return Ok(vec![plain]);
+        let fix = match spread::over_nodes(context, key) {
+            Err(Blocker::NotApplicable) => plain,
+            spread => {
+                // The catalog's key alone would add a replica that crashes.
+                plain.other_values.clear();
+                plain.costs.retain(|cost| *cost != Cost::AssumesTopChart);
+                Fix { needs_spread: true, ..with_spread(plain, spread?) }
+            }
+        };
+        return Ok(vec![with_node_each(context, key, replicas, fix)?]);
     }
-    let mut spreads = Vec::from_iter(spread::over_nodes(context, key));
+
+    let mut spreads = Vec::new();
+    if has_node_each(context.snapshot, key, replicas) {
+        spreads.extend(spread::over_nodes_for(context, key, replicas));
+    }
     spreads.extend(spread::preferably_over_nodes(context, key));
     spreads.dedup();
-    let with_spread = spreads.into_iter().map(|spread| plain.clone().after(spread));
-    Ok(std::iter::once(plain.clone()).chain(with_spread).collect())
+    let mut fixes: Vec<Fix> =
+        spreads.into_iter().map(|spread| with_spread(plain.clone(), spread)).collect();
+    if spread::has_separation(context, key) {
+        fixes.insert(0, plain);
+    } else {
+        plain.costs.push(Cost::NotSpread(key.name.clone()));
+        fixes.push(plain);
+    }
+    Ok(fixes)
 }
 
-/// Completes the spread of replicas that bind a host port: adds its values, and `Recreate` if no node
-/// is spare.
+/// Combines a scale-up with the spread of its replicas.
+fn with_spread(scale: Fix, spread: Fix) -> Fix {
+    let is_required = spread.kind == FixKind::Spread;
+    let mut fix = scale.after(spread);
+    fix.text.push_str(if is_required {
+        " on different nodes"
+    } else {
+        " that prefer different nodes"
+    });
+    fix.plural = "add a replica and a spread over nodes to";
+    // The catalog knows only the key of the replicas.
+    if let Some(key) = &fix.workload
+        && !fix.other_values.is_empty()
+    {
+        fix.costs.push(Cost::SpreadNotInValues(key.name.clone()));
+    }
+    fix
+}
+
+/// Adds `Recreate` to a fix for replicas that bind a host port, if a surge pod would have no node.
 fn with_node_each(
     context: FixContext<'_>,
     key: &WorkloadKey,
@@ -88,33 +125,50 @@ fn with_node_each(
     mut fix: Fix,
 ) -> Result<Fix, Blocker> {
     let snapshot = context.snapshot;
-    let (Ok(constraints), Some(workload)) =
-        (spread::constraints_over_nodes(context, key), Workload::find(snapshot, key))
-    else {
-        return Ok(fix);
-    };
-    let count = u32::try_from(replicas).map_err(|_| Blocker::NotScalable)?;
-    let recreates = suitable_nodes(snapshot, key).len() <= count as usize;
-    if recreates {
+
+    if let Some(workload) = Workload::find(snapshot, key).filter(Workload::surges)
+        && !has_node_each(snapshot, key, replicas.saturating_add(1))
+    {
         fix = fix.after(strategy::change(context, &workload, Patch::Recreate)?);
         fix.costs.push(Cost::Trade(
             "without a spare node, each rollout stops all of its pods".to_owned(),
         ));
     }
-    let values = context.required_setting(key, |location, id| {
-        values::replicas_with_spread_advice(location, id, count, &constraints, recreates)
-    })?;
-    Ok(Fix { values, ..fix })
+    Ok(fix)
+}
+
+fn has_node_each(snapshot: &Snapshot, key: &WorkloadKey, pods: i64) -> bool {
+    usize::try_from(pods)
+        .is_ok_and(|count| suitable_nodes(snapshot, key).take(count).count() == count)
 }
 
 /// Returns the nodes that could run a workload if they were empty and in service.
-fn suitable_nodes<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Vec<&'a Node> {
-    let Some(template) = pod_template(snapshot, key) else { return Vec::new() };
-    let rules = NodeConstraints::from_spec(&template.spec);
-    let nodes = snapshot.nodes.loaded().iter();
-    nodes
-        .filter(|node| scheduling::could_ever_run(snapshot, node, &rules) == Decision::Fits)
-        .collect()
+pub(super) fn suitable_nodes<'a>(
+    snapshot: &'a Snapshot,
+    key: &WorkloadKey,
+) -> impl Iterator<Item = &'a Node> + use<'a> {
+    let rules =
+        pod_template(snapshot, key).map(|template| NodeConstraints::from_spec(&template.spec));
+    snapshot.nodes.loaded().iter().filter(move |node| {
+        rules.as_ref().is_some_and(|rules| {
+            scheduling::could_ever_run(snapshot, node, rules) == Decision::Fits
+        })
+    })
+}
+
+/// Returns whether a workload without volumes is spread over zones, but has nodes in only one.
+pub(crate) fn lacks_second_zone(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+    let Some(template) = pod_template(snapshot, key) else { return false };
+    let mut constraints = template.spec.topology_spread_constraints.iter();
+    if !constraints.any(|own| own.topology_key == ZONE_LABEL && own.min_domains.is_none())
+        || pods_of(snapshot, key).any(|pod| pod.spec.claim_names().next().is_some())
+    {
+        return false;
+    }
+    let zones: BTreeSet<_> = suitable_nodes(snapshot, key)
+        .map(|node| node.metadata.labels.get_str(ZONE_LABEL))
+        .collect();
+    zones.len() == 1
 }
 
 /// Returns the uncordon of the Ready nodes that could run a workload, other than the `stopped` one.
@@ -127,7 +181,7 @@ pub(crate) fn uncordon_for(
     if !snapshot.nodes.loaded().iter().any(|node| node.spec.unschedulable) {
         return None;
     }
-    let mut nodes = suitable_nodes(snapshot, key);
+    let mut nodes: Vec<&Node> = suitable_nodes(snapshot, key).collect();
     nodes.retain(|node| {
         node.spec.unschedulable && node.is_ready() && Some(node.metadata.name.as_str()) != stopped
     });
@@ -146,22 +200,35 @@ pub(crate) fn for_shared_port(context: FixContext<'_>, key: &WorkloadKey) -> Opt
     })?;
     let replicas = desired_replicas(snapshot, key)?;
     let count = usize::try_from(replicas).ok()?;
-    let mut nodes = suitable_nodes(snapshot, key);
+    let mut nodes: Vec<&Node> = suitable_nodes(snapshot, key).collect();
     nodes.retain(|node| node.is_ready() && !node.spec.unschedulable);
     if nodes.len() < count {
         return None;
     }
 
-    match spread::over_nodes(context, key) {
-        Ok(fix) if spread::binds_host_port(context, key) => {
-            with_node_each(context, key, replicas, fix).ok()
-        }
+    if let Some(fix) = for_host_port(context, key) {
+        Some(fix)
+    } else if pods.len() > nodes.len() {
         // The surge pod of a rollout has no node to itself.
-        _ if pods.len() > nodes.len() => {
-            strategy::change(context, &Workload::find(snapshot, key)?, Patch::Recreate).ok()
-        }
-        Ok(fix) => Some(fix),
-        Err(_) => spread::reschedule(context, key, crashing).ok(),
+        strategy::change(context, &Workload::find(snapshot, key)?, Patch::Recreate).ok()
+    } else {
+        spread::reschedule(context, key, crashing).ok()
+    }
+}
+
+/// Returns the spread for replicas that can meet on a node, where they bind the same host port.
+pub(crate) fn for_host_port(context: FixContext<'_>, key: &WorkloadKey) -> Option<Fix> {
+    if !spread::binds_host_port(context, key) {
+        return None;
+    }
+    let replicas = desired_replicas(context.snapshot, key)?;
+    if !has_node_each(context.snapshot, key, replicas.max(2)) {
+        return None;
+    }
+    match Recommended::find(context, key) {
+        Some(recommended) => recommended.placement_fix().ok(),
+        None if replicas < 2 => None,
+        None => with_node_each(context, key, replicas, spread::over_nodes(context, key).ok()?).ok(),
     }
 }
 
@@ -190,8 +257,11 @@ pub(crate) fn for_shared_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec
     fixes.extend(pod.and_then(|pod| spread::reschedule(context, key, pod).ok()));
     fixes.extend(more_replicas(context, key).into_iter().filter(|_| is_small).flatten().take(1));
     fixes.extend(budget::create(context, key));
-    // A fix that is an outage itself comes after the others.
-    fixes.sort_by_key(|fix| fix.costs.iter().any(|cost| matches!(cost, Cost::Outage(_))));
+    fixes.dedup();
+    // A fix that is an outage itself comes after the others, unless it is GPUStack's recommended one.
+    fixes.sort_by_key(|fix| {
+        fix.values.is_empty() && fix.costs.iter().any(|cost| matches!(cost, Cost::Outage(_)))
+    });
     fixes
 }
 
@@ -212,9 +282,13 @@ pub(crate) fn for_blocking_budget(
         (None, Some(IntOrPercent::Int(count))) => Some(count.saturating_add(1)),
         _ => None,
     };
-    let scaled =
-        replicas.filter(|it| *it <= MAX_REPLICAS).map(|it| with_replicas(context, key, it));
-    let mut fixes = Vec::from_iter(scaled.into_iter().flatten().flatten().take(1));
+    let desired = desired_replicas(context.snapshot, key);
+    let mut fixes = match replicas {
+        Some(count) if count <= MAX_REPLICAS && replicas > desired => {
+            with_replicas(context, key, count).unwrap_or_default()
+        }
+        _ => Vec::new(),
+    };
     fixes.extend(budget::allow_one_eviction(context, budget, key));
     fixes.sort_by_key(|it| it.applicability);
     fixes
@@ -264,6 +338,9 @@ pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blo
         (Blocker::Operator { owner, .. } | Blocker::AutoscalerOwned(owner), ..) => {
             Remedy::new(format!("raise the replicas of {name} in {owner}, if it supports that"))
         }
+        (Blocker::NoOtherNode, ..) => {
+            Remedy::new(format!("add a node that can run another replica of {name}"))
+        }
         // Its linear mode has `min`, and its ladder mode a number for each step.
         (Blocker::Proportional(config_map), ..) => Remedy::new(format!(
             "ask for 2 replicas at least in ConfigMap {config_map}, by which an autoscaler scales {name}"
@@ -271,6 +348,9 @@ pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blo
         (_, Some((value, effect)), Owner::Helm(_) | Owner::GitOps { .. }) => {
             Remedy::new(format!("set {value} to 2 in the chart of {name}, which also {effect}"))
         }
+        (Blocker::LeaderElectionOff(flag), ..) => Remedy::new(format!(
+            "turn on the leader election of {name} with --{flag}=true. Then run 2 replicas on different nodes, with a PDB"
+        )),
         _ if is_server => {
             Remedy::no_fix(format!("plan for the outages of {name}: GPUStack supports one replica"))
         }

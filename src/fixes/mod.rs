@@ -10,6 +10,7 @@
 //! - `repair` has the one-time commands, such as an uncordon, and `emergency` those for a dead node.
 //! - `one_by_one` drains several nodes in turn.
 //! - `admission` checks that the API server admits the pods that a change adds.
+//! - `recommended` combines those changes for a component of GPUStack.
 //! - `lasting` orders the fixes for each cause.
 
 pub(crate) mod admission;
@@ -22,6 +23,7 @@ mod next_apply;
 pub(crate) mod node_label;
 pub(crate) mod one_by_one;
 pub(crate) mod owner;
+pub(crate) mod recommended;
 pub(crate) mod repair;
 pub(crate) mod restart;
 pub(crate) mod scale;
@@ -63,32 +65,20 @@ impl<'a> FixContext<'a> {
         })
     }
 
-    /// Returns a setting for a GPUStack component, or `None` if its chart has no such key.
-    pub(crate) fn setting(
-        &self,
-        key: &WorkloadKey,
-        build: impl FnOnce(ValuesLocation, ComponentId) -> Option<HelmSetting>,
-    ) -> Option<HelmSetting> {
-        let (_, id) = self.component(key)?;
-        let mut installs = self.installs.iter();
-        let install =
-            installs.find(|install| install.component_of(&key.namespace, &key.name).is_some())?;
-        install.setting(|location| build(location, id))
+    fn install_of(&self, key: &WorkloadKey) -> Option<&'a Install<'a>> {
+        self.installs
+            .iter()
+            .find(|install| install.component_of(&key.namespace, &key.name).is_some())
     }
 
-    /// Like [`Self::setting`], for a change that a component's chart must be able to make.
-    ///
-    /// # Errors
-    /// Fails if the workload is a component, and its chart has no such key.
-    fn required_setting(
+    /// Returns a setting for a GPUStack component, or `None` if its chart has no such key.
+    fn setting(
         &self,
         key: &WorkloadKey,
-        build: impl FnOnce(ValuesLocation, ComponentId) -> Option<HelmSetting>,
-    ) -> Result<Vec<HelmSetting>, Blocker> {
-        match self.setting(key, build) {
-            None if self.component(key).is_some() => Err(Blocker::NoHelmValue),
-            setting => Ok(Vec::from_iter(setting)),
-        }
+        build: impl FnOnce(ComponentId) -> Option<HelmSetting>,
+    ) -> Option<HelmSetting> {
+        let (_, id) = self.component(key)?;
+        self.install_of(key)?.setting(|location| location.place(build(id)?))
     }
 
     fn deployment(&self, key: &WorkloadKey) -> Option<&'a Deployment> {
@@ -112,6 +102,8 @@ pub(crate) enum Blocker {
     BudgetManaged(String),
     #[error("its chart has no value for that")]
     NoHelmValue,
+    #[error("no other node can run it")]
+    NoOtherNode,
     /// The workload has the setting already, or its kind has none.
     #[error("that setting does not apply to it")]
     NotApplicable,
@@ -137,6 +129,9 @@ pub(crate) enum Blocker {
     MountsNotRead(String),
     #[error("{0}")]
     Singleton(&'static str),
+    /// This flag turns it off.
+    #[error("its leader election is off, so two pods would both act")]
+    LeaderElectionOff(&'static str),
     #[error("it is a StatefulSet, whose application may not tolerate another member")]
     StatefulSet,
     #[error("its update strategy never runs two pods, so it may have to run alone")]

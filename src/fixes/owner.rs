@@ -6,11 +6,11 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::fix::NextApply;
 use crate::document::helm_values::ReleaseRef;
 use crate::gpustack::serving;
+use crate::gpustack::setting::RELEASE_NAME_ANNOTATION;
 use crate::kubernetes::workloads::{WorkloadKey, pod_template};
 
 use super::{Blocker, Cost, FixContext};
 
-const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";
 const RELEASE_NAMESPACE_ANNOTATION: &str = "meta.helm.sh/release-namespace";
 const CHART_LABEL: &str = "helm.sh/chart";
 

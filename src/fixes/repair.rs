@@ -7,7 +7,10 @@ use crate::cluster::objects::{HorizontalPodAutoscaler, Meta, Node};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::finding::ObjectRef;
+use crate::document::finding::Remedy;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{describe_nodes, singular_or_plural};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::owner::Owner;
@@ -27,10 +30,7 @@ pub(crate) fn uncordon(nodes: impl IntoIterator<Item = impl Into<String>>) -> Pl
 
 /// Returns the uncordon of those nodes that no controller is draining or deleting, if there are any.
 pub(crate) fn lift_cordons(snapshot: &Snapshot, nodes: &[&Node]) -> Option<Fix> {
-    let manual = nodes.iter().filter(|node| {
-        let drainer = drainers::current_hold(snapshot, node).and_then(|hold| hold.drainer_name);
-        !node.metadata.is_terminating() && drainer.is_none_or(|name| name == "kubectl")
-    });
+    let manual = nodes.iter().filter(|node| is_held_by_hand(snapshot, node));
     let names: Vec<String> = manual.map(|node| node.metadata.name.clone()).collect();
     let its = singular_or_plural(names.len(), "its", "their");
     Some(Fix {
@@ -161,4 +161,35 @@ pub(crate) fn shell(line: String) -> PlanAction {
 /// Returns a command of an operator's catalog entry.
 pub(crate) fn of_operator(words: Vec<String>) -> PlanAction {
     PlanAction::Run(words)
+}
+
+fn is_held_by_hand(snapshot: &Snapshot, node: &Node) -> bool {
+    let drainer = drainers::current_hold(snapshot, node).and_then(|hold| hold.drainer_name);
+    !node.metadata.is_terminating() && drainer.is_none_or(|name| name == "kubectl")
+}
+
+/// Returns whether a node is cordoned or down, and no controller is about to remove or release it.
+pub(crate) fn can_return(snapshot: &Snapshot, node: &Node) -> bool {
+    (node.spec.unschedulable || health::is_down(node)) && is_held_by_hand(snapshot, node)
+}
+
+/// Advises to bring back nodes that are cordoned or down. Returns `None` without a node.
+pub(crate) fn return_of_nodes(nodes: &[&Node], kubectl: &CommandBuilder) -> Option<Remedy> {
+    let (mut down, mut cordoned) = (Vec::new(), Vec::new());
+    for node in nodes {
+        let names = if health::is_down(node) { &mut down } else { &mut cordoned };
+        names.push(node.metadata.name.clone());
+    }
+
+    let (mut steps, mut command) = (Vec::new(), None);
+    if !down.is_empty() {
+        let is = singular_or_plural(down.len(), "is", "are");
+        steps.push(format!("bring {} back, which {is} NotReady", describe_nodes(&down)));
+    }
+    if !cordoned.is_empty() {
+        let its = singular_or_plural(cordoned.len(), "its", "their");
+        steps.push(format!("uncordon {} if {its} work is done", describe_nodes(&cordoned)));
+        command = Some(kubectl.script(uncordon(cordoned)));
+    }
+    (!steps.is_empty()).then(|| Remedy::repair(steps.join(", and ")).with_command(command))
 }

@@ -3,17 +3,20 @@
 use serde_json::json;
 
 use super::next_apply::{self, Edit};
+use super::recommended::Recommended;
 use crate::catalog::{operators, scalable};
 use crate::cluster::objects::IntOrPercent;
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnedField, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::chart_goal::ChartGoal;
-use crate::document::helm_values::{HelmSetting, ReleaseRef};
+use crate::document::helm_values::HelmSetting;
 use crate::fixes::budget;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::serving::{self, ServingComponent};
-use crate::gpustack::values;
+use crate::gpustack::serving::{self};
+use crate::gpustack::values::Field;
+use crate::gpustack::values::settings::replicas_setting;
+
 use crate::kubernetes::workloads::is_oversized;
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
 
@@ -30,8 +33,13 @@ pub(crate) fn scale(
     key: &WorkloadKey,
     replicas: i64,
 ) -> Result<Fix, Blocker> {
-    let fix = through_owner(context, key, replicas)?;
+    let mut fix = through_owner(context, key, replicas)?;
     can_add_pod(context.snapshot, key, ExtraPodMethod::Scale)?;
+    // The number that one drain needs is not the one to keep.
+    if let Some(recommended) = Recommended::find(context, key) {
+        let lasting = recommended.fix(Field::Replicas).unwrap_or_default();
+        (fix.values, fix.other_values) = (lasting.values, lasting.other_values);
+    }
     Ok(fix)
 }
 
@@ -51,7 +59,7 @@ pub(crate) fn scale_if_supported(
     let entry = pod_template(snapshot, key).and_then(scalable::find);
     let effect = entry.and_then(|entry| entry.needed_effect);
     match blocker {
-        Blocker::NoEvidence | Blocker::Singleton(_)
+        Blocker::NoEvidence | Blocker::Singleton(_) | Blocker::LeaderElectionOff(_)
             if let Some(effect) = effect
                 && let Some(setting) = fix.other_values.first() =>
         {
@@ -62,12 +70,11 @@ pub(crate) fn scale_if_supported(
             fix.costs.push(Cost::Trade(text));
         }
         // NFD's chart enables leader election with the second replica, and `kubectl scale` does not.
-        Blocker::NoEvidence if !fix.values.is_empty() => {
-            let is_nfd = matches!(context.component(key), Some((_, ComponentId::NfdMaster)));
-            if is_nfd {
-                fix.actions.insert(0, enable_nfd_election(context, key));
-                return Ok(Fix { needs_chart: true, ..fix });
-            }
+        Blocker::NoEvidence
+            if matches!(context.component(key), Some((_, ComponentId::NfdMaster))) =>
+        {
+            fix.actions.insert(0, enable_nfd_election(context, key));
+            return Ok(Fix { needs_chart: true, ..fix });
         }
         Blocker::NoEvidence
         | Blocker::NeverOverlaps
@@ -158,7 +165,8 @@ fn through_owner(
             ..Fix::default()
         },
     };
-    let (value, mut other_value) = helm_values(context, key, replicas);
+    let value = context.setting(key, |id| Some(replicas_setting(id, replicas.try_into().ok()?)));
+    let mut other_value = None;
     let mut costs: Vec<Cost> = cost.into_iter().chain(change.costs).collect();
     if let [ChartGoal::Replicas(_)] = change.goals.as_slice()
         && let Some((release, path)) = owner::known_replicas_key(snapshot, key)
@@ -183,30 +191,6 @@ fn through_owner(
         (Some(_), Some(meta)) => next_apply::account_for(fix, meta, Edit::SetField),
         _ => fix,
     })
-}
-
-/// Returns the setting in the release that has the operator, and that in a separate server release.
-fn helm_values(
-    context: FixContext<'_>,
-    key: &WorkloadKey,
-    replicas: i64,
-) -> (Option<HelmSetting>, Option<HelmSetting>) {
-    let Ok(count) = u32::try_from(replicas) else { return (None, None) };
-    if context.component(key).is_some() {
-        return (
-            context.setting(key, |location, id| values::replicas_advice(location, id, count)),
-            None,
-        );
-    }
-
-    let path =
-        serving::identify_component(context.snapshot, key).and_then(ServingComponent::replicas_key);
-    let value = path.and_then(|path| {
-        let (name, namespace) = serving::find_release(context.snapshot)?;
-        let release = ReleaseRef { name: name.to_owned(), namespace: namespace.to_owned() };
-        Some(HelmSetting::new(path, count).in_release(release))
-    });
-    if context.installs.iter().any(|it| it.is_subchart) { (value, None) } else { (None, value) }
 }
 
 /// Raises the bounds of an autoscaler, which would revert `kubectl scale`.

@@ -2,21 +2,28 @@
 
 use serde_json::json;
 
+use super::lasting::suitable_nodes;
 use super::next_apply::{self, Edit};
+use super::recommended::{self, Recommended};
+use crate::cluster::objects::LabelSelector;
 use crate::cluster::objects::{OwnedField, Pod, TopologySpreadConstraint, from_json};
 use crate::document::action::PlanAction;
 use crate::document::chart_goal::ChartGoal;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::values::{self, HOSTNAME_LABEL};
+use crate::gpustack::values::settings::spread_setting;
+use crate::gpustack::values::{Field, HOSTNAME_LABEL};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::surge;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{desired_replicas, find_autoscaler, pod_template};
+use crate::kubernetes::{host_ports, selectors};
 use crate::simulation::rollout::{TEMPLATE_HASH, Workload};
 
 use super::owner::{Owner, conflict_of_workload};
 use super::{Blocker, Cost, Fix, FixContext, FixKind, extra_pod, patch};
 
 const REQUIRED: &str = "DoNotSchedule";
+const HONOR: &str = "Honor";
 const PREFERRED: &str = "ScheduleAnyway";
 
 /// Returns a constraint that keeps the replicas of a Deployment on different nodes. It is only a
@@ -25,13 +32,29 @@ const PREFERRED: &str = "ScheduleAnyway";
 /// # Errors
 /// Fails if it has one, if its pods would lose data, or if its owner reverts the change.
 pub(crate) fn over_nodes(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
+    if let Some(recommended) = Recommended::find(context, key) {
+        return recommended.placement_fix();
+    }
+    over_nodes_for(context, key, desired_replicas(context.snapshot, key).unwrap_or(1))
+}
+
+/// Like [`over_nodes`], for a workload outside GPUStack that is about to have this many replicas.
+pub(super) fn over_nodes_for(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+) -> Result<Fix, Blocker> {
     if !binds_host_port(context, key) && has_node_without_room(context, key) {
         return preferably_over_nodes(context, key);
     }
     extra_pod::check_may_move(context.snapshot, key)?;
-    let fix = set(context, key, &constraints_over_nodes(context, key)?)?;
+    let old = pod_template(context.snapshot, key).ok_or(Blocker::NotApplicable)?;
+    // Without it, the replacement in a drain would join another replica, and stay there.
+    let min_domains = has_no_spare_node(context, key, replicas).then_some(replicas);
+    let new = constraints_over_nodes(context, key, min_domains)?;
+    let fix = set(context, key, &new)?;
     Ok(Fix {
-        text: format!("spread {} over nodes", key.name),
+        text: describe_change(&key.name, &old.spec.topology_spread_constraints, &new),
         plural: "add a spread over nodes to",
         ..fix
     })
@@ -45,8 +68,14 @@ pub(crate) fn preferably_over_nodes(
     context: FixContext<'_>,
     key: &WorkloadKey,
 ) -> Result<Fix, Blocker> {
+    if is_required_over_nodes(context, key)
+        || binds_host_port(context, key)
+        || Recommended::find(context, key).is_some()
+    {
+        return Err(Blocker::NotApplicable);
+    }
     extra_pod::check_may_move(context.snapshot, key)?;
-    let mut constraints = constraints_over_nodes(context, key)?;
+    let mut constraints = constraints_over_nodes(context, key, None)?;
     let Some((added, old)) = constraints.split_last_mut() else {
         return Err(Blocker::NotApplicable);
     };
@@ -54,6 +83,7 @@ pub(crate) fn preferably_over_nodes(
         return Err(Blocker::NotApplicable);
     }
     added.when_unsatisfiable = PREFERRED.into();
+
     let mut fix = set(context, key, &constraints)?;
     fix.costs.push(Cost::Trade(
         "the scheduler usually follows that preference, but need not".to_owned(),
@@ -77,34 +107,115 @@ fn has_node_without_room(context: FixContext<'_>, key: &WorkloadKey) -> bool {
     small.any(|node| scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits)
 }
 
-pub(super) fn constraints_over_nodes(
+fn requires_different_nodes(constraint: &TopologySpreadConstraint) -> bool {
+    constraint.topology_key == HOSTNAME_LABEL && constraint.when_unsatisfiable == REQUIRED
+}
+
+fn is_required_over_nodes(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+    let template = pod_template(context.snapshot, key);
+    template.is_some_and(|own| {
+        own.spec.topology_spread_constraints.iter().any(requires_different_nodes)
+    })
+}
+
+/// Returns whether a workload has any rule, even a preference, that keeps its pods apart.
+pub(super) fn has_separation(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+    let Some(template) = pod_template(context.snapshot, key) else { return false };
+    let (spec, rules) = (&template.spec, &template.spec.affinity.pod_anti_affinity);
+    let preferred = rules.preferred_during_scheduling_ignored_during_execution.iter();
+    let terms = preferred
+        .map(|weighted| &weighted.pod_affinity_term)
+        .chain(&rules.required_during_scheduling_ignored_during_execution);
+    let of_spreads = spec.topology_spread_constraints.iter().map(|own| &own.label_selector);
+    let mut all = terms.map(|term| &term.label_selector).chain(of_spreads).flatten();
+    all.any(|selector: &LabelSelector| selectors::matches(selector, &template.metadata.labels))
+        || host_ports::bound_ports(spec).iter().any(|port| port.declared)
+}
+
+/// Returns the constraints of a Deployment with a new or a corrected spread over nodes.
+fn constraints_over_nodes(
     context: FixContext<'_>,
     key: &WorkloadKey,
+    min_domains: Option<i64>,
 ) -> Result<Vec<TopologySpreadConstraint>, Blocker> {
     let spec = &context.deployment(key).ok_or(Blocker::NotApplicable)?.spec;
     let mut constraints = spec.template.spec.topology_spread_constraints.to_vec();
-    if constraints
-        .iter()
-        .any(|it| it.topology_key == HOSTNAME_LABEL && it.when_unsatisfiable == REQUIRED)
-    {
-        return Err(Blocker::NotApplicable);
+    let binds_port = binds_host_port(context, key);
+    if let Some(own) = constraints.iter_mut().find(|own| requires_different_nodes(own)) {
+        let old = own.clone();
+        own.label_selector.get_or_insert_with(|| spec.selector.clone());
+        if binds_port {
+            own.max_skew = 1;
+            own.match_label_keys.clear();
+            own.node_taints_policy.take_if(|policy| policy == HONOR);
+        }
+        return if *own == old { Err(Blocker::NotApplicable) } else { Ok(constraints) };
     }
-    // A new pod must also avoid the host port of an old one.
-    let revision_keys = if binds_host_port(context, key) { vec![] } else { vec![TEMPLATE_HASH] };
-    let constraint = json!({
-        "maxSkew": 1, "topologyKey": HOSTNAME_LABEL, "whenUnsatisfiable": REQUIRED,
-        "labelSelector": spec.selector,
-        // Without these, the pods of the last revision and a failed node would count.
-        "matchLabelKeys": revision_keys, "nodeTaintsPolicy": "Honor",
-    });
-    constraints.push(from_json(&constraint).map_err(|_| Blocker::NotApplicable)?);
+
+    let mut added = TopologySpreadConstraint {
+        max_skew: 1,
+        topology_key: HOSTNAME_LABEL.to_owned(),
+        when_unsatisfiable: REQUIRED.to_owned(),
+        label_selector: Some(spec.selector.clone()),
+        ..TopologySpreadConstraint::default()
+    };
+    // A pod with a host port must also avoid the old revision, and wait for a cordoned node.
+    if !binds_port {
+        added.match_label_keys.push(TEMPLATE_HASH.to_owned());
+        added.node_taints_policy = Some(HONOR.to_owned());
+        added.min_domains = min_domains;
+    }
+    constraints.push(added);
     Ok(constraints)
 }
 
-/// Returns whether a workload is a GPUStack component whose replicas need different nodes.
-pub(super) fn binds_host_port(context: FixContext<'_>, key: &WorkloadKey) -> bool {
-    let id = context.deployment(key).and_then(ComponentId::from_deployment);
-    id.is_some_and(|id| id.info().health_port_key.is_some())
+/// Returns whether a workload without an autoscaler has exactly one node for each replica.
+fn has_no_spare_node(context: FixContext<'_>, key: &WorkloadKey, replicas: i64) -> bool {
+    let Ok(count @ 2..) = usize::try_from(replicas) else { return false };
+    find_autoscaler(context.snapshot, key).is_none()
+        && suitable_nodes(context.snapshot, key).take(count + 1).count() == count
+}
+
+/// Describes a new spread over nodes, or names the fields that change in an existing one.
+pub(super) fn describe_change(
+    name: &str,
+    old: &[TopologySpreadConstraint],
+    new: &[TopologySpreadConstraint],
+) -> String {
+    let changed = old.iter().zip(new).find(|(old, new)| old != new);
+    let Some((old, new)) = changed else { return format!("spread {name} over nodes") };
+    let change = if old.label_selector != new.label_selector {
+        "set a matching labelSelector in"
+    } else if old.when_unsatisfiable != new.when_unsatisfiable {
+        "use DoNotSchedule in"
+    } else if old.max_skew != new.max_skew {
+        "use maxSkew 1 in"
+    } else if old.node_taints_policy != new.node_taints_policy {
+        "remove nodeTaintsPolicy from"
+    } else if new.match_label_keys.is_empty() {
+        "remove matchLabelKeys from"
+    } else {
+        "add matchLabelKeys: [pod-template-hash] to"
+    };
+    format!("{change} the spread of {name}")
+}
+
+/// Returns whether the pods of a Deployment bind a host port that the scheduler does not know of.
+pub(crate) fn binds_host_port(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+    let Some(deployment) = context.deployment(key) else { return false };
+    let ports = host_ports::bound_ports(&deployment.spec.template.spec);
+    ComponentId::from_deployment(deployment).is_some_and(|id| id.info().health_port_key.is_some())
+        || !ports.is_empty() && ports.iter().all(|port| !port.declared)
+}
+
+/// Returns whether `nodeTaintsPolicy: Honor` is missing from a spread, and suits its workload. With
+/// it, a drain can put two replicas on one node.
+pub(crate) fn may_ignore_tainted_nodes(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+    let Some(template) = pod_template(context.snapshot, key) else { return true };
+    let lacks_policy = template.spec.topology_spread_constraints.iter().any(|own| {
+        own.when_unsatisfiable == REQUIRED && own.node_taints_policy.as_deref() != Some(HONOR)
+    });
+    lacks_policy && !binds_host_port(context, key) && context.component(key).is_none()
 }
 
 /// Lets the required constraints of a Deployment ignore nodes that have failed or are cordoned.
@@ -116,11 +227,14 @@ pub(crate) fn without_tainted_nodes(
     key: &WorkloadKey,
 ) -> Result<Fix, Blocker> {
     let deployment = context.deployment(key).ok_or(Blocker::NotApplicable)?;
+    if !may_ignore_tainted_nodes(context, key) {
+        return Err(Blocker::NotApplicable);
+    }
     let old = deployment.spec.template.spec.topology_spread_constraints.to_vec();
     let honored = old.iter().map(|constraint| {
         let mut value = json!(constraint);
         if constraint.when_unsatisfiable == REQUIRED {
-            value["nodeTaintsPolicy"] = "Honor".into();
+            value["nodeTaintsPolicy"] = HONOR.into();
         }
         value
     });
@@ -129,7 +243,13 @@ pub(crate) fn without_tainted_nodes(
         return Err(Blocker::NotApplicable);
     }
     let plural = "set nodeTaintsPolicy: Honor in the spread constraints of";
-    Ok(Fix { text: format!("{plural} {}", key.name), plural, ..set(context, key, &new)? })
+    let mut fix = set(context, key, &new)?;
+    if has_no_spare_node(context, key, deployment.spec.replicas.unwrap_or(1)) {
+        fix.costs.push(Cost::Trade(
+            "without a spare node, a drain then leaves two replicas on one node".to_owned(),
+        ));
+    }
+    Ok(Fix { text: format!("{plural} {}", key.name), plural, ..fix })
 }
 
 /// Returns whether a constraint is binding, and counts the pods of all revisions together.
@@ -160,6 +280,12 @@ pub(super) fn constraints_by_revision(workload: &Workload) -> Vec<TopologySpread
 pub(super) fn by_revision(context: FixContext<'_>, workload: &Workload) -> Result<Fix, Blocker> {
     let (key, plural) =
         (workload.key(), "add matchLabelKeys: [pod-template-hash] to the spread of");
+    if binds_host_port(context, &key) {
+        return Err(Blocker::NotApplicable);
+    }
+    if let Some(fix) = recommended::fix(context, &key, Field::Spread) {
+        return Ok(fix);
+    }
     let fix = set(context, &key, &constraints_by_revision(workload))?;
     Ok(Fix { text: format!("{plural} {}", key.name), plural, ..fix })
 }
@@ -169,14 +295,27 @@ fn set(
     key: &WorkloadKey,
     constraints: &[TopologySpreadConstraint],
 ) -> Result<Fix, Blocker> {
+    let mut fix = patch_pod_spec(context, key, &json!({"topologySpreadConstraints": constraints}))?;
+    if context.component(key).is_some() {
+        let setting = context.setting(key, |id| spread_setting(id, constraints));
+        fix.values.push(setting.ok_or(Blocker::NoHelmValue)?);
+        fix.costs.retain(|cost| !matches!(cost, Cost::Manifest(_)));
+    }
+    fix.goals.push(ChartGoal::Spread(json!(constraints)));
+    Ok(fix)
+}
+
+/// Returns a merge patch of the scheduling rules in a Deployment's pod template.
+pub(super) fn patch_pod_spec(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    spec: &serde_json::Value,
+) -> Result<Fix, Blocker> {
     let deployment = context.deployment(key).ok_or(Blocker::NotApplicable)?;
     extra_pod::check_may_restart(context.snapshot, key)?;
     let cost = Owner::of_workload(context, key).cost_of_editing("topologySpreadConstraints")?;
     let conflict = conflict_of_workload(context.snapshot, key, OwnedField::Spread);
-    let values = context.required_setting(key, |location, id| {
-        values::spread_constraints(location, id, constraints)
-    })?;
-    let template = json!({"spec": {"topologySpreadConstraints": constraints}});
+    let template = json!({"spec": spec});
     let replicas = deployment.spec.replicas.unwrap_or(1);
     let rollout = match surge::fenceposts(deployment) {
         Some((_, unavailable)) if unavailable < replicas => Cost::Restarts(key.name.clone()),
@@ -191,8 +330,7 @@ fn set(
             &key.name,
             json!({"spec": {"template": template}}),
         )],
-        values,
-        goals: vec![ChartGoal::Spread(json!(constraints))],
+
         costs: [rollout].into_iter().chain(cost).chain(conflict).collect(),
         ..Fix::default()
     };

@@ -6,10 +6,12 @@
 use serde_json::{Value, json};
 
 use super::next_apply::{self, Edit};
+use super::recommended::Recommended;
 use crate::cluster::objects::OwnedField;
 use crate::document::action::PlanAction;
 use crate::document::chart_goal::ChartGoal;
-use crate::gpustack::values;
+use crate::document::helm_values::HelmSetting;
+use crate::gpustack::values::Field;
 use crate::kubernetes::surge;
 use crate::simulation::apply::edit::merge_patched;
 use crate::simulation::rollout::{GroupSet, Rollout, Workload};
@@ -114,9 +116,13 @@ impl Patch {
         ))
     }
 
-    /// Describes the patch of the workload with this name, and the same for several workloads.
-    pub(crate) fn describe(self, name: &str) -> (String, &'static str) {
+    /// Describes the patch of a workload, and the same for several workloads.
+    pub(crate) fn describe(self, workload: &Workload) -> (String, &'static str) {
+        let name = &workload.metadata().name;
         match self {
+            Self::SurgeFirst if workload.surges() => {
+                (format!("set maxUnavailable to 0 for {name}"), "set maxUnavailable to 0 for")
+            }
             Self::Resume => (format!("resume {name}"), "resume"),
             Self::SpreadByRevision => {
                 (format!("let the spread of {name} count only the pods of one revision"), "")
@@ -150,6 +156,22 @@ pub(crate) fn change(
     if patch == Patch::SpreadByRevision {
         return spread::by_revision(context, workload);
     }
+    if patch != Patch::Resume
+        && let Some(recommended) = Recommended::find(context, &workload.key())
+        && recommended.recommendation.wanted.recreates == (patch != Patch::SurgeFirst)
+        && let Ok(fix) = recommended.fix(Field::Strategy)
+    {
+        return Ok(fix);
+    }
+    patch_only(context, workload, patch)
+}
+
+/// Like [`change`], without the other settings that a component of GPUStack needs for it.
+pub(crate) fn patch_only(
+    context: FixContext<'_>,
+    workload: &Workload,
+    patch: Patch,
+) -> Result<Fix, Blocker> {
     let key = workload.key();
     if workload.groups().is_some() {
         return Err(Blocker::NotApplicable);
@@ -165,9 +187,9 @@ pub(crate) fn change(
         _ => (Applicability::Safe, None),
     };
     let value =
-        context.setting(&key, |location, id| values::strategy_advice(location, id, chart_type?));
+        context.setting(&key, |id| Some(HelmSetting::new(id.info().strategy_key?, chart_type?)));
     let conflict = conflict_of_workload(context.snapshot, &key, OwnedField::Strategy);
-    let (text, plural) = patch.describe(&key.name);
+    let (text, plural) = patch.describe(workload);
     let fix = Fix {
         text,
         plural,

@@ -103,6 +103,6 @@ fn a_blocking_pdb_gets_a_replica_only_for_an_integer_minimum() {
                 .map(|it| it.kind.label()),
         )
     };
-    assert_eq!(labels("minAvailable: 2"), ["another replica", "a looser PDB"]);
+    assert_eq!(labels("minAvailable: 2"), ["another replica", "another replica", "a looser PDB"]);
     assert_eq!(labels("minAvailable: 100%"), ["a looser PDB"]);
 }

@@ -58,6 +58,15 @@ impl ServingComponent {
             Self::PluginServer => Some("higressPlugins.replicas"),
         }
     }
+
+    /// Returns the key that can keep its replicas apart.
+    pub(crate) const fn affinity_key(self) -> Option<&'static str> {
+        match self {
+            Self::Server { .. } | Self::PluginServer => None,
+            Self::Gateway => Some("higress-core.gateway.affinity"),
+            Self::Controller => Some("higress-core.controller.affinity"),
+        }
+    }
 }
 
 /// Returns the GPUStack service that a workload runs, if any.

@@ -5,6 +5,8 @@ use crate::document::helm_values::HelmSetting;
 /// Prefix of the operator's values keys when its chart is a subchart of GPUStack's own chart.
 pub(crate) const SUBCHART_PREFIX: &str = "gpustack-operator.";
 
+pub(crate) const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";
+
 /// Minor and patch version of the operator chart, whose major version is still 0.
 pub type ChartVersion = (u32, u32);
 

@@ -20,6 +20,12 @@ pub(crate) const JOB_POD_REPLACEMENT_POLICY: EnabledSince = EnabledSince(29);
 /// The API server serves ValidatingAdmissionPolicies.
 pub(crate) const VALIDATING_POLICIES: EnabledSince = EnabledSince(30);
 
+/// `matchLabelKeys` in a topology spread constraint (`MatchLabelKeysInPodTopologySpread`).
+pub(crate) const SPREAD_LABEL_KEYS: EnabledSince = EnabledSince(27);
+
+/// `matchLabelKeys` in a pod affinity term (`MatchLabelKeysInPodAffinity`).
+pub(crate) const AFFINITY_LABEL_KEYS: EnabledSince = EnabledSince(31);
+
 /// The node controller waits 50 s for a heartbeat. Earlier versions wait 40 s.
 pub(crate) const LONGER_NODE_GRACE_PERIOD: EnabledSince = EnabledSince(32);
 

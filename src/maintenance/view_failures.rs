@@ -228,7 +228,7 @@ impl Failures {
                 basis: AssumptionBasis::Unread,
             });
         }
-        SimulatedProblems { outcomes: self.outcomes, covered: outages }
+        SimulatedProblems { outcomes: self.outcomes, covered: outages, covers_release: false }
     }
 }
 

@@ -29,7 +29,7 @@ use super::{commands, summary};
 /// The number of risks whose part of the plan is simulated alone. The others get the whole plan.
 const MAX_SEPARATE_CURES: usize = 4;
 
-fn problems(snapshot: &Snapshot, document: &DrainPreflight) -> Vec<Problem> {
+pub(super) fn problems(snapshot: &Snapshot, document: &DrainPreflight) -> Vec<Problem> {
     let event = EventInfo::new(EventKind::Drain, &document.nodes);
     let mut problems = causes::problems(snapshot, event, document.findings.clone());
     for problem in &mut problems {
@@ -149,6 +149,19 @@ impl Prover for PlanParts<'_> {
             {
                 cure.text = plan::join_steps(plan);
             }
+            let remedy = &hazards[0].lead().finding.remedy;
+            if remedy.timing == RemedyTiming::First
+                && cure.advised_by.is_none()
+                && let Some(plan) = plan
+            {
+                cure.text = format!(
+                    "{}, then check again. If that cannot wait, {}",
+                    remedy.text,
+                    plan::join_steps(plan)
+                );
+                parts.push(Part::new(hazards, cure));
+                continue;
+            }
             let first_fix =
                 |hazard: &&Hazard| steps::candidates(self.context, hazard).into_iter().next();
             let fixes: Vec<Fix> = hazards.iter().filter_map(first_fix).collect();
@@ -203,7 +216,13 @@ impl PlanParts<'_> {
         let own =
             hazards[0].problems.iter().filter(|it| it.object == it.subject).map(|it| &*it.finding);
         let instead = own.chain([&**finding]).find_map(|it| it.remedy.alternative.as_ref());
+        let is_for_afterwards =
+            finding.code == Code::HostPortCollision && finding.remedy.timing == RemedyTiming::After;
         match (instead, plan.is_unchanged_drain) {
+            (Some(instead), _) if is_for_afterwards => Cure {
+                costs: vec![format!("If you drain now, {}", finding.remedy.text)],
+                ..Cure::in_words(instead)
+            },
             (Some(instead), true) => Cure::in_words(instead),
             (None, true) => whole,
             // The plan leaves this to an operator or to a dry run.

@@ -3,9 +3,9 @@
 use crate::cluster::snapshot::Snapshot;
 use crate::document::plan::LastingChange;
 use crate::fixes::extra_pod::{ExtraPodEvidence, ExtraPodMethod, can_add_pod};
+use crate::fixes::recommended;
 use crate::fixes::{Cost, FixContext, lasting};
 use crate::gpustack::install::Installations;
-use crate::gpustack::values;
 use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -26,9 +26,9 @@ pub(super) fn permanent_settings(
         {
             replica_settings(context, workload, 1)
         }
-        Change::DropCordonToleration(workload) => Vec::from_iter(
-            context.setting(workload, values::tolerations_advice).map(LastingChange::Setting),
-        ),
+        Change::DropCordonToleration(workload) => {
+            Vec::from_iter(recommended::tolerations(context, workload).map(LastingChange::Setting))
+        }
         _ => Vec::new(),
     });
     settings.collect()

@@ -23,6 +23,7 @@ mod commands;
 mod cures;
 mod helm_values;
 pub(crate) mod lasting;
+mod missing_nodes;
 mod modified_cluster;
 mod operator;
 mod plans;

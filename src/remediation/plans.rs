@@ -68,6 +68,7 @@ pub(crate) fn attach_plans(
     request: &DrainRequest,
 ) -> Option<DrainRequest> {
     let drain = search_and_attach_plans(document, snapshot, installations, request, true);
+    super::missing_nodes::advise(document, snapshot, installations, request);
     attach_risks(document, FixContext::new(snapshot, installations.single()), &request.kubectl);
     write_remedies(&mut document.findings, &document.risks, &request.kubectl);
     drain

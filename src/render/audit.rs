@@ -190,7 +190,9 @@ impl Audit {
         if let Some(cure) = &self.for_verify
             && (wide || curable.is_none())
         {
-            blocks.push(Prose::text(format!("For `verify` to pass, {}", cure.sentence())).into());
+            blocks.push(
+                Prose::text(format!("To keep GPUStack available, {}", cure.sentence())).into(),
+            );
             blocks.extend(cures::blocks(cure, false));
         }
         blocks.extend(accept);

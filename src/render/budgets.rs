@@ -61,10 +61,6 @@ impl view::ViewContent for BudgetRows {
         )
     }
 
-    fn note_to_fix(doc: &BudgetView) -> Option<&Finding> {
-        unprotected(doc).next()
-    }
-
     fn has_row(finding: &Finding) -> bool {
         finding.code == Code::PdbMissing && !finding.affects_verdict()
     }

@@ -182,6 +182,8 @@ fn also_note(doc: &DrainPreflight, stated: &[&Finding]) -> Option<Prose> {
         }
         Some(_) => {}
     }
+    let crowded = doc.findings.iter().filter(|finding| finding.code == Code::ReplicasShareNode);
+    clauses.extend(crowded.map(|finding| finding.message.clone()));
     let is_stated = stated.iter().any(|it| it.harm.class == HarmClass::Platform);
     clauses.extend(plan::describe_what_stops(doc).filter(|_| !is_stated).map(str::to_owned));
     clauses.extend(plan::describe_interrupted_jobs(doc));

@@ -252,7 +252,18 @@ pub(crate) fn emergency_blocks(
     let [first, commands @ ..] = steps else { return Vec::new() };
     let PlanAction::Manual(check) = &first.action else { return Vec::new() };
     let mut blocks = vec![Prose::text(format!("{when}, {check}. Then:")).into()];
-    blocks.extend(plans::chain_commands(commands, None));
+    // The deletion comes with the wait for the node's volumes.
+    let deletes = |step: &PlanCommand| {
+        matches!(step.action, PlanAction::DeleteNodes(_) | PlanAction::WaitDetached(_))
+    };
+    let (release, deletion) =
+        commands.split_at(commands.iter().position(deletes).unwrap_or(commands.len()));
+    blocks.extend(plans::chain_commands(release, None));
+    if !deletion.is_empty() {
+        let reason = "Some replacements stay Pending while the scheduler counts the failed node. If it will not return, delete it:";
+        blocks.push(Prose::text(reason).into());
+        blocks.extend(plans::chain_commands(deletion, None));
+    }
     blocks.push(Prose::text("After the repair:").into());
     blocks.extend(after_repair.iter().map(|step| plans::command_block(step.to_string())));
     blocks

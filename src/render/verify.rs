@@ -144,7 +144,7 @@ impl Report for Verification {
                 wide,
             ),
         }
-        if let Some(risk) = answer.first_risk().filter(|_| !wide) {
+        if let Some(risk) = self.risks.first().filter(|_| !wide) {
             page.add_cure(risk, &self.findings);
         }
         page.add_section("", answer.accept_flags().filter(|_| answer.first_curable().is_none()));

@@ -5,16 +5,16 @@ use serde::Serialize;
 use super::table::{Cell, Table};
 use super::terminal::severity_tint;
 use crate::document::accepted::accepted_findings;
-use crate::document::finding::Remedy;
+use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::finding::{Finding, Verdict};
-use crate::document::fix::Cost;
 use crate::document::phrasing::capitalize_clause;
 use crate::document::phrasing::with_period;
+use crate::document::risk::Cause;
 use crate::document::risk::Risk;
 use crate::document::view::View;
 use crate::render::opening::{Answer, Lead};
-use crate::render::page::{CURE_HEADING, Prose};
+use crate::render::page::Prose;
 use crate::render::page::{Headline, NOTHING_CHECKED, Page, Report};
 
 /// The command-specific content of a view, shown between its headline and its findings.
@@ -29,11 +29,6 @@ pub trait ViewContent: Serialize + Sized {
 
     /// Returns the sentence that comes before the first risk.
     fn summary(_doc: &View<Self>) -> Option<String> {
-        None
-    }
-
-    /// Returns the finding of severity `info` whose fix is the to-do of a `safe` view.
-    fn note_to_fix(_doc: &View<Self>) -> Option<&Finding> {
         None
     }
 
@@ -64,17 +59,7 @@ impl<T: ViewContent> Report for View<T> {
             findings: &self.findings,
             risks: &self.risks,
         };
-        let mut headline =
-            Headline { is_skipped, ..headline(answer, T::summary(self), &good, wide) };
-        let note = T::note_to_fix(self).filter(|_| headline.to_do.is_none());
-        if let Some(note) = note {
-            headline.stated.push(note.key());
-            // The costs follow the command.
-            let text =
-                note.fix.as_ref().map_or_else(|| note.remedy.text.clone(), |fix| fix.describe());
-            headline = headline
-                .with_to_do(Remedy { text, ..note.remedy.clone() }.sentence_above_command());
-        }
+        let headline = Headline { is_skipped, ..headline(answer, T::summary(self), &good, wide) };
 
         let mut page = Page::new(T::TITLE);
         page.add_section("", [headline.into()]);
@@ -93,18 +78,8 @@ impl<T: ViewContent> Report for View<T> {
             }
             page.add_findings(shown, wide);
         }
-        match (answer.first_risk(), note) {
-            _ if wide => {}
-            (Some(risk), _) => page.add_cure(risk, &self.findings),
-            (None, Some(note)) => {
-                page.add_fix(&note.remedy);
-                let costs = Cost::describe_all(note.fix.iter().flat_map(|fix| &fix.costs));
-                page.add_section(
-                    CURE_HEADING,
-                    costs.iter().map(|cost| Prose::text(with_period(cost)).into()),
-                );
-            }
-            (None, None) => {}
+        if let Some(risk) = self.risks.first().filter(|_| !wide) {
+            page.add_cure(risk, &self.findings);
         }
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed, wide);
@@ -171,7 +146,16 @@ pub(super) fn headline(
         (_, _, Some(finding)) => Lead { stated: vec![finding], ..Lead::plain(&finding.message) },
         _ => Lead::plain(good),
     };
-    answer.opening(lead, wide)
+    let mut headline = answer.opening(lead, wide);
+    for note in answer.risks.iter().filter(|risk| risk.severity == Severity::Info) {
+        if note.cause == Cause::Other(Code::SpreadNotEnforced) {
+            headline = headline.with_notes([Prose::labelled("Note", with_period(&note.text))]);
+        }
+        if headline.to_do.is_none() {
+            headline = headline.with_to_do(note.cure.sentence());
+        }
+    }
+    headline
 }
 
 #[cfg(test)]

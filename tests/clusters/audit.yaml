@@ -11,7 +11,7 @@ cases:
     verdict: at-risk
     exit: 1
     document:
-      /fixes/0/commands/0: kubectl scale deployment/metrics -n kube-system --replicas=2 --current-replicas=1
+      /fixes/0/commands/1: kubectl scale deployment/metrics -n kube-system --replicas=2 --current-replicas=1
       /workloads/0/drain: at-risk
       /workloads/0/rollout: safe
       /workloads/0/nodeFailure: at-risk
@@ -21,7 +21,7 @@ cases:
     ask: [audit, deployment/blog]
     verdict: at-risk
     exit: 1
-    document: {/fixes/0/text: "run 2 replicas of blog, if it supports that", /fixes/0/commands: []}
+    document: {/fixes/0/text: "run 2 replicas of blog on different nodes, if it supports that", /fixes/0/commands: []}
   replicas on one node get a spread:
     {ask: [audit, deployment/shop, -n, team], verdict: at-risk, exit: 1, document: {/fixes/0/text: spread shop over nodes}}
   a namespace without problems is safe:

@@ -21,7 +21,7 @@ cases:
   the proportional autoscaler sets the replicas of DNS:
     {ask: [audit, -n, kube-system], verdict: at-risk, exit: 1, document: {/fixes: []}, shows: [ConfigMap dns-autoscaler]}
   a controller without leader election gets no second pod:
-    {ask: [audit, -n, certs], verdict: at-risk, exit: 1, document: {/fixes: []}, shows: [leader election is off]}
+    {ask: [audit, -n, certs], verdict: at-risk, exit: 1, document: {/fixes: []}, shows: [turn on the leader election]}
   the command for a Helm release is a stopgap:
     {ask: [audit, -n, shop], verdict: at-risk, exit: 1, document: {/risks/0/cause: replicas-share-node}, shows: [spread web over nodes, Helm release shop]}
   a failure gets the same fix:

@@ -13,6 +13,11 @@ run:
     service: {ports: [{port: 443}]}
   shop/web: {on: [n1, n2]}
 cases:
+  more nodes do not help:
+    ask: [node-failure, --each]
+    verdict: at-risk
+    exit: 1
+    document: {/risks/1/cure/text: scale kueue-controller-manager up again}
   verify opens with the rejected pods:
     ask: [verify]
     verdict: unsafe

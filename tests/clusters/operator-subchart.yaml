@@ -14,12 +14,12 @@ cases:
     findings: [below-ha-replicas: at-risk]
     document:
       /install/release: gpustack
-      /findings/2/remedy/valuesKey: "gpustack-operator.worker.replicas: 2"
+      /findings/2/remedy/valuesKey: "gpustack-operator.worker.replicas: 3"
       /findings/2/evidence/1: "GPUStack applies this release: set values in the cluster's Chart Values there, as it undoes `helm upgrade --set`"
-      /findings/3/remedy/valuesKey: "gpustack-operator.kueue.controllerManager.replicas: 2"
+      /findings/3/remedy/valuesKey: "gpustack-operator.kueue.controllerManager.replicas: 3"
   a plan names the values key that makes its change permanent:
     ask: [n2]
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/ways/0/lasting/0: "gpustack-operator.kueue.controllerManager.replicas: 2"}
+    document: {/ways/0/lasting/0: "gpustack-operator.kueue.controllerManager.replicas: 3"}

@@ -124,7 +124,7 @@ cases:
       /components/1/lossOfNode: [{node: n2, left: 0, unserved: [webhook/single-kueue], outage: {ends: automatic, certainty: certain, downtimeSeconds: {least: 340, most: 355}, cause: toleration}}]
       /components/1/lossOfZone: [{zone: b, left: 0, unserved: [webhook/single-kueue]}]
       /findings/5/object: {kind: Service, namespace: single, name: webhook}
-      /findings/5/remedy/valuesKey: "kueue.controllerManager.replicas: 2"
+      /findings/5/remedy/valuesKey: "kueue.controllerManager.replicas: 3"
   single replicas fail --fail-on at-risk:
     ask: [placement, -n, single, --fail-on, at-risk]
     verdict: unsafe

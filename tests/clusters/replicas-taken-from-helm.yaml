@@ -16,4 +16,4 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [single-replica: at-risk]
-    shows: ["Values for release gpustack-operator: worker: replicas: 2", upgrade needs --force-conflicts]
+    shows: ["Values for release gpustack-operator: worker: replicas: 3", upgrade needs --force-conflicts]

@@ -8,6 +8,7 @@ mod indentation;
 mod mistakes;
 #[path = "../support/printed_values.rs"]
 mod printed_values;
+mod recommended;
 mod which_chart;
 
 use std::fs;
@@ -23,21 +24,18 @@ use flate2::read::GzEncoder;
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::snapshot::Snapshot;
 use gpustack_ha::document::finding::Severity;
-use gpustack_ha::gpustack::components::ComponentId;
 use gpustack_ha::gpustack::install::{self, Installations};
 use gpustack_ha::gpustack::setting::ValuesLocation;
-use gpustack_ha::gpustack::values;
 use gpustack_ha::values::chart::ReleaseInfo;
 use gpustack_ha::values::fix::fix_all;
 use gpustack_ha::values::generate::{TargetCluster, generate};
-use gpustack_ha::values::lint::{ConfiguredChart, NodeInfo, lint, lint_all};
+use gpustack_ha::values::lint::{NodeInfo, lint_all};
 use gpustack_ha::values::reader::Values;
 use gpustack_ha::values::releases::read_releases;
 use gpustack_ha::values::source::SourceFile;
 
 use crate::support::schema;
 use crate::support::switches;
-use gpustack_ha::document::helm_values::ReleaseValues;
 
 /// A values file and its expected findings above `info`, as `CODE LINE`.
 struct Case {
@@ -208,9 +206,11 @@ const GPU_TAINTS: &[&str] = &["nvidia.com/gpu=present:NoSchedule"];
 
 #[test]
 fn generated_values_have_no_mistakes() {
-    let old = |minor: u32| TargetCluster {
-        location: ValuesLocation { version: Some((minor, 1)), ..ValuesLocation::default() },
-        ..TargetCluster::with_nodes(3)
+    let old = |minor: u32| {
+        TargetCluster::planned(
+            3,
+            ValuesLocation { version: Some((minor, 1)), ..ValuesLocation::default() },
+        )
     };
     let targets = [
         (TargetCluster::with_nodes(1), 1),
@@ -262,7 +262,7 @@ fn zones_taints_and_names_of_the_cluster_are_in_the_values() {
         ("c", CONTROL_PLANE_TAINTS),
         ("c", GPU_TAINTS),
     ]);
-    assert_eq!((three.nodes, three.zones, &three.dedicated_taint), (3, 3, &None));
+    assert_eq!(three.nodes, 3);
     for path in ["worker", "kueue.controllerManager", "csi-driver-nfs.controller"] {
         let spread =
             generated_setting(&three, &format!("{path}.topologySpreadConstraints")).unwrap();
@@ -296,37 +296,6 @@ fn zones_taints_and_names_of_the_cluster_are_in_the_values() {
     assert_eq!(generated_setting(&named, "kueue.nameOverride"), Some("queue".into()));
     assert_eq!(generated_setting(&named, "csi-driver-nfs.controller.replicas"), Some(2.into()));
     assert_eq!(lint_findings("renamed", generate(&named).as_bytes(), Some(3)), [""; 0]);
-}
-
-/// Lints each setting that other commands suggest, as a second file on top of the generated values.
-#[test]
-fn the_remedies_of_other_commands_pass() {
-    let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/high-availability.yaml");
-    let cluster = files::read(&[example], true).unwrap();
-    let Installations::One(install) = install::find(&cluster, None, None) else { panic!() };
-    let location = install.values_location().unwrap();
-    let mut count = 0;
-    for (id, deployment) in &install.components {
-        let settings = [
-            values::replicas_advice(location, *id, 3),
-            values::budget_advice(location, *id, 2).filter(|_| *id != ComponentId::NfdGc),
-            values::spread_advice(location, *id, deployment),
-            values::strategy_advice(location, *id, "RollingUpdate"),
-            values::tolerations_advice(location, *id),
-        ];
-        for setting in settings.into_iter().flatten() {
-            let nested = ReleaseValues::merge([&setting])[0].to_yaml();
-            let sources = [generate(&TargetCluster::with_nodes(3)), nested]
-                .map(|text| SourceFile::from_text("values", text));
-            let values = Values::read(sources.to_vec()).unwrap();
-            let faults = lint(&ConfiguredChart { values: &values, nodes: NodeInfo::Unknown });
-            let worse: Vec<_> =
-                faults.iter().filter(|fault| fault.severity > Severity::Info).collect();
-            assert!(worse.is_empty(), "{setting}: {worse:?}");
-            count += 1;
-        }
-    }
-    assert!(count > 20, "{count}");
 }
 
 /// The offline tests do the same for the default output of every stored state.
@@ -487,7 +456,7 @@ fn respond(
         });
         return list(serde_json::json!([{
             "metadata": {"name": "ours-worker", "namespace": "ai", "labels": labels},
-            "spec": {"template": {"metadata": {"labels": labels}}},
+            "spec": {"strategy": {"type": "Recreate"}, "template": {"metadata": {"labels": labels}}},
         }]));
     }
     if path.contains("/mutatingwebhookconfigurations") && !webhook_url.is_empty() {

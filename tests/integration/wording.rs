@@ -100,8 +100,12 @@ fn following_verify_advice_causes_no_new_advice() {
         let mut left: Vec<String> =
             suggested_commands(&file, &first).difference(&first).cloned().collect();
         // A PDB is suggested only once there are several replicas, so it may follow a scale-up.
-        if first.iter().any(|command| command.starts_with("kubectl scale ")) {
+        if first.iter().any(|command| command.contains("kubectl scale ")) {
             left.retain(|command| !command.starts_with("kubectl create poddisruptionbudget "));
+        }
+        // A spread that needs a cordoned node has only Helm values until the uncordon.
+        if first.iter().any(|command| command.starts_with("kubectl uncordon ")) {
+            left.retain(|command| !command.contains("podAntiAffinity"));
         }
         if !left.is_empty() {
             wrong.push(format!("{file}: {first:?}, then {left:?}"));

@@ -18,6 +18,7 @@ use gpustack_ha::gpustack::install::{self, Installations};
 use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
+use crate::advice_laws::{deviating_values, redundant_advice};
 use crate::fields::{identify, list, text};
 use crate::runner::{Formats, Input, kind_of};
 use crate::seeded;
@@ -393,8 +394,13 @@ fn cures(cluster: &Input) -> Result<Vec<String>, Failed> {
         };
         let answer = ask(&[])?;
         let before = answer.document.unwrap_or_default();
-        let mut found =
-            [check_risks(&before), check_nothing_hidden(&before, &answer.page)].concat();
+        let mut found = [
+            check_risks(&before),
+            check_nothing_hidden(&before, &answer.page),
+            redundant_advice(cluster, &before),
+            deviating_values(cluster, &before),
+        ]
+        .concat();
         let first = &before["risks"][0];
         if let commands @ [_, ..] = list(&first["cure"]["commands"]) {
             let after = ask(commands)?.document.unwrap_or_default();
@@ -409,6 +415,11 @@ fn cures(cluster: &Input) -> Result<Vec<String>, Failed> {
         }
         violations.extend(found.into_iter().map(|it| format!("{line}: {it}")));
     }
+    let arguments = ["placement", "-A", "--complete"].map(str::to_owned);
+    let view =
+        cluster.run_in_process(&arguments, Formats::JsonAndText)?.document.unwrap_or_default();
+    violations.extend(redundant_advice(cluster, &view));
+    violations.extend(deviating_values(cluster, &view));
     Ok(violations)
 }
 

@@ -2,6 +2,7 @@
 //! hand-written states (`clusters/*.yaml`). `tests/README.md` describes how to write one.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+mod advice_laws;
 mod captures;
 mod cases;
 #[path = "../control_plane/compare.rs"]

@@ -7,9 +7,8 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Remedy, Severity};
-use crate::document::helm_values::HelmSetting;
 use crate::document::script::Script;
-use crate::gpustack::values;
+use crate::fixes::recommended;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::ids::WorkloadId;
@@ -138,7 +137,7 @@ fn returns_to_node_issue(
             "it tolerates the cordon",
             "it tolerates node.kubernetes.io/unschedulable:NoSchedule",
             Remedy::new(narrow_tolerations_remedy(context, entry))
-                .with_values_key(tolerations_values_key(context, entry)),
+                .with_values_key(recommended::tolerations(context.fixes(), &entry.key)),
         )
     };
     let starts = if frequency == Frequency::Always { "starts" } else { "may start" };
@@ -415,11 +414,6 @@ fn never_ready_issue(
                 .into(),
         },
     })
-}
-
-fn tolerations_values_key(context: &CheckContext<'_>, entry: &Workload<'_>) -> Option<HelmSetting> {
-    let id = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name)?;
-    context.install?.setting(|location| values::tolerations_advice(location, id))
 }
 
 /// Advises narrower tolerations, in the custom resource if one owns the Deployment.

@@ -18,6 +18,7 @@ mod aftermath;
 mod awaited;
 pub(crate) mod budgets;
 mod causes;
+mod crowding;
 mod dependencies;
 mod dry_run_denials;
 mod eviction_webhooks;
@@ -104,6 +105,7 @@ pub type DrainCheck = for<'a> fn(&CheckContext<'a>) -> Vec<Finding>;
 const CHECKS: &[&[DrainCheck]] = &[
     dry_run_denials::CHECKS,
     budgets::CHECKS,
+    crowding::CHECKS,
     leaders::CHECKS,
     models::CHECKS,
     nodes::CHECKS,

@@ -13,6 +13,8 @@ use crate::document::finding::{Remedy, Severity};
 use crate::document::fix::script_of;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
+use crate::fixes::Fix;
+use crate::fixes::lasting::for_host_port;
 use crate::fixes::lasting::shared_port_step;
 use crate::fixes::repair;
 use crate::gpustack::accelerators::is_accelerator;
@@ -79,6 +81,7 @@ pub(super) fn port_collision_issue(
     let list = |names: BTreeSet<String>| join_names(&names.into_iter().collect::<Vec<_>>());
     let (name, ports, nodes) = (&entry.key.name, list(taken_ports), list(nodes));
     let crashes = if frequency == Frequency::Always { "crash-loops" } else { "may crash-loop" };
+    let spread = for_host_port(context.fixes(), &entry.key);
     WorkloadIssue {
         code: Code::HostPortCollision,
         frequency,
@@ -102,28 +105,20 @@ pub(super) fn port_collision_issue(
             // No pod was Ready before the drain, so another node would not help.
             0 => Remedy::new(format!("find out why no pod of {name} is Ready")),
             _ => Remedy::new(format!(
-                "after you uncordon {}, delete the pods of {name} that crash-loop",
+                "delete the crashing pods of {name} after you uncordon {}",
                 drained_nodes_label(trace)
             )),
         }
         .after_drain()
         .with_alternative(match nodes.is_empty() {
+            _ if let Some(spread) = &spread => spread.describe(),
             _ if let Some(step) = shared_port_step(context.snapshot, &entry.key) => step,
             true => format!("add a node that can run {name} and has that port free"),
             false => format!(
                 "keep {name} off {nodes} with a spread constraint, and have another node for it"
             ),
         })
-        .with_values_key(
-            context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name).and_then(
-                |id| {
-                    let install = context.install?;
-                    install.setting(|location| {
-                        crate::gpustack::values::spread_advice(location, id, install.component(id)?)
-                    })
-                },
-            ),
-        )
+        .with_values(spread.iter().flat_map(Fix::settings))
         .into(),
     }
 }

@@ -6,6 +6,7 @@ use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
 use crate::fixes::node_label;
+use crate::fixes::{FixContext, spread};
 use crate::gpustack::models::{self, MODEL_KIND};
 
 use super::FailureContext;
@@ -44,6 +45,17 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         }
         Cause::VolumePinned => {
             format!("replicate the data of {name}, or use storage that other nodes can reach")
+        }
+        Cause::Spread if row.lowest == 0 && row.after.least > 0 => {
+            format!("run the replicas of {name} on different nodes")
+        }
+        Cause::Spread
+            if !spread::may_ignore_tainted_nodes(
+                FixContext::new(context.snapshot, context.install),
+                &super::severity::key_of(row),
+            ) =>
+        {
+            format!("add a spare node for {name}, whose replicas each need their own")
         }
         Cause::Spread => format!("set nodeTaintsPolicy: Honor in the spread constraints of {name}"),
         Cause::Unschedulable

@@ -309,7 +309,13 @@ fn to_finding(
             .with_remedy(Remedy::new(text));
     }
     let has_recovered = row.recovery.recovery == Recovery::Automatic;
-    finding.cause = advice::cause_of_risk(row.recovery.cause).filter(|_| !has_recovered);
+    // A spread that keeps only some replacements Pending does not cause the outage.
+    let spread_limits_recovery = row.recovery.cause == RecoveryCause::Spread
+        && row.recovery.lowest == 0
+        && row.recovery.after.least > 0;
+    if !has_recovered && !spread_limits_recovery {
+        finding.cause = advice::cause_of_risk(row.recovery.cause);
+    }
     finding.with_remedy(advice::describe_fix(context, &row.recovery))
 }
 

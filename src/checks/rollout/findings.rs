@@ -10,11 +10,14 @@ use crate::document::codes::Code;
 use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::Cause;
 use crate::fixes::lasting::shared_port_step;
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext};
+use crate::fixes::{lasting, recommended, repair};
 use crate::gpustack::values;
+use crate::gpustack::values::Field;
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::scheduling::BrokenSpread;
 use crate::kubernetes::scheduling::Obstacle;
@@ -233,7 +236,7 @@ impl Assessment<'_> {
             (RejectionCause::LeftoverRollingUpdate, _) => {
                 let workload = Workload::find(self.original, key);
                 let fix = workload
-                    .and_then(|it| strategy::change(self.fixes(), &it, Patch::Recreate).ok());
+                    .and_then(|it| strategy::patch_only(self.fixes(), &it, Patch::Recreate).ok());
                 let text = "remove rollingUpdate first, and keep Recreate in the manifest. This restarts no pod";
                 return match fix {
                     // The manifest has `Recreate` already, so its apply follows the patch.
@@ -356,9 +359,10 @@ impl Assessment<'_> {
             finding =
                 finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        Some(finding.with_remedy(
-            fix.map_or_else(|| Remedy::new(manual).into(), |fix| self.remedy(rollout, fix)),
-        ))
+        let advice =
+            advice_for_cause(self.fixes(), &rollout.workload, stall, &self.options.request.kubectl)
+                .or_else(|| fix.map(|fix| self.remedy(rollout, fix)));
+        Some(finding.with_remedy(advice.unwrap_or_else(|| Remedy::new(manual).into())))
     }
 
     /// Returns a patch as a remedy, with its simulated result as a cost.
@@ -384,7 +388,7 @@ impl Assessment<'_> {
             return Remedy::new(format!("{change}. {}", Cost::describe_all([&cost]).join(". ")))
                 .into();
         }
-        let (change, _) = patch.describe(&name);
+        let (change, _) = patch.describe(&rollout.workload);
         match strategy::change(self.fixes(), &rollout.workload, *patch) {
             Ok(mut fix) => {
                 let has_owner = fix
@@ -487,5 +491,36 @@ impl Assessment<'_> {
             )
             .with_remedy(remedy),
         )
+    }
+}
+
+/// Returns the fix of a stall whose cause is not the strategy, so that a patch would only hide it.
+pub(crate) fn advice_for_cause(
+    context: FixContext<'_>,
+    workload: &Workload,
+    stall: &Stall,
+    kubectl: &CommandBuilder,
+) -> Option<Advice> {
+    let (snapshot, key) = (context.snapshot, workload.key());
+    match stall {
+        Stall::HostPort { crashes: true, holders } => {
+            // A spread does not avoid the pods of other workloads.
+            let is_own = |name: &String| {
+                lasting::pods_of(snapshot, &key).any(|pod| pod.metadata.name == *name)
+            };
+            if !holders.iter().flat_map(|holder| &holder.pod).all(is_own) {
+                return None;
+            }
+            lasting::for_host_port(context, &key).map(Advice::from)
+        }
+        Stall::NoNode { obstacle: Obstacle::Taints, waits_for, .. } if waits_for.is_empty() => {
+            recommended::fix(context, &key, Field::Tolerations).map(Advice::from)
+        }
+        Stall::NoNode { waits_for, .. } => {
+            let nodes = waits_for.iter().filter_map(|name| snapshot.nodes.find("", name));
+            let nodes: Vec<_> = nodes.filter(|node| repair::can_return(snapshot, node)).collect();
+            repair::return_of_nodes(&nodes, kubectl).map(Advice::from)
+        }
+        _ => None,
     }
 }

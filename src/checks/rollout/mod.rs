@@ -68,7 +68,7 @@ pub(crate) use change::{
 };
 pub(crate) use coverage::oversize_gap;
 pub(crate) use coverage::rollout_coverage;
-pub(crate) use findings::{describe_spread_violation, manual_remedy};
+pub(crate) use findings::{advice_for_cause, describe_spread_violation, manual_remedy};
 use search::PatchedRollout;
 pub(crate) use side_effects::VERSION_LABELS;
 
@@ -81,6 +81,8 @@ pub(crate) struct Options<'a> {
     pub request: &'a ViewOptions,
     /// Whether to simulate patches for the remedies. They do not affect the verdict.
     pub searches_fixes: bool,
+    /// The most runs of each rollout, for the check of a fix. A verdict needs all of them.
+    pub run_limit: Option<usize>,
 }
 
 /// Collects the rows, findings and gaps of all groups.
@@ -125,7 +127,8 @@ pub(crate) fn assess(
         findings,
         configured,
     } = effects;
-    let simulator = Simulator::new(Placement::new(&snapshot));
+    let mut simulator = Simulator::new(Placement::new(&snapshot));
+    simulator.run_limit = options.run_limit;
     let mut assessment = Assessment {
         gaps,
         findings,
@@ -176,7 +179,8 @@ pub(crate) fn assess_separately(
     keys: &[WorkloadKey],
     options: &Options<'_>,
 ) -> Vec<(Vec<Finding>, BTreeSet<Gap>)> {
-    let simulator = Simulator::new(Placement::new(snapshot));
+    let mut simulator = Simulator::new(Placement::new(snapshot));
+    simulator.run_limit = options.run_limit;
     let mut assessment = Assessment::new(snapshot, snapshot, &simulator, options);
     let mut results = Vec::new();
     for key in keys {
@@ -447,7 +451,7 @@ impl<'a> Assessment<'a> {
     ) -> RolloutRow {
         let key = rollout.key();
         let action =
-            fix.and_then(|it| strategy::change(self.fixes(), &rollout.workload, it.patch).ok());
+            fix.and_then(|it| strategy::patch_only(self.fixes(), &rollout.workload, it.patch).ok());
         let action = action.and_then(|it| it.actions.into_iter().next());
         let was_scaled =
             rollout.previous.as_ref().is_some_and(|it| it.replicas() > rollout.workload.replicas());

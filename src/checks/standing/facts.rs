@@ -8,7 +8,6 @@ use std::rc::Rc;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::document::helm_values::HelmSetting;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::placement::ReplicaState;
 use crate::fixes::FixContext;
@@ -17,7 +16,6 @@ use crate::gpustack::components::{
 };
 use crate::gpustack::install::{Install, InstallMode};
 use crate::gpustack::serving;
-use crate::gpustack::setting::ValuesLocation;
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::health;
 use crate::kubernetes::health::PodFault;
@@ -293,16 +291,6 @@ impl<'a> ClusterFacts<'a> {
 }
 
 impl<'a> WorkloadFacts<'a> {
-    /// Returns a Helm values key for this component. `key` is typically one of the functions in
-    /// [`crate::gpustack::values`].
-    pub(crate) fn values_key(
-        &self,
-        facts: &ClusterFacts<'_>,
-        key: impl FnOnce(ValuesLocation, ComponentId, &Deployment) -> Option<HelmSetting>,
-    ) -> Option<HelmSetting> {
-        facts.install?.setting(|location| key(location, self.id?, self.deployment?))
-    }
-
     /// Returns `kind/name` for use in a kubectl command.
     pub(crate) fn kubectl_ref(&self) -> String {
         self.key.kubectl_ref()

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::checks::rollout::search::{self, PatchedRollout};
-use crate::checks::rollout::{describe_spread_violation, manual_remedy};
+use crate::checks::rollout::{advice_for_cause, describe_spread_violation, manual_remedy};
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Pod};
@@ -12,9 +12,10 @@ use crate::document::codes::Code;
 use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::fixes::Cost;
+use crate::fixes::recommended;
 use crate::fixes::strategy::{self, Patch};
 use crate::gpustack::components::{ComponentId, LossImpact};
-use crate::gpustack::values;
+use crate::gpustack::values::Field;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::workloads::is_oversized;
@@ -158,12 +159,7 @@ pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> 
             }
             false => "during every upgrade it does not work until a new replica runs".to_owned(),
         });
-        // With RollingUpdate, two worker versions would take turns registering the same API.
-        let key = workload
-            .values_key(facts, |location, id, _| {
-                values::strategy_advice(location, id, "RollingUpdate")
-            })
-            .filter(|_| id != Some(ComponentId::Worker));
+        finding.fix = recommended::fix(facts.fixes(), &workload.key, Field::Strategy).map(Box::new);
         finding.remedy = new_remedy(
             if id == Some(ComponentId::Worker) {
                 "upgrade when an outage is acceptable. The chart uses Recreate because two \
@@ -175,7 +171,7 @@ pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> 
                 "use RollingUpdate, which keeps a replica running"
             },
             None,
-            key,
+            None,
         );
         findings.push(finding);
     }
@@ -189,17 +185,7 @@ pub(crate) fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Findin
         sets.map(|set| own_port_conflict_finding(facts, set)).collect();
     for (key, next) in facts.rollouts() {
         let Some(stall @ Stall::HostPort { .. }) = &next.stall else { continue };
-        let workload = facts.workloads.iter().find(|workload| workload.key == *key);
-        let values_key = workload.and_then(|it| {
-            it.values_key(facts, |location, id, _| {
-                values::strategy_advice(location, id, "Recreate")
-            })
-        });
-        let mut advice = stall_remedy(facts, next);
-        match &mut advice.fix {
-            Some(fix) => fix.values = values_key.into_iter().collect(),
-            None => advice.remedy.values_key = values_key,
-        }
+        let advice = stall_remedy(facts, next);
         findings.push(
             stall_finding(Code::SurgePortCollision, key, next, stall)
                 .with_consequence(match next.predicted.stalls {
@@ -268,7 +254,7 @@ fn patch_remedy(
             fix.into()
         }
         Err(blocker) => {
-            let (change, _) = patch.describe(&workload.key().name);
+            let (change, _) = patch.describe(workload);
             Remedy::new(format!("{change}. No command does that, because {blocker}")).into()
         }
     }
@@ -276,6 +262,11 @@ fn patch_remedy(
 
 fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Advice {
     let workload = &next.rollout.workload;
+    if let Some(stall) = &next.stall
+        && let Some(advice) = advice_for_cause(facts.fixes(), workload, stall, facts.kubectl)
+    {
+        return advice;
+    }
     let manual = next.stall.as_ref().map(|it| manual_remedy(facts.snapshot, workload, it));
     let manual = manual.unwrap_or_default();
     let Some(PatchedRollout { patch, result }) = &next.fix else {
@@ -308,6 +299,7 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                     refusals: BTreeMap::new(),
                     old_pods_block: true,
                     obstacle: Obstacle::Room,
+                    waits_for: Vec::new(),
                 };
                 let remedy = patch_remedy(facts, &next.rollout.workload, Patch::StopFirst(1), None);
                 stall_finding(Code::RolloutStalls, key, next, &stall)

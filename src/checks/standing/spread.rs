@@ -14,9 +14,10 @@ use crate::document::finding::{Finding, Remedy, Severity};
 use crate::document::fix::script_of;
 use crate::document::risk::Cause;
 use crate::fixes;
+use crate::fixes::recommended::Recommended;
 use crate::fixes::{Fix, repair};
 use crate::gpustack::components::LossImpact;
-use crate::gpustack::values;
+use crate::gpustack::values::Field;
 use crate::kubernetes::scheduling::{
     self, Decision, IncomingPod, NodeConstraints, Rejection, SpreadCounts, Undecided,
 };
@@ -28,6 +29,8 @@ use super::replicas::uncordon_fix;
 use super::{at_risk_finding, new_remedy, workload_finding};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
+
+const ADD_SELECTOR: &str = "give its spread constraint a labelSelector that matches its own pods";
 
 /// Groups the workload's non-terminating pods by node.
 fn pods_by_node<'a>(workload: &WorkloadFacts<'a>) -> BTreeMap<&'a str, Vec<&'a Pod>> {
@@ -129,6 +132,12 @@ fn manual_move_remedy(
     let mut others = scheduling::decide_all(placement, &IncomingPod { namespace, labels, spec });
     others.retain(|_, nodes| nodes.iter().any(|other| placement.node(other).name() != node));
     if others.contains_key(&Decision::Fits) {
+        if is_spread_enforced(facts.snapshot, workload) {
+            return Remedy::new(format!("move one of them off {node}"));
+        }
+        if spec.topology_spread_constraints.iter().any(|own| selects_no_pod(facts.snapshot, own)) {
+            return Remedy::new(ADD_SELECTOR);
+        }
         return Remedy::new(format!(
             "spread them over {HOSTNAME} with maxSkew 1 and DoNotSchedule"
         ));
@@ -149,15 +158,7 @@ fn delete_one_pod(
     pods: &[&Pod],
 ) -> Option<Fix> {
     let chosen = pods.iter().min_by_key(|pod| (facts.is_ready(pod), is_leader(workload, pod)));
-    let key = if is_spread_enforced(facts.snapshot, workload) {
-        None
-    } else {
-        workload.values_key(facts, values::spread_advice)
-    };
-    Some(Fix {
-        values: key.into_iter().collect(),
-        ..fixes::spread::reschedule(facts.fixes(), &workload.key, chosen?).ok()?
-    })
+    fixes::spread::reschedule(facts.fixes(), &workload.key, chosen?).ok()
 }
 
 fn is_leader(workload: &WorkloadFacts<'_>, pod: &Pod) -> bool {
@@ -333,20 +334,10 @@ pub(crate) fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         )
         .with_evidence(ineffective)
         .with_consequence("replicas may share a node, whatever the constraint says");
-        let key = workload.values_key(facts, values::spread_advice);
-        finding.remedy = if key.is_some() {
-            new_remedy("give the constraint the selector of its own pods", None, key)
-        } else {
-            new_remedy(
-                "give the constraint the selector of its own pods",
-                Some(facts.kubectl.script(repair::edit(&[
-                    &workload.kubectl_ref(),
-                    "-n",
-                    &workload.key.namespace,
-                ]))),
-                None,
-            )
-        };
+        let edit = repair::edit(&[&workload.kubectl_ref(), "-n", &workload.key.namespace]);
+        finding.remedy = new_remedy(ADD_SELECTOR, Some(facts.kubectl.script(edit)), None);
+        let recommended = Recommended::find(facts.fixes(), &workload.key);
+        finding.fix = recommended.and_then(|own| own.fix(Field::Spread).ok()).map(Box::new);
         findings.push(finding);
     }
     findings
@@ -357,33 +348,59 @@ pub(crate) fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let matters = workload.id.is_some_and(|id| id.info().loss != LossImpact::Housekeeping);
-        let is_enforced = is_spread_enforced(facts.snapshot, workload)
-            || uses_strongest_chart_anti_affinity(workload);
-        if !matters || workload.desired.is_none_or(|desired| desired < 2) || is_enforced {
+        if !matters || workload.desired.is_none_or(|desired| desired < 2) {
             continue;
         }
+        let recommended = Recommended::find(facts.fixes(), &workload.key);
+        let fix = recommended.as_ref().and_then(|own| own.placement_fix().ok());
+        let Some(evidence) = why_not_kept_apart(facts, workload, fix.is_some()) else { continue };
         let mut finding = workload_finding(
             workload,
             Code::SpreadNotEnforced,
             Severity::Info,
             format!("the replicas of {} may be scheduled on the same node", workload.key.name),
         )
-        .with_evidence(vec![
-            "no topology spread constraint with DoNotSchedule over host names that counts its \
-                pods, and no required anti-affinity"
-                .to_owned(),
-        ])
+        .with_fact(evidence)
         .with_consequence("after drains and restarts they may share a node");
-        let key = workload.values_key(facts, values::spread_advice);
-        finding.remedy = new_remedy(
-            "add a topology spread constraint with DoNotSchedule, and run no more replicas \
-                than nodes",
-            None,
-            key,
-        );
+        let limit =
+            recommended.and_then(|own| own.recommendation.describe_shared_node(&workload.key.name));
+        finding.remedy = match limit {
+            Some(limit) => Remedy::no_fix(limit),
+            None => Remedy::new(
+                "require different nodes for its replicas, and run no more replicas than nodes",
+            ),
+        };
+        finding.fix = fix.map(Box::new);
         findings.push(finding);
     }
     findings
+}
+
+/// Says why two replicas of a component can get onto one node.
+fn why_not_kept_apart(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    has_fix: bool,
+) -> Option<&'static str> {
+    if !is_spread_enforced(facts.snapshot, workload) {
+        let can_improve = has_fix || !uses_strongest_chart_anti_affinity(workload);
+        return can_improve
+            .then_some("it has no required spread over nodes, and no required anti-affinity");
+    }
+    if !has_fix {
+        return None;
+    }
+    let constraints = &workload.template?.1.topology_spread_constraints;
+    let own = constraints.iter().find(|constraint| constraint.topology_key == HOSTNAME)?;
+    if own.node_taints_policy.as_deref() == Some("Honor") {
+        Some("its spread ignores cordoned nodes, because of its nodeTaintsPolicy")
+    } else if own.max_skew > 1 {
+        Some("its spread has a maxSkew above 1")
+    } else if !own.match_label_keys.is_empty() {
+        Some("its spread ignores the pods of other revisions, because of its matchLabelKeys")
+    } else {
+        None
+    }
 }
 
 /// Reports hard spread constraints that the current placement violates.

@@ -6,7 +6,8 @@ use crate::checks::join_names;
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::placement::ReplicaState;
-use crate::gpustack::values;
+use crate::fixes::recommended;
+use crate::gpustack::values::Field;
 use crate::kubernetes::scheduling::{self, DisplayTaint, NodeConstraints};
 
 use super::facts::ClusterFacts;
@@ -34,8 +35,7 @@ pub(crate) fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Findin
             "evicted pods may be scheduled on the drained node again, and \
             pods on a dead node are never replaced",
         );
-        let key =
-            workload.values_key(facts, |location, id, _| values::tolerations_advice(location, id));
+        let key = recommended::tolerations(facts.fixes(), &workload.key);
         finding.remedy = new_remedy(
             "tolerate control-plane nodes alone, and upgrade with --reset-then-reuse-values, as \
                 --reuse-values keeps the old list",
@@ -90,11 +90,13 @@ pub(crate) fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding>
         } else {
             "a replica that leaves these nodes cannot return".to_owned()
         });
-        let key =
-            workload.values_key(facts, |location, id, _| values::tolerations_advice(location, id));
+        let location = facts.fixes().component(&workload.key);
+        let key = location.map(|(location, id)| location.full_key(id.info().tolerations_key));
+        finding.fix =
+            recommended::fix(facts.fixes(), &workload.key, Field::Tolerations).map(Box::new);
         finding.remedy = new_remedy(
             match key {
-                Some(key) => format!("add the taint to {}, or remove it from the nodes", key.path),
+                Some(key) => format!("add the taint to {key}, or remove it from the nodes"),
                 None => "tolerate the taint, or remove it from the nodes".to_owned(),
             },
             None,

@@ -11,6 +11,7 @@ use crate::cluster::live::ApiReader;
 use crate::cluster::progress;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::with;
+use crate::document::chart_goal::ChartGoal;
 use crate::document::fix::{Applicability, Cost, FixKind};
 use crate::document::header::InstallInfo;
 use crate::document::helm_values::overlay;
@@ -192,8 +193,23 @@ async fn find_keys(search: &mut Search<'_>, file: &mut ValuesFile) -> Result<(),
     cures.sort_by_key(|cure| cure.fix.kind == FixKind::NewBudget);
 
     for cure in cures {
-        let Some(workload) = &cure.fix.workload else { continue };
-        match search.find(workload, &cure.fix.goals, &cure.fix.other_values).await? {
+        let Some(workload) = &cure.fix.workload.clone() else { continue };
+        let fix = &mut cure.fix;
+        let mut keys = search.find(workload, &fix.goals, &fix.other_values).await?;
+        fix.costs.retain(|cost| !matches!(cost, Cost::SpreadNotInValues(_)));
+        // More replicas help even if the chart cannot spread them.
+        if keys.is_none()
+            && let [scale, ChartGoal::Spread(_)] = fix.goals.as_slice()
+            && fix.kind == FixKind::Replicas
+            && !fix.needs_spread
+        {
+            keys = search.find(workload, std::slice::from_ref(scale), &fix.other_values).await?;
+            if keys.is_some() {
+                file.notes
+                    .extend(Cost::describe_all([&Cost::SpreadNotInValues(workload.name.clone())]));
+            }
+        }
+        match keys {
             Some(found) if found.is_in_list || !found.settings.is_empty() => {
                 if let Some(evidence) = found.evidence
                     && cure.fix.applicability == Applicability::IfSupported

@@ -14,7 +14,9 @@ use crate::render::yaml;
 use crate::values::source::SourceFile;
 
 /// Kinds that the `values` commands list.
-pub(super) const KINDS: [Kind; 5] = [
+pub(super) const KINDS: [Kind; 7] = [
+    Kind::PodDisruptionBudget,
+    Kind::HorizontalPodAutoscaler,
     Kind::Node,
     Kind::Deployment,
     Kind::DaemonSet,

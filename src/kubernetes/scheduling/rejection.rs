@@ -143,6 +143,8 @@ pub(crate) enum Obstacle {
     RoomAtVolume,
     Volume,
     Spread,
+    /// Every node has a taint that it does not tolerate.
+    Taints,
     /// Taints, selectors or affinities exclude every node.
     Rules,
 }
@@ -159,6 +161,7 @@ impl Obstacle {
             false if any(Rejection::is_spread_skew) => Self::Spread,
             false if lacks_room || rejections.is_empty() => Self::Room,
             false if any(|it| !it.insufficient.is_empty()) => Self::Size,
+            false if !any(|other| other.plugin != super::taint_toleration::PLUGIN) => Self::Taints,
             false => Self::Rules,
         }
     }
@@ -179,6 +182,7 @@ impl Obstacle {
             Self::Spread => {
                 format!("loosen the spread of {name}, or add room where it has the fewest pods")
             }
+            Self::Taints => format!("let {name} tolerate the taints of its nodes, or remove them"),
             Self::Rules => {
                 format!(
                     "add a node with the labels and taints that {name} accepts, or loosen those rules"

@@ -10,7 +10,7 @@ use crate::kubernetes::node_lifecycle::NodeHealth;
 
 use super::{Decision, FilterPlugin, NodeConstraints, NodeState, Placement};
 
-const PLUGIN: FilterPlugin = FilterPlugin::new("TaintToleration");
+pub(super) const PLUGIN: FilterPlugin = FilterPlugin::new("TaintToleration");
 
 /// The taint that the node lifecycle controller keeps on a cordoned node
 /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, doNoScheduleTaintingPass).

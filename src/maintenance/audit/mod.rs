@@ -26,6 +26,7 @@ use crate::document::finding::{ObjectRef, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::risk::{Cause, Risk, Risks};
 use crate::fixes::FixContext;
+use crate::remediation::lasting::events::Outcomes;
 use crate::remediation::lasting::release::ReleasePlan;
 use crate::remediation::repairs;
 use crate::remediation::risks::causes::{self, EventInfo};
@@ -77,7 +78,9 @@ pub(crate) fn assess(
     let counts = |event: &Event, problem: &Problem| {
         residents.concerned_by(event, problem).iter().any(|object| scope.contains(object))
     };
+    let mut plan = find_release_plan(evaluator, snapshot, scope, &outcomes);
     let mut simulation = Simulation::new(evaluator, snapshot, outcomes.clone());
+    simulation.trust(&plan);
     // An event decides its gaps for all workloads together. The table decides them for each.
     outcomes.values_mut().for_each(|all| all.retain(|it| it.code != Code::NotAssessed));
     let broken = broken::assess(evaluator, snapshot, scope, &mut outcomes, counts);
@@ -160,18 +163,10 @@ pub(crate) fn assess(
     results::sort_findings(&mut findings);
     write_remedies(&mut findings, &risks, &evaluator.options.kubectl);
 
-    let mut plan = ReleasePlan::default();
-    if !scope.skips_fixes && scope.workloads.is_empty() {
-        let in_scope = evaluator.install.filter(|install| {
-            scope.namespace.as_deref().is_none_or(|own| own == install.namespace)
-        });
-        let mut known = simulation.before;
-        if evaluator.drain.max_downtime.is_some() {
-            known.clear();
-        }
-        plan = ReleasePlan::find(snapshot, in_scope, evaluator.options, known);
-    }
     let is_attached = plan.attach(&mut risks, evaluator.options);
+    if !is_attached && !plan.is_needed() {
+        plan = ReleasePlan::default();
+    }
 
     let prevented: Vec<&Problem> = fixes.iter().flat_map(|fix| &fix.prevents).collect();
     let open = risks.iter().flat_map(|risk| &risk.problems).filter(|problem| {
@@ -204,6 +199,22 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
+}
+
+fn find_release_plan(
+    evaluator: &Evaluator<'_>,
+    snapshot: &Snapshot,
+    scope: &AuditScope,
+    outcomes: &Outcomes,
+) -> ReleasePlan {
+    if scope.skips_fixes || !scope.workloads.is_empty() {
+        return ReleasePlan::default();
+    }
+    let in_scope = evaluator
+        .install
+        .filter(|install| scope.namespace.as_deref().is_none_or(|own| own == install.namespace));
+    let known = if evaluator.drain.max_downtime.is_some() { &Outcomes::new() } else { outcomes };
+    ReleasePlan::find(snapshot, in_scope, evaluator.options, known)
 }
 
 /// Returns the workloads of a `KIND/NAME` whose kind has no rollouts of its own, such as a custom

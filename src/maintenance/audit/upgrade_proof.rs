@@ -51,6 +51,7 @@ impl Upgrade {
             max_downtime: evaluator.drain.max_downtime,
             request: evaluator.options,
             searches_fixes: false,
+            run_limit: None,
         };
         let change = invocation.stage(snapshot, changes)?;
         let mut findings = rollout::assess(snapshot, change, &options).findings;

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::checks::{object_ref, workload_ref};
 use crate::document::audit::Problem;
 use crate::document::risk::{Cause, ChosenFix, Cure, CureKind, Risk};
+use crate::fixes::lasting;
 use crate::fixes::{Applicability, Fix, FixContext, FixKind};
 use crate::kubernetes::node_lifecycle::zone_key;
 use crate::remediation::risks::text::Occasion;
@@ -184,6 +185,10 @@ fn new_node(context: FixContext<'_>, hazard: &Hazard) -> Option<Candidate> {
     let zone = zone_key(node).1;
     let place = match zone {
         "" => String::new(),
+        _ if lasting::lacks_second_zone(context.snapshot, &hazard.key()) => {
+            " in a second zone. With minDomains: 2, a spread over zones makes an autoscaler add it"
+                .to_owned()
+        }
         zone if zone.starts_with("zone") => format!(" in {zone}"),
         zone => format!(" in zone {zone}"),
     };

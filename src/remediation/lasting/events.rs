@@ -68,6 +68,9 @@ pub(crate) type Outcomes = BTreeMap<Event, Vec<Problem>>;
 /// What is not known about each event that has gaps.
 pub(crate) type OpenQuestions = BTreeMap<Event, Unsettled>;
 
+/// The first runs of a rollout include a likely, the worst and the best order.
+pub(super) const QUICK_ROLLOUT_RUNS: usize = 4;
+
 /// How much work an evaluation does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Depth {
@@ -147,6 +150,7 @@ impl<'a> Evaluator<'a> {
                 max_downtime,
                 request: options,
                 searches_fixes: depth == Depth::WithRemedies,
+                run_limit: (depth == Depth::Quick).then_some(QUICK_ROLLOUT_RUNS),
             };
             let by_workload = rollout::assess_separately(snapshot, &keys, &options);
             for (key, (findings, gaps)) in keys.into_iter().zip(by_workload) {

@@ -24,10 +24,11 @@ use crate::remediation::repaired::Faults;
 use crate::remediation::repairs;
 
 use super::risks::text::{MANY_EVENTS, ONE_EVENT};
-use super::risks::{causes, postpone_inevitable};
+use super::risks::{causes, notes, postpone_inevitable};
 use super::{proposed, write_remedies};
 use events::{Depth, Evaluator, Event, Outcomes, ViewChecks};
 use proof::Simulation;
+use release::ReleasePlan;
 
 /// The size up to which the fixes of a view are simulated. Each attempt runs all its checks again.
 pub(super) const MAX_PODS_OF_VIEW: usize = 5000;
@@ -55,6 +56,8 @@ pub(crate) struct SimulatedProblems {
     pub outcomes: Outcomes,
     /// The problems that are among the view's findings.
     pub covered: Vec<Problem>,
+    /// Whether the view covers all of GPUStack, and so advises the values of the whole release.
+    pub covers_release: bool,
 }
 
 /// Returns the risks of a view, and writes the remedies of its findings. `checks` returns its own
@@ -66,7 +69,7 @@ pub(crate) fn advise_on_view(
     options: &ViewOptions,
     checks: Option<ViewChecks<'_>>,
 ) -> Vec<Risk> {
-    let SimulatedProblems { mut outcomes, covered: mut problems } = simulated;
+    let SimulatedProblems { mut outcomes, covered: mut problems, covers_release } = simulated;
     let keys: BTreeSet<_> = problems.iter().map(|problem| problem.finding.key()).collect();
     let own = findings.iter().filter(|finding| !keys.contains(&finding.key()));
     let mut standing = events::problems(snapshot, &Event::View, own.cloned().collect());
@@ -84,9 +87,14 @@ pub(crate) fn advise_on_view(
         problems.into_iter().partition(Problem::needs_repair);
     let context = FixContext::new(snapshot, install);
 
+    let mut plan = ReleasePlan::default();
+    if is_simulated && covers_release && findings.iter().any(advises_values) {
+        plan = ReleasePlan::find(snapshot, install, options, &outcomes);
+    }
     let mut risks = if is_simulated {
         outcomes.insert(Event::View, standing);
         let mut simulation = Simulation::new(&evaluator, snapshot, outcomes);
+        simulation.trust(&plan);
         cures::find(&mut simulation, &Vec::from_iter(&problems), MANY_EVENTS, &|_| false).0
     } else {
         proposed::risks_of_table(context, &problems, MANY_EVENTS, &options.kubectl)
@@ -94,7 +102,17 @@ pub(crate) fn advise_on_view(
     repairs::add_risks(&mut risks, &broken, context, &options.kubectl);
     postpone_inevitable(&mut risks);
     write_remedies(findings, &risks, &options.kubectl);
+    if let Some(install) = install {
+        risks.extend(notes::placement_by_chance(snapshot, install, findings, &options.kubectl));
+    }
+    plan.attach(&mut risks, options);
     risks
+}
+
+fn advises_values(finding: &Finding) -> bool {
+    let has_values = finding.remedy.values_key.is_some()
+        || finding.fix.as_ref().is_some_and(|fix| !fix.values.is_empty());
+    has_values && !finding.accepted
 }
 
 /// Adds the risks to a view that simulates no failure and no cure.

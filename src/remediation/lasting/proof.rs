@@ -9,8 +9,10 @@ use crate::checks::results::ViewOptions;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::{EventKind, Problem};
+use crate::document::chart_goal::ChartGoal;
 use crate::document::codes::Code;
 use crate::document::finding::{ObjectRef, Severity};
+use crate::document::fix::FixId;
 use crate::document::risk::Cause;
 use crate::fixes::{Cost, Fix, FixKind, lasting};
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
@@ -21,6 +23,7 @@ use crate::simulation::apply::node_pool;
 use crate::what_if;
 
 use super::events::{Depth, Evaluator, Event, Outcomes, is_lasting};
+use super::release::ReleasePlan;
 
 /// In a cluster of up to this many pods, each cure is checked against all events.
 pub(crate) const SMALL_CLUSTER: usize = 1000;
@@ -111,6 +114,8 @@ pub(crate) struct Simulation<'a> {
     asked: BTreeSet<Event>,
     /// The problems without any fix, of the events that were evaluated so far.
     pub before: Outcomes,
+    /// The fixes that are known to do no harm, so that they only have to help.
+    harmless: Vec<FixId>,
 }
 
 impl<'a> Simulation<'a> {
@@ -119,7 +124,18 @@ impl<'a> Simulation<'a> {
         snapshot: &'a Snapshot,
         before: Outcomes,
     ) -> Self {
-        Self { evaluator, snapshot, asked: before.keys().cloned().collect(), before }
+        Self {
+            evaluator,
+            snapshot,
+            asked: before.keys().cloned().collect(),
+            before,
+            harmless: Vec::new(),
+        }
+    }
+
+    /// Skips the search for harm for the fixes that a plan has simulated.
+    pub(crate) fn trust(&mut self, plan: &ReleasePlan) {
+        self.harmless.clone_from(&plan.harmless);
     }
 
     pub(crate) fn is_small(&self) -> bool {
@@ -164,7 +180,12 @@ impl<'a> Simulation<'a> {
             attempts.iter().flat_map(|it| &it.hazard.problems).map(|it| it.event),
         );
         // A quick run only decides whether these workloads are cured.
-        let rollouts_of = Some(attempts.iter().flat_map(Attempt::workloads).collect());
+        let is_harmless =
+            attempts.iter().all(|attempt| self.harmless.contains(&attempt.current.fix.id()));
+        let restarted = attempts
+            .iter()
+            .filter(|attempt| !is_harmless || self.has_stall(&attempt.hazard.subject));
+        let rollouts_of = Some(restarted.flat_map(Attempt::workloads).collect());
         let options = ViewOptions { rollouts_of, ..self.evaluator.options.clone() };
         let narrowed =
             Evaluator { options: &options, drain: self.evaluator.drain.clone(), ..*self.evaluator };
@@ -177,6 +198,12 @@ impl<'a> Simulation<'a> {
         let cluster = self.apply(attempts, 0)?;
         if !is_strict {
             return quick(&cluster);
+        }
+
+        if is_harmless {
+            let events = &self.affected_events(attempts, self.snapshot) & &self.asked;
+            let after = narrowed.evaluate(&cluster, &events, Depth::Quick).0;
+            return self.check_cured(attempts, &after).map(|()| after);
         }
 
         let has_same_pods =
@@ -209,6 +236,13 @@ impl<'a> Simulation<'a> {
         // Nothing tells which fix harms another workload, so the less important half gives way.
         check((attempts.len() / 2..attempts.len()).filter(|_| !harmed.is_empty()))?;
         Ok(after)
+    }
+
+    fn has_stall(&self, workload: &ObjectRef) -> bool {
+        self.before.values().flatten().any(|problem| {
+            problem.subject == *workload
+                && matches!(problem.code, Code::RolloutStalls | Code::SurgePortCollision)
+        })
     }
 
     fn apply(&self, attempts: &[Attempt<'_>], seed: usize) -> Result<Snapshot, Failed> {
@@ -247,11 +281,7 @@ impl<'a> Simulation<'a> {
             lasting::pods_of(cluster, key).filter(|it| !it.is_ready()).count()
         };
         let mut workloads = candidate.fix.workload.iter();
-        let changes_template = candidate
-            .fix
-            .costs
-            .iter()
-            .any(|cost| matches!(cost, Cost::Restarts(_) | Cost::Outage(_)));
+        let changes_template = candidate.fix.restarts_pods();
         let holds = workloads.all(|key| {
             unready(&changed, key) <= unready(cluster, key)
                 && (!changes_template
@@ -309,9 +339,12 @@ impl<'a> Simulation<'a> {
     fn takes_its_place(&self, attempt: &Attempt<'_>, after: &Problem) -> bool {
         let mut same =
             attempt.hazard.problems.iter().filter(|own| own.event == after.event).peekable();
+        let is_as_bad = same.peek().is_some() && same.all(|own| after.is_as_bad_as(own));
+        let spreads =
+            attempt.current.fix.goals.iter().any(|goal| matches!(goal, ChartGoal::Spread(_)));
         attempt.changes(&after.subject)
-            && same.peek().is_some()
-            && same.all(|own| after.is_as_bad_as(own))
+            && (is_as_bad
+                || spreads && matches!(after.code, Code::RolloutStalls | Code::ReplicasShareNode))
             && self.is_new(after)
     }
 

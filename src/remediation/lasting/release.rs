@@ -1,35 +1,35 @@
-//! Finds all values that GPUStack's release needs for `verify`, and proves them as one upgrade.
-//!
-//! The search starts from the cluster alone, so every command gets the same values. It runs in rounds,
-//! because a cure can call for another: a second replica makes `Recreate` a risk.
+//! Collects the recommended changes of all components in GPUStack's release, and simulates them as one
+//! upgrade.
 
 use std::collections::BTreeSet;
 
 use crate::checks::results::ViewOptions;
-use crate::checks::{rollout, verify, workload_ref};
+use crate::checks::{rollout, verify};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
+use crate::document::audit::Problem;
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Severity};
+use crate::document::finding::Finding;
+use crate::document::fix::FixId;
 use crate::document::risk::{Cause, ChosenFix, Cure, Risk};
-use crate::fixes::strategy::{self, Patch};
-use crate::fixes::{Applicability, Cost, Fix, FixContext, FixKind, lasting, scale};
-use crate::gpustack::install::{self, Install};
+use crate::fixes::recommended::Recommended;
+use crate::fixes::{Fix, FixContext, FixKind, lasting};
+use crate::gpustack::install::Install;
+use crate::gpustack::values::Field;
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
-use crate::remediation::risks::{self, Hazard, steps};
-use crate::simulation::rollout::Workload;
+use crate::remediation::risks::notes;
 use crate::what_if;
 
 use super::MAX_PODS_OF_VIEW;
-use super::events::{Depth, Evaluator, Event, Outcomes};
-use super::proof::{Attempt, Candidate, SMALL_CLUSTER, Simulation, harmed_objects};
-
-const MAX_ROUNDS: usize = 3;
+use super::events::{self, Depth, Evaluator, Event, Outcomes};
+use super::proof::{SMALL_CLUSTER, harmed_objects};
 
 /// The fixes of one upgrade. There are none if something is broken now, or if they do harm together.
 #[derive(Debug, Default)]
 pub(crate) struct ReleasePlan {
     pub fixes: Vec<ChosenFix>,
+    /// All fixes that were simulated together, including those for a separate release of the server.
+    pub(super) harmless: Vec<FixId>,
 }
 
 impl ReleasePlan {
@@ -38,98 +38,64 @@ impl ReleasePlan {
         snapshot: &Snapshot,
         install: Option<&Install<'_>>,
         options: &ViewOptions,
-        known: Outcomes,
+        known: &Outcomes,
     ) -> Self {
-        let evaluator =
-            Evaluator { view: Some(&findings), ..Evaluator::new(options, install, None) };
-        Self::search(&evaluator, snapshot, known).unwrap_or_default()
+        Self::check(&Evaluator::new(options, install, None), snapshot, known).unwrap_or_default()
     }
 
-    fn search(evaluator: &Evaluator<'_>, snapshot: &Snapshot, known: Outcomes) -> Option<Self> {
+    fn check(evaluator: &Evaluator<'_>, snapshot: &Snapshot, known: &Outcomes) -> Option<Self> {
         let install = evaluator.install?;
         if snapshot.pods.loaded().len() > MAX_PODS_OF_VIEW || snapshot.nodes.loaded().len() < 2 {
             return None;
         }
-        let (mut plan, mut cluster) = (Self::default(), snapshot.clone());
-        for _ in 0..MAX_ROUNDS {
-            let (standing, _) =
-                evaluator.evaluate(&cluster, &BTreeSet::from([Event::View]), Depth::Full);
-            let hazards: Vec<Hazard> =
-                risks::group(standing.values().flatten()).into_iter().flatten().collect();
-            if plan.fixes.is_empty()
-                && hazards.iter().any(|hazard| matches!(hazard.cause, Cause::Broken(_)))
-            {
-                return None;
-            }
-            let installs = install::find(&cluster, Some(install.release), Some(install.namespace));
-            let context = FixContext::new(&cluster, installs.single());
-            let attempts = hazards
-                .iter()
-                .filter_map(|hazard| Attempt::new(hazard, plan.candidates(context, hazard)));
-            let (proven, _) =
-                Simulation::new(evaluator, &cluster, standing).prove(attempts.collect(), true);
-            if proven.is_empty() {
-                break;
-            }
-            for Attempt { hazard, current, .. } in proven {
-                plan.add(current.fix, hazard);
-            }
-            cluster =
-                what_if::apply_actions(snapshot.clone(), &plan.commands(evaluator), 0).ok()?;
+        let context = FixContext::new(snapshot, Some(install));
+        let keys = snapshot.deployments.loaded().iter().map(WorkloadKey::from_deployment);
+        let components: Vec<Recommended<'_>> =
+            keys.filter_map(|key| Recommended::find(context, &key)).collect();
+        let fixes: Vec<Fix> = components.iter().flat_map(Recommended::all_fixes).collect();
+
+        if fixes.is_empty() {
+            return None;
         }
-        if plan.fixes.is_empty()
+
+        let problems = standing_problems(snapshot, install, evaluator.options);
+        if problems.iter().any(|problem| matches!(problem.cause, Cause::Broken(_))) {
+            return None;
+        }
+        let mut plan = Self::default();
+        for fix in fixes {
+            let proposes = |problem: &&Problem| {
+                let first = problem.finding.lasting_fix().and_then(|own| own.values.first());
+                first.is_some_and(|value| fix.values.contains(value))
+            };
+            let prevents = problems.iter().filter(proposes).cloned().collect();
+            plan.fixes.push(ChosenFix { fix, prevents, is_simulated: true });
+        }
+
+        let cluster =
+            what_if::apply_actions(snapshot.clone(), &plan.commands(evaluator), 0).ok()?;
+        let mut keys = plan.fixes.iter().filter_map(|chosen| chosen.fix.workload.as_ref());
+        let all_start = keys.all(|key| lasting::pods_of(&cluster, key).all(|pod| pod.is_ready()));
+        if !all_start
             || !plan.finishes(evaluator, snapshot)
             || !plan.is_harmless(evaluator, [snapshot, &cluster], known)
         {
             return None;
         }
-        plan.keep_replicas(FixContext::new(snapshot, Some(install)), install.namespace);
+        plan.harmless = plan.fixes.iter().map(|chosen| chosen.fix.id()).collect();
+        plan.fixes.retain(|chosen| !chosen.fix.values.is_empty());
+        plan.keep_replicas(context, install.namespace);
         Some(plan)
     }
 
-    fn has(&self, fix: &Fix) -> bool {
-        self.fixes.iter().any(|chosen| chosen.fix.id() == fix.id())
+    /// Returns whether it ends a problem that `verify` shows.
+    pub(crate) fn is_needed(&self) -> bool {
+        self.fixes.iter().any(|chosen| !chosen.prevents.is_empty())
     }
 
-    fn candidates(&self, context: FixContext<'_>, hazard: &Hazard) -> Vec<Candidate> {
-        let mut fixes = steps::candidates(context, hazard);
-        if hazard.lead().code == Code::StrategyRecreate
-            && let Some(workload) = Workload::find(context.snapshot, &hazard.key())
-            && let Ok(fix) = strategy::change(context, &workload, Patch::SurgeFirst)
-        {
-            // The check reports only components that elect a leader.
-            fixes.push(Fix { applicability: Applicability::Safe, ..fix });
-        }
-        fixes.retain(|fix| {
-            !fix.values.is_empty() && fix.applicability == Applicability::Safe && !self.has(fix)
-        });
-        fixes.into_iter().map(|fix| Candidate { fix, node_like: None }).collect()
-    }
-
-    fn add(&mut self, fix: Fix, hazard: &Hazard) {
-        // The new strategy already applies to the restart in the same upgrade.
-        if hazard.lead().code == Code::StrategyRecreate {
-            let same = self.fixes.iter_mut().filter(|chosen| chosen.fix.workload == fix.workload);
-            for cost in same.flat_map(|chosen| &mut chosen.fix.costs) {
-                if let Cost::Outage(name) = cost {
-                    *cost = Cost::Restarts(name.clone());
-                }
-            }
-        }
-        if !self.has(&fix) {
-            self.fixes.push(ChosenFix {
-                fix,
-                prevents: hazard.problems.clone(),
-                is_simulated: true,
-            });
-        }
-    }
-
-    /// Returns the commands that imitate the upgrade, whose rollouts use the new strategies.
+    /// Returns the commands that imitate the upgrade.
     fn commands(&self, evaluator: &Evaluator<'_>) -> Vec<PlanCommand> {
-        let mut fixes: Vec<&Fix> = self.fixes.iter().map(|chosen| &chosen.fix).collect();
-        fixes.sort_by_key(|fix| fix.kind != FixKind::Strategy);
-        let actions = fixes.iter().flat_map(|fix| fix.simulated_actions().to_vec());
+        let actions = self.fixes.iter().flat_map(|chosen| chosen.fix.simulated_actions().to_vec());
         PlanCommand::from_actions(&evaluator.options.kubectl, actions)
     }
 
@@ -145,6 +111,7 @@ impl ReleasePlan {
             max_downtime: None,
             request: evaluator.options,
             searches_fixes: false,
+            run_limit: Some(2 * events::QUICK_ROLLOUT_RUNS),
         };
         let findings = rollout::assess(snapshot, change, &options).findings;
         !findings
@@ -159,16 +126,20 @@ impl ReleasePlan {
             if let Some(replicas @ 2..) = deployment.spec.replicas
                 && deployment.metadata.managed_fields.creator_owns_replicas() == Some(false)
                 && find_autoscaler(context.snapshot, &key).is_none()
-                && let Ok(fix) = scale::scale_if_supported(context, &key, replicas)
-                && !fix.values.is_empty()
-                && !self.has(&fix)
+                && let Some(recommended) = Recommended::find(context, &key)
+                && let Some(setting) = recommended.setting(Field::Replicas)
+                && !recommended.recommendation.changes(Field::Replicas)
+                && self
+                    .fixes
+                    .iter()
+                    .flat_map(|chosen| &chosen.fix.values)
+                    .any(|own| own.release == setting.release)
             {
-                let text = format!("keep the {replicas} replicas of {}", key.name);
                 let fix = Fix {
-                    text,
-                    kind: fix.kind,
-                    workload: fix.workload,
-                    values: fix.values,
+                    text: format!("keep the {replicas} replicas of {}", key.name),
+                    kind: FixKind::Replicas,
+                    workload: Some(key),
+                    values: vec![setting],
                     ..Fix::default()
                 };
                 self.fixes.push(ChosenFix { fix, prevents: Vec::new(), is_simulated: true });
@@ -181,7 +152,7 @@ impl ReleasePlan {
         &self,
         evaluator: &Evaluator<'_>,
         clusters: [&Snapshot; 2],
-        mut before: Outcomes,
+        known: &Outcomes,
     ) -> bool {
         let mut events = BTreeSet::new();
         if clusters[0].pods.loaded().len() <= SMALL_CLUSTER {
@@ -198,11 +169,14 @@ impl ReleasePlan {
             events.extend(pods.filter_map(|pod| pod.node()).flat_map(Event::of_node));
             events.insert(Event::Rollout(key.clone()));
         }
-        let after = evaluator.evaluate(clusters[1], &events, Depth::Full).0;
-        before.retain(|event, _| events.contains(event));
-        events.retain(|event| !before.contains_key(event));
-        before.extend(evaluator.evaluate(clusters[0], &events, Depth::Full).0);
-        harmed_objects(&before, &after).is_empty()
+
+        // A few runs of each event usually show that there is no harm. A difference needs all runs.
+        let unknown = events.iter().filter(|event| !known.contains_key(event)).cloned().collect();
+        [Depth::Quick, Depth::Full].into_iter().any(|depth| {
+            let mut before = evaluator.evaluate(clusters[0], &unknown, depth).0;
+            before.extend(known.clone());
+            harmed_objects(&before, &evaluator.evaluate(clusters[1], &events, depth).0).is_empty()
+        })
     }
 
     /// Returns the cure of the plan, with the fixes that a risk has for other releases.
@@ -220,13 +194,8 @@ impl ReleasePlan {
         let Some(risk) = risks.iter_mut().find(|risk| !risk.cure.values.is_empty()) else {
             return false;
         };
-        let mut workloads = self.fixes.iter().filter_map(|chosen| chosen.fix.workload.as_ref());
-        let is_cured = if risk.fixes.is_empty() {
-            risk.cause == Cause::Other(Code::StrategyRecreate)
-                && workloads.any(|key| risk.workloads.contains(&workload_ref(key)))
-        } else {
-            risk.fixes.iter().all(|chosen| chosen.fix.values.is_empty() || self.has(&chosen.fix))
-        };
+        let values: Vec<_> = self.fixes.iter().flat_map(|chosen| &chosen.fix.values).collect();
+        let is_cured = risk.cure.values.iter().all(|value| values.contains(&value));
         if is_cured {
             let whole =
                 self.cure(Some(risk), options).filter(|whole| whole.releases != risk.cure.releases);
@@ -236,34 +205,22 @@ impl ReleasePlan {
     }
 }
 
-/// Adds the plan to the risks of a view that prints values.
-pub(crate) fn complete_values(
-    risks: &mut [Risk],
+/// Returns the problems that `verify` finds without a simulation.
+fn standing_problems(
     snapshot: &Snapshot,
-    install: Option<&Install<'_>>,
+    install: &Install<'_>,
     options: &ViewOptions,
-) {
-    if risks.iter().any(|risk| !risk.cure.values.is_empty()) {
-        ReleasePlan::find(snapshot, install, options, Outcomes::new()).attach(risks, options);
-    }
-}
-
-/// Returns the findings of `verify`. Its simulated failures also count a minor part with one replica.
-fn findings(
-    snapshot: &Snapshot,
-    install: Option<&Install<'_>>,
-    options: &ViewOptions,
-) -> Vec<Finding> {
-    let mut findings = verify::findings(
-        snapshot,
-        install,
-        &ViewOptions { namespace: None, only: None, ..options.clone() },
-    );
-    for finding in findings.iter_mut().filter(|finding| finding.code == Code::BelowHaReplicas) {
-        let key = risks::causes::workload_key(&finding.object);
-        if lasting::pods_of(snapshot, &key).count() == 1 {
-            finding.severity = finding.severity.max(Severity::AtRisk);
-        }
-    }
-    findings
+) -> Vec<Problem> {
+    let options = ViewOptions {
+        namespace: None,
+        only: None,
+        rollouts_of: Some(Vec::new()),
+        ..options.clone()
+    };
+    let mut findings = verify::findings(snapshot, Some(install), &options);
+    let note = notes::placement_by_chance(snapshot, install, &findings, &options.kubectl);
+    findings.retain(Finding::affects_verdict);
+    let mut problems = events::problems(snapshot, &Event::View, findings);
+    problems.extend(note.into_iter().flat_map(|note| note.problems));
+    problems
 }

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::catalog::operators;
+use crate::checks::present;
 use crate::document::audit::{EventKind, Problem};
+use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, CureKind};
@@ -36,7 +38,16 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
             fixes
         }
         Cause::SharedNode => lasting::for_shared_node(context, &key),
-        Cause::SpreadCountsFailedNode => lasting::for_spread_over_failed_node(context, &key),
+        Cause::SpreadCountsFailedNode => {
+            let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
+            uncordon
+                .into_iter()
+                .chain(lasting::for_spread_over_failed_node(context, &key))
+                .collect()
+        }
+        Cause::Other(Code::HostPortCollision) => {
+            lasting::for_host_port(context, &key).into_iter().collect()
+        }
         Cause::NoRoom => {
             let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
             uncordon.into_iter().chain(node_label::candidates(context, &key)).collect()
@@ -87,6 +98,14 @@ pub(crate) fn lasting(
     hazards: &[&Hazard],
     kubectl: &CommandBuilder,
 ) -> Cure {
+    // More nodes do not help a webhook that is down already.
+    if hazards.first().is_some_and(|hazard| hazard.cause == Cause::WebhookDown)
+        && let Some(outage) = present::outages(context.snapshot, context.installs.first())
+            .into_iter()
+            .find(|outage| outage.code == Code::WebhookDown)
+    {
+        return Cure::in_words(outage.fix.map_or(outage.remedy.text, |fix| fix.describe()));
+    }
     first_of_steps(hazards.iter().map(|hazard| lasting_step(context, hazard, kubectl)))
 }
 
@@ -100,6 +119,9 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         Cause::NeedsFencing => return fencing_step(context, first, kubectl),
         Cause::OneReplica if let Some(step) = lasting::spot_step(context.snapshot, &key) => step,
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
+            Ok(ref fixes) if let Some(fix) = fixes.first().filter(|fix| !fix.values.is_empty()) => {
+                Remedy::new(format!("add a node or free room on one, and then {}", fix.text))
+            }
             Ok(_) => Remedy::new(format!(
                 "find a node for a second replica of {name}, if it supports one"
             )),

@@ -197,6 +197,7 @@ impl<'a> Simulator<'a> {
             (false, false) => (4, 12),
         };
         let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
+        let max_runs = self.run_limit.map_or(max_runs, |limit| max_runs.min(limit));
         let simulate = |seeds: Range<usize>| {
             let (seeds, fork) = (Vec::from_iter(seeds), || GroupModel::new(self, &plans));
             match model.pods.len() > LARGE_ROLLOUT {

@@ -48,6 +48,8 @@ pub(crate) struct Simulator<'a> {
     /// Whether only room counts: nodes, ports, volumes and quotas.
     room_only: bool,
     lowest_priority: OnceLock<i64>,
+    /// The most runs of one prediction, if a rough answer is enough.
+    pub run_limit: Option<usize>,
 }
 
 /// A Service port that the API server calls.
@@ -98,6 +100,7 @@ impl<'a> Simulator<'a> {
         }
         let (backends, webhooks, pending, lowest_priority) = Default::default();
         Self {
+            run_limit: None,
             placement,
             backends,
             webhooks,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::cluster::ids::NodeId;
+use crate::cluster::objects::{PodSpec, Toleration};
 use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::Stage;
@@ -26,6 +27,8 @@ pub(crate) enum Stall {
         /// Whether the pod would fit if the old pods were gone.
         old_pods_block: bool,
         obstacle: Obstacle,
+        /// The nodes that would take the pod if they were not cordoned or down.
+        waits_for: Vec<String>,
     },
     /// A new pod's host port is in use. It crash-loops if the scheduler cannot see that.
     HostPort {
@@ -84,6 +87,16 @@ pub(crate) struct PortHolder {
 impl fmt::Display for Stall {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::NoNode { waits_for, .. } if !waits_for.is_empty() => {
+                write!(
+                    out,
+                    "a new pod needs a node that is out of service ({})",
+                    abbreviated_list(waits_for, 2)
+                )
+            }
+            Self::NoNode { obstacle: Obstacle::Taints, .. } => {
+                write!(out, "every node has a taint that a new pod does not tolerate")
+            }
             Self::NoNode { old_pods_block: true, .. } => {
                 write!(out, "no node has room for a new pod while the old ones run")
             }
@@ -322,7 +335,24 @@ impl GroupRun<'_> {
                 }
                 None => scheduling::fits_anywhere(&without_old, &incoming, true),
             };
-        Stall::NoNode { refusals, old_pods_block, obstacle: Obstacle::of(&rejections) }
+        let waits_for =
+            if pod.pinned.is_none() { self.missing_nodes_for(&incoming) } else { Vec::new() };
+        Stall::NoNode { refusals, old_pods_block, obstacle: Obstacle::of(&rejections), waits_for }
+    }
+
+    /// Returns the nodes that reject a pod only because they are cordoned or down.
+    fn missing_nodes_for(&self, pod: &IncomingPod<'_>) -> Vec<String> {
+        let added = ["unschedulable", "not-ready", "unreachable"].map(|name| Toleration {
+            key: format!("node.kubernetes.io/{name}"),
+            operator: "Exists".to_owned(),
+            ..Toleration::default()
+        });
+        let tolerations = [pod.spec.tolerations.as_slice(), &added].concat().into();
+        let spec = PodSpec { tolerations, ..PodSpec::clone(pod.spec) };
+        let decisions =
+            scheduling::decide_all(&self.placement, &IncomingPod { spec: &spec, ..*pod });
+        let nodes = decisions.get(&Decision::Fits).into_iter().flat_map(NodeSet::iter);
+        nodes.map(|node| self.placement.node(node).name().to_owned()).collect()
     }
 
     /// Returns the subset of `nodes` on which the pod cannot start. Checks only the nodes that may

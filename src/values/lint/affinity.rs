@@ -2,7 +2,7 @@
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::values::{affinity_setting, match_labels_selector, preferred_anti_affinity};
+
 use crate::values::reader::{YamlData, YamlNode};
 
 use super::spread::{Separation, node_separation, own_selector, term_mismatch};
@@ -95,15 +95,7 @@ fn csi_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fa
     let info = id.info();
     let path = info.affinity_key?;
     let entry = chart.get(path).filter(|entry| !entry.value.is_empty());
-    let app = match id {
-        ComponentId::S3Controller => ("csi-driver-s3.controller.name", "csi-s3-controller"),
-        _ => ("csi-driver-nfs.controller.name", "csi-nfs-controller"),
-    };
-    let name = chart.get(app.0).and_then(|entry| entry.value.as_str()).unwrap_or(app.1);
-    let suggested = affinity_setting(
-        id,
-        preferred_anti_affinity(match_labels_selector([("app".to_owned(), name.to_owned())])),
-    );
+    let suggested = chart.placement_setting(id);
     if let Some(entry) = entry {
         if !is_rendered(id, &entry.value) {
             let message = format!("{} drops an affinity without nodeSelectorTerms", info.title);
@@ -118,9 +110,11 @@ fn csi_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fa
                 .with_consequence("replicas may share a node, and be lost with it");
             return Some(
                 fault
-                    .with_advice(
-                        "put a nodeAffinity that every node meets next to it: then both render",
-                    )
+                    .with_advice(if info.spread_key.is_some() {
+                        "use a topology spread instead, or add a nodeAffinity that every node meets"
+                    } else {
+                        "put a nodeAffinity that every node meets next to it: then both render"
+                    })
                     .with_setting(suggested),
             );
         }

@@ -3,7 +3,7 @@
 use crate::document::codes::Code;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::values::budget_setting;
+use crate::gpustack::values::settings::budget_setting;
 use crate::values::reader::{YamlData, YamlNode};
 
 use super::{ConfiguredChart, Fault, TextEdit};

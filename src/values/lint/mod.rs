@@ -21,13 +21,14 @@ mod switches;
 mod tolerations;
 
 use crate::cluster::objects::{self, PodSpec};
-use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::setting::ValuesLocation;
+use crate::gpustack::values::Field;
 use crate::gpustack::values::{CONTROL_PLANE_TAINTS, HOSTNAME_LABEL};
+use crate::gpustack::values::{Recommendation, Subject, name_override, recommend};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 
 use super::reader::{MapEntry, Values, YamlData, YamlNode};
@@ -64,16 +65,7 @@ pub struct TextEdit {
     pub text: String,
 }
 
-/// What is known about the nodes that replicas can run on.
-#[derive(Clone, Copy, Debug)]
-pub enum NodeInfo<'a> {
-    /// No node information was given.
-    Unknown,
-    /// Only the number of nodes is known.
-    Count(usize),
-    /// The nodes of a cluster snapshot.
-    Snapshot(&'a Snapshot),
-}
+pub use crate::gpustack::values::NodeInfo;
 
 /// The operator chart as configured by the values, with its defaults for unset keys.
 #[derive(Clone, Copy, Debug)]
@@ -202,6 +194,21 @@ impl Fault {
 }
 
 impl<'a> ConfiguredChart<'a> {
+    /// Returns the recommendation for a component with the name and the replicas of these values.
+    fn recommendation(&self, id: ComponentId) -> Recommendation {
+        let name = name_override(id).and_then(|(key, _)| self.get(key)?.value.as_str());
+        let mut subject = Subject::planned(id, self.values.release.location, name);
+        subject.current.replicas = self.replicas(id).try_into().unwrap_or(1);
+        recommend(subject, self.nodes)
+    }
+
+    /// Returns the recommended setting that keeps the replicas of a component apart.
+    fn placement_setting(&self, id: ComponentId) -> Option<HelmSetting> {
+        let recommendation = self.recommendation(id);
+        let mut fields = [Field::Spread, Field::Affinity].into_iter();
+        recommendation.setting(fields.find(|field| recommendation.changes(*field))?)
+    }
+
     /// Returns a key as the user writes it: with the subchart prefix, if there is one.
     fn full_key(&self, path: &str) -> String {
         self.values.release.location.full_key(path)

@@ -4,7 +4,7 @@ use crate::document::codes::Code;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install;
-use crate::gpustack::values::{match_labels_selector, replicas_setting, spread_setting};
+use crate::gpustack::values::settings::replicas_setting;
 use crate::values::reader::MapEntry;
 
 use super::spread::{Separation, node_separation};
@@ -199,9 +199,7 @@ fn replica_port_collision(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let fault = fault
         .with_rendered("pods on the host's network without a hard constraint")
         .with_consequence("the second one crash-loops, and the Deployment never completes");
-    let name = chart.get("csi-driver-nfs.controller.name").and_then(|entry| entry.value.as_str());
-    let app = name.unwrap_or("csi-nfs-controller").to_owned();
-    let suggested = spread_setting(NFS, match_labels_selector([("app".to_owned(), app)]));
+    let suggested = chart.placement_setting(NFS);
     Some(fault.with_advice("keep them on different nodes, or run one").with_setting(suggested))
 }
 

@@ -3,7 +3,7 @@
 use super::node_agents::OPERATOR_AGENTS;
 use crate::document::codes::Code;
 use crate::document::helm_values::{HelmSetting, ordered_map};
-use crate::gpustack::values::{CONTROL_PLANE_TAINTS, tolerations_setting};
+use crate::gpustack::values::{CONTROL_PLANE_TAINTS, settings::tolerations_setting};
 use crate::values::reader::YamlNode;
 
 use super::switches::is_in_disabled_component;

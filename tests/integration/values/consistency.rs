@@ -148,6 +148,14 @@ fn component_objects(
     for index in 0..wanted.min(if host_network { nodes } else { wanted }) {
         let mut spec = spec.clone();
         spec["nodeName"] = json!(format!("n{}", index % nodes));
+        let mut labels = labels.clone();
+        labels["pod-template-hash"] = json!("1");
+        // The API server merges `matchLabelKeys` into the selector.
+        let term = "/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/0";
+        if let Some(term) = spec.pointer_mut(term).filter(|term| term["matchLabelKeys"].is_array())
+        {
+            term["labelSelector"]["matchLabels"]["pod-template-hash"] = json!("1");
+        }
         objects.push(json!({"apiVersion": "v1", "kind": "Pod", "spec": spec,
             "metadata": {"name": format!("{set}-{index}"), "namespace": "ai", "labels": labels,
                 "uid": format!("{set}-{index}"), "ownerReferences": owner("ReplicaSet", &set)},
@@ -229,8 +237,10 @@ fn following_verify_advice_converges() {
                 findings.iter().any(|one| stall_codes.contains(&one["code"].as_str().unwrap()));
             assert!(!stalls, "{nodes} nodes: {findings:#?}\n{text}");
             let open = findings.iter().filter(|finding| finding["severity"] != "info");
-            let keys: Vec<&str> =
-                open.filter_map(|finding| finding["remedy"]["valuesKey"].as_str()).collect();
+            let settings = open.map(|finding| &finding["remedy"]).flat_map(|remedy| {
+                remedy["moreValues"].as_array().into_iter().flatten().chain([&remedy["valuesKey"]])
+            });
+            let keys: Vec<&str> = settings.filter_map(Value::as_str).collect();
             if keys.is_empty() {
                 assert_eq!(findings_above_info(&findings), [""; 0], "{nodes} nodes\n{text}");
                 break;

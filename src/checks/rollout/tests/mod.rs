@@ -121,7 +121,7 @@ fn preflight(
     assess(
         snapshot,
         change,
-        &Options { each, max_downtime, request: &request, searches_fixes: true },
+        &Options { each, max_downtime, request: &request, searches_fixes: true, run_limit: None },
     )
 }
 

@@ -1,0 +1,67 @@
+//! Finds the problems of a drain that exist only because another node is cordoned or down.
+//!
+//! A plan can work around such a node, for example with a weaker PDB. But its return is the fix, so
+//! the advice names it first.
+
+use std::collections::BTreeSet;
+
+use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::cluster::objects::Node;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::PlanAction;
+use crate::document::codes::Code;
+use crate::document::finding::{RemedyTiming, Verdict};
+use crate::document::preflight::DrainPreflight;
+use crate::fixes::repair;
+use crate::gpustack::install::Installations;
+use crate::kubernetes::health;
+use crate::simulation::apply::nodes::set_cordoned;
+use crate::simulation::apply::recovery;
+
+use super::lasting::MAX_PODS_OF_VIEW;
+use super::{cures, risks};
+
+/// Gives each finding that the return of the missing nodes would end that return as its remedy.
+pub(super) fn advise(
+    document: &mut DrainPreflight,
+    snapshot: &Snapshot,
+    installations: &Installations<'_>,
+    request: &DrainRequest,
+) {
+    let mut preparation = document.ways.iter().take(1).flat_map(|plan| &plan.before);
+    if matches!(document.verdict, Verdict::Safe | Verdict::Unknown)
+        || snapshot.pods.loaded().len() > MAX_PODS_OF_VIEW
+        || preparation.any(|command| matches!(command.action, PlanAction::Uncordon(_)))
+    {
+        return;
+    }
+    let mut missing: Vec<&Node> = snapshot.nodes.loaded().iter().collect();
+    missing.retain(|node| {
+        !request.nodes.contains(&node.metadata.name) && repair::can_return(snapshot, node)
+    });
+    let Some(remedy) = repair::return_of_nodes(&missing, &request.kubectl) else { return };
+
+    let after = preflight::assess(&with_nodes_back(snapshot, &missing), installations, request);
+    if after.verdict == Verdict::Unknown {
+        return;
+    }
+    let left = cures::problems(snapshot, &after);
+    let mut hazards = risks::group(&cures::problems(snapshot, document)).concat();
+    hazards.retain(|hazard| hazard.is_cured(&left) && hazard.lead().code != Code::NotAssessed);
+    let problems = hazards.iter().flat_map(|hazard| &hazard.problems);
+    let ended: BTreeSet<_> = problems.map(|problem| problem.finding.key()).collect();
+    for finding in &mut document.findings {
+        if ended.contains(&finding.key()) && finding.remedy.timing != RemedyTiming::First {
+            (finding.remedy, finding.fix) = (remedy.clone(), None);
+        }
+    }
+}
+
+fn with_nodes_back(snapshot: &Snapshot, nodes: &[&Node]) -> Snapshot {
+    let names: Vec<String> = nodes.iter().map(|node| node.metadata.name.clone()).collect();
+    let down = nodes.iter().filter(|node| health::is_down(node));
+    let down: BTreeSet<&str> = down.map(|node| node.metadata.name.as_str()).collect();
+    let mut open = snapshot.clone();
+    set_cordoned(&mut open, &names, false);
+    recovery::recover(&open, &down, &BTreeSet::new())
+}

@@ -1,0 +1,77 @@
+//! Every command prints the same settings for a component of GPUStack.
+
+use serde_json::Value;
+
+use super::{run, stdout_of};
+
+const NFS_SPREAD: &str = "csi-driver-nfs.controller.topologySpreadConstraints";
+
+fn ask(line: &str) -> String {
+    let line = format!("{line} -f examples/gpustack.yaml --complete");
+    stdout_of(&run(&line.split(' ').collect::<Vec<_>>()))
+}
+
+fn value_at(file: &str, path: &str) -> Value {
+    let values: Value = serde_yaml::from_str(file).unwrap();
+    path.split('.').fold(&values, |value, key| &value[key]).clone()
+}
+
+/// Collects the values of each `PATH: VALUE` in a document.
+fn advised(document: &Value, path: &str) -> Vec<Value> {
+    match document {
+        Value::Array(items) => items.iter().flat_map(|item| advised(item, path)).collect(),
+        Value::Object(fields) => fields.values().flat_map(|item| advised(item, path)).collect(),
+        Value::String(text) if let Some(value) = text.strip_prefix(&format!("{path}: ")) => {
+            vec![serde_yaml::from_str(value).unwrap()]
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn assert_advises(line: &str, paths: &[&str], generated: &str) {
+    let document: Value = serde_json::from_str(&ask(&format!("{line} -o json"))).unwrap();
+    for path in paths {
+        let mut values = advised(&document, path);
+        values.dedup();
+        assert_eq!(values, [value_at(generated, path)], "{path} in {line}");
+    }
+}
+
+#[test]
+fn all_commands_print_the_same_settings() {
+    let generated = ask("values generate");
+    let both = [
+        NFS_SPREAD,
+        "kueue.controllerManager.replicas",
+        "kueue.controllerManager.podDisruptionBudget",
+        "kueue.controllerManager.topologySpreadConstraints",
+    ];
+    let folder = tempfile::tempdir().unwrap();
+    let audit = format!("audit --values-to {}", folder.path().display());
+    for line in ["placement", "verify", &audit, "drain-preflight cp-2"] {
+        assert_advises(line, &both, &generated);
+    }
+    for line in ["leases", "node-failure cp-2"] {
+        assert_advises(line, &both[1..], &generated);
+    }
+    assert_advises("rollout-preflight -A", &[NFS_SPREAD], &generated);
+
+    let file = folder.path().join("gpustack-system.gpustack-operator.yaml");
+    let written = std::fs::read_to_string(&file).unwrap();
+    for path in both {
+        assert_eq!(value_at(&written, path), value_at(&generated, path), "{path}");
+    }
+
+    std::fs::write(&file, "csi-driver-nfs: {controller: {replicas: 2}}").unwrap();
+    assert_advises(&format!("values lint {}", file.display()), &[NFS_SPREAD], &generated);
+}
+
+#[test]
+fn the_nfs_trap_has_one_fix() {
+    for line in ["placement", "verify", "audit", "drain-preflight cp-2", "rollout-preflight -A"] {
+        let document: Value = serde_json::from_str(&ask(&format!("{line} -o json"))).unwrap();
+        let mut risks = document["risks"].as_array().unwrap().iter();
+        let risk = risks.find(|risk| risk["workloads"][0]["name"] == "csi-nfs-controller");
+        assert_eq!(risk.unwrap()["cure"]["text"], "spread csi-nfs-controller over nodes", "{line}");
+    }
+}
