@@ -124,20 +124,48 @@ fn holds(harness: &Harness, problem: &Value) -> bool {
     finishes && (stays_up || name == "guard")
 }
 
+fn audit(harness: &Harness) -> Value {
+    let mut audit = Command::new(plugin_binary());
+    let output = audit
+        .args(["audit", "-o", "json"])
+        .env("KUBECONFIG", &harness.cluster.kubeconfig)
+        .output()
+        .unwrap();
+    serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"))
+}
+
+/// Drains and uncordons every node, and restarts the Deployments. Returns the fixes that are needed
+/// again after any of these steps.
+fn returning_risks(harness: &Harness) -> Vec<String> {
+    let mut steps = Vec::new();
+    for node in harness.api.list("/api/v1/nodes") {
+        let name = str_at(&node, "/metadata/name");
+        steps.push(vec![format!("drain {name} --timeout=90s"), format!("uncordon {name}")]);
+    }
+    steps.push(vec!["rollout restart deployment -n app".to_owned()]);
+
+    let mut returned = Vec::new();
+    for lines in steps {
+        let cluster = &harness.cluster;
+        assert!(
+            lines.iter().all(|line| kubectl(cluster, line)) && wait_for_rollouts(cluster),
+            "{lines:?}"
+        );
+        let document = audit(harness);
+        let fixes = document["fixes"].as_array().into_iter().flatten();
+        let needed = fixes.filter(|fix| fix["commands"] != json!([]));
+        returned.extend(needed.map(|fix| format!("after {}: {}", lines[0], fix["text"])));
+    }
+    returned
+}
+
 pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
     let state = tempfile::NamedTempFile::new().unwrap();
     let (objects, mut unfixed) = generate(seed.to_string_lossy().parse().expect("a seed"));
     fs::write(&state, objects).unwrap();
     Harness::run(state.path(), components, |harness| {
         assert!(wait_for_rollouts(&harness.cluster), "the cluster does not start");
-        let mut audit = Command::new(plugin_binary());
-        let output = audit
-            .args(["audit", "-o", "json"])
-            .env("KUBECONFIG", &harness.cluster.kubeconfig)
-            .output()
-            .unwrap();
-        let document: Value =
-            serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
+        let document = audit(harness);
         let items = |list: &Value| list.as_array().cloned().unwrap_or_default();
         let mut promised = Vec::new();
         for fix in items(&document["fixes"]).iter().filter(|it| it["commands"] != json!([])) {
@@ -166,6 +194,10 @@ pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
                 .map(|it| format!("still happens: {it}")),
         );
         println!("{} of {} gains hold", promised.len() - broken.len(), promised.len());
-        broken.into_iter().chain(unfixed.iter().map(|it| format!("no fix for {it}"))).collect()
+        broken
+            .into_iter()
+            .chain(returning_risks(harness))
+            .chain(unfixed.iter().map(|it| format!("no fix for {it}")))
+            .collect()
     })
 }

@@ -2,11 +2,13 @@
 //!
 //! `journey` follows a user from the default values to a drained cluster, while `runtime` simulates
 //! the chart's processes. `values_files` follows one from the audit to the upgrades of three releases.
+//! `lasting` takes the advised values through drains and restarts.
 //! `incidents` breaks the installation, and repairs it as advised.
 //! `lint` compares `values lint` with what Helm renders for each key.
 
 mod incidents;
 pub mod journey;
+pub mod lasting;
 mod lint;
 pub mod package;
 mod runtime;
@@ -29,6 +31,9 @@ pub const VALUES_ENV_VAR: &str = "CONTROL_PLANE_VALUES_FILES";
 /// The same, for the trial of `incidents`.
 pub const INCIDENTS_ENV_VAR: &str = "CONTROL_PLANE_INCIDENTS";
 
+/// The variable that names the trial of `lasting`.
+pub const LASTING_ENV_VAR: &str = "CONTROL_PLANE_LASTING";
+
 pub fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
     for (name, variable) in [
@@ -42,6 +47,13 @@ pub fn trials() -> Vec<Trial> {
                 package::ensure_downloaded()?;
                 harness::run_isolated_trial(&[(variable, &helm.path()?)])
             })
+        }));
+    }
+    // The journey covers three nodes.
+    for name in sample::first(["2-nodes", "6-nodes", "3-weak-values"], 0) {
+        trials.push(tools::trial(format!("lasting-{name}"), &[HELM4], move || {
+            package::ensure_downloaded()?;
+            harness::run_isolated_trial(&[(LASTING_ENV_VAR, Path::new(name))])
         }));
     }
     trials.extend(lint::trials());
@@ -67,9 +79,17 @@ fn run_as_user(
 ) -> Vec<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let state = root.join("tests/control_plane/real_chart/cluster.yaml");
-    let charts = package::ensure_downloaded().expect("the charts");
+    run_in_state(&state, helm, components, &steps)
+}
 
-    Harness::run(&state, components, |harness| {
+fn run_in_state(
+    state: &Path,
+    helm: &Path,
+    components: &Path,
+    steps: &dyn Fn(&journey::User<'_>) -> journey::Step,
+) -> Vec<String> {
+    let charts = package::ensure_downloaded().expect("the charts");
+    Harness::run(state, components, |harness| {
         runtime::with_processes(&harness.cluster, || {
             let user = journey::User::new(harness, components, helm, &charts.operator);
             Vec::from_iter(steps(&user).err())

@@ -16,6 +16,7 @@ use crate::harness::{Harness, plugin_binary};
 use crate::kubelet::Kubelets;
 use crate::{observed, screen, settling};
 
+use super::lasting;
 use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
 
 pub const UPGRADE: &str = "helm upgrade gpustack-operator ./chart -n gpustack-system";
@@ -38,7 +39,7 @@ pub fn run(user: &User<'_>) -> Step {
     check_screens(user)?;
     drain_the_worker(user)?;
     run_drain_plan(user)?;
-    paste_values(user)?;
+    maintain_three_nodes(user)?;
 
     user.upgrade_as_predicted(DOCUMENTED_VALUES)?;
     verify(user)?;
@@ -51,6 +52,15 @@ pub fn run(user: &User<'_>) -> Step {
 
     run_drain_plan(user)?;
     user.upgrade_as_predicted("worker: {replicas: 4}").map(drop)
+}
+
+/// Reserves the GPU node for models, so that the components have no spare node.
+fn maintain_three_nodes(user: &User<'_>) -> Step {
+    user.succeed("kubectl taint node n4 nvidia.com/gpu=present:NoSchedule")?;
+    user.succeed(&format!("{} && kubectl uncordon n4", lasting::drain("n4")))?;
+    user.wait_until_settled();
+    lasting::run(user, 3)?;
+    user.succeed("kubectl taint node n4 nvidia.com/gpu-").map(drop)
 }
 
 /// A new image restarts workloads, and no rule on changed fields objects to it.
@@ -124,7 +134,7 @@ fn drain_the_worker(user: &User<'_>) -> Step {
 }
 
 /// One upgrade with the values of `placement` makes `verify` pass.
-fn paste_values(user: &User<'_>) -> Step {
+pub fn paste_values(user: &User<'_>) -> Step {
     let page = user.run("kubectl gpustack-ha placement").page;
     let values = printed_values(&page)?;
     for command in ["verify", "audit"] {
