@@ -83,13 +83,30 @@ impl Cost {
         Self::describe(costs, true)
     }
 
+    /// Returns whether this cost says that an apply keeps a change, although it does not keep all.
+    fn is_outweighed_by(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Helm(release, NextApply::Keeps), Self::Helm(other, next)) => {
+                release == other && *next != NextApply::Keeps
+            }
+            (Self::Manifest(Some(NextApply::Keeps)), Self::Manifest(Some(next))) => {
+                *next != NextApply::Keeps
+            }
+            _ => false,
+        }
+    }
+
     /// Like [`Self::describe_all`]. Without a command, the owner is the only place for the change.
     pub(crate) fn describe<'a>(
         costs: impl IntoIterator<Item = &'a Self>,
         has_command: bool,
     ) -> Vec<String> {
+        let costs: Vec<&Self> = costs.into_iter().collect();
         let mut kinds: BTreeMap<Self, Vec<String>> = BTreeMap::new();
-        for cost in costs {
+        for &cost in &costs {
+            if costs.iter().any(|other| cost.is_outweighed_by(other)) {
+                continue;
+            }
             let (kind, name) = match cost {
                 Self::Trade(_)
                 | Self::Result(_)
@@ -390,6 +407,16 @@ mod tests {
                 "This change restarts a and b",
                 "Set that in Helm release shop, too, or its next upgrade undoes it"
             ]
+        );
+    }
+
+    #[test]
+    fn an_upgrade_that_fails_on_one_change_is_not_said_to_keep_the_other() {
+        let costs =
+            [NextApply::Keeps, NextApply::Conflicts].map(|next| Cost::Helm("web".to_owned(), next));
+        assert_eq!(
+            Cost::describe_all(&costs),
+            ["Set that in Helm release web, too, or its next upgrade fails with a conflict"]
         );
     }
 
