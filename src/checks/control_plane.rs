@@ -10,7 +10,8 @@ use crate::document::codes::Code;
 use crate::document::control_plane::{
     ControlPlaneMembers, ControlPlaneNode, ControlPlaneStatus, Reboot, StoreInfo,
 };
-use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::findings::{Findings, sort_findings};
 use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 use crate::fixes::repair;
@@ -18,9 +19,7 @@ use crate::kubernetes::control_plane::{
     self, ControlPlane, Datastore, extract_host, node_by_address,
 };
 
-use super::results::{
-    GapGroup, ViewOptions, build_header, build_view, not_assessed_findings, sort_findings,
-};
+use super::results::{GapGroup, ViewOptions, build_header, build_view, not_assessed_findings};
 use super::{join_names, new_finding, object_ref};
 
 /// Command to run on an existing control plane node to print the join command for a new one.
@@ -283,7 +282,7 @@ pub(crate) fn evaluate_reboot(
     const REBOOT_CHECK_NAME: &str = "what the reboot takes from the control plane";
     let may_belong =
         || nodes.iter().any(|node| control_plane::looks_like_control_plane(snapshot, node));
-    let mut findings = match detected {
+    let findings = match detected {
         Ok(plane) if plane.servers.is_empty() && plane.voters.is_empty() && may_belong() => {
             let gap = Gap::undecided(REBOOT_CHECK_NAME, "what was read shows no API server");
             reboot_gap_findings(gap, nodes, kubectl)
@@ -294,8 +293,7 @@ pub(crate) fn evaluate_reboot(
         }
         Err(_) => Vec::new(),
     };
-    sort_findings(&mut findings);
-    Reboot { verdict: Verdict::from_findings(&findings), findings }
+    Reboot { findings: Findings::new(findings, &[]) }
 }
 
 fn reboot_gap_findings(gap: Gap, nodes: &[String], kubectl: &CommandBuilder) -> Vec<Finding> {

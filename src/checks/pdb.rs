@@ -126,8 +126,8 @@ pub(crate) fn retain_budgets_named(document: &mut BudgetView, name: &str) {
     rows.components.retain(|component| component.budgets.iter().any(|budget| budget == name));
     rows.pods.retain(|pod| pod.budgets.iter().any(|budget| budget == name));
     rows.elsewhere = 0;
-    document.findings.retain(|finding| is_about(finding, rows));
-    document.update_verdict();
+    let rows = rows.clone();
+    document.retain_findings(|finding| is_about(finding, &rows));
 }
 
 fn is_about(finding: &Finding, rows: &BudgetRows) -> bool {

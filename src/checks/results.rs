@@ -11,8 +11,9 @@ use crate::cluster::snapshot::{
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{
-    Certainty, Finding, MissingPermission, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
+    Certainty, Finding, MissingPermission, NotAssessed, ObjectRef, Remedy, Severity,
 };
+use crate::document::findings::sort_findings;
 use crate::document::gap::Gap;
 use crate::document::header::{API_VERSION, ClusterInfo, Header, InstallInfo};
 use crate::document::kubectl::CommandBuilder;
@@ -195,8 +196,7 @@ pub(crate) fn build_view<T>(
     });
     let Conclusion { findings, not_assessed, provided } =
         finalize_findings(findings, gaps, about, request);
-    let (header, verdict) = (Header { provided, ..header }, Verdict::from_findings(&findings));
-    View { header, verdict, risks: Vec::new(), findings, rows, not_assessed }
+    View { header: Header { provided, ..header }, risks: Vec::new(), findings, rows, not_assessed }
 }
 
 /// Builds the header that every document starts with.
@@ -246,19 +246,6 @@ fn newer_server_assumption(snapshot: &Snapshot) -> Option<Assumption> {
         why: "no newer version was tested".to_owned(),
         basis: AssumptionBasis::Unread,
     })
-}
-
-/// Sorts findings worst first, then by code, object and node.
-pub(crate) fn sort_findings(findings: &mut [Finding]) {
-    findings.sort_by(|a, b| {
-        (b.severity, b.harm, a.code.as_str(), &a.object, &a.node).cmp(&(
-            a.severity,
-            a.harm,
-            b.code.as_str(),
-            &b.object,
-            &b.node,
-        ))
-    });
 }
 
 /// Returns the RBAC permission that was missing, if listing was forbidden.

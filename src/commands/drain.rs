@@ -158,7 +158,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
     if args.drain.dry_run.is_some() {
         let document = question.ask().await?.document;
         print(&document, &args.output)?;
-        return Ok(u8::from(document.verdict != Verdict::Safe));
+        return Ok(u8::from(document.findings.verdict() != Verdict::Safe));
     }
 
     if !args.wait_until_loaded.is_empty() {
@@ -207,7 +207,7 @@ fn decide(
     let document = &current.document;
     print_leftovers(current);
     let objection = print_summary(document);
-    let may_avoid_outage = !args.yes && document.verdict == Verdict::AtRisk;
+    let may_avoid_outage = !args.yes && document.findings.verdict() == Verdict::AtRisk;
     let is_required = args.restore || objection.is_some();
     let wants_plan = args.restore || (is_required || may_avoid_outage) && can_prompt();
     let plan = if wants_plan { ExecutablePlan::find(current) } else { None };
@@ -224,7 +224,7 @@ fn decide(
         return Ok(Err(Stop::with_outcome(RealDrainOutcome::Refused, because)));
     }
     if let (Some(because), None) = (objection, &plan) {
-        let exit = if document.verdict == Verdict::Unknown { 3 } else { 1 };
+        let exit = if document.findings.verdict() == Verdict::Unknown { 3 } else { 1 };
         return Ok(Err(Stop { outcome: RealDrainOutcome::Refused, because, exit }));
     }
 

@@ -229,7 +229,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
             one_by_one: true,
             later_nodes: Vec::new(),
             drained_by: DrainedBy::KUBECTL,
-            accept: options.accept.clone(),
+            accept: AcceptRule::for_reboots(&options.accept),
             max_downtime: self.downtime.max_downtime,
             kubectl,
             release: self.install.release.clone(),
@@ -246,7 +246,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
             };
             let mut document = drainer_run::assess(snapshot, installations, &run_options);
             proposed::advise_on_run(context, &mut document, &request.kubectl);
-            let verdict = document.verdict;
+            let verdict = document.findings.verdict();
             return Ok((DrainPlanOutput::Run(Box::new(document)), verdict));
         }
 

@@ -358,7 +358,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         Ok(if let Some(run_options) = run_options.filter(|_| !self.each) {
             let mut document = drainer_run::assess(snapshot, installations, &run_options);
             proposed::advise_on_run(context, &mut document, &request.kubectl);
-            let verdict = document.verdict;
+            let verdict = document.findings.verdict();
             (PreflightOutput::Run(Box::new(document)), verdict)
         } else if self.each {
             let mut document = match &run_options {
@@ -395,7 +395,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
                 document.cordoned.clear();
                 document.findings.retain(|finding| finding.code != Code::NodeAlreadyCordoned);
             }
-            let (verdict, document) = (document.verdict, Box::new(document));
+            let (verdict, document) = (document.findings.verdict(), Box::new(document));
             match self.by_namespace {
                 true => (PreflightOutput::Namespaces(document), verdict),
                 false => (PreflightOutput::Drain(document), verdict),

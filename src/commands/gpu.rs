@@ -66,7 +66,7 @@ impl ReadOnlyCommand for GpuArgs {
         let mut document =
             accelerators::assess(snapshot, &nodes::strip_kind_prefixes(&self.nodes), request);
         lasting::advise_without_simulation(&mut document, (snapshot, None), request);
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

@@ -95,7 +95,7 @@ impl ReadOnlyCommand for LeasesArgs {
             retain_named(snapshot, &mut document, word);
             if document.leases.is_empty()
                 && document.missing.is_empty()
-                && document.verdict != Verdict::Unknown
+                && document.findings.verdict() != Verdict::Unknown
             {
                 return Err(named::not_found(Self::NAME, &format!("lease {word}"), request, &[]));
             }
@@ -105,7 +105,7 @@ impl ReadOnlyCommand for LeasesArgs {
             (snapshot, installations.single()),
             request,
         );
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

@@ -240,7 +240,7 @@ impl ReadOnlyCommand for NodeFailureArgs {
         let _progress = ProgressLine::new("simulating the failure", Instant::now());
         if !self.is_each() {
             let document = self.assess_one(snapshot, &nodes, &request)?;
-            let verdict = document.verdict;
+            let verdict = document.findings.verdict();
             return Ok((FailureOutput::One(Box::new(document)), verdict));
         }
         let domains = match self.each_zone {

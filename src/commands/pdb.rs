@@ -101,12 +101,12 @@ impl ReadOnlyCommand for PdbArgs {
                 .find(|own| named::matches(name, "PodDisruptionBudget", own))
                 .unwrap_or(name);
             pdb::retain_budgets_named(&mut document, name);
-            if document.budgets.is_empty() && document.verdict != Verdict::Unknown {
+            if document.budgets.is_empty() && document.findings.verdict() != Verdict::Unknown {
                 return Err(named::not_found(Self::NAME, &format!("PDB {name}"), request, &others));
             }
         }
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>, options: &ViewOptions| {
-            pdb::assess(changed, install, options).findings
+            pdb::assess(changed, install, options).findings.into_vec()
         };
         // This view reads too little to simulate the rollout that GPUStack's values may start.
         let mut fixes = document.findings.iter().filter_map(|finding| finding.lasting_fix());
@@ -123,7 +123,7 @@ impl ReadOnlyCommand for PdbArgs {
             &document.findings,
             &request.kubectl,
         ));
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

@@ -135,7 +135,7 @@ impl ReadOnlyCommand for PlacementArgs {
         let mut document = self.assess_named(snapshot, install, request);
         if let Some(word) = &self.name
             && document.components.is_empty()
-            && document.verdict != Verdict::Unknown
+            && document.findings.verdict() != Verdict::Unknown
         {
             return Err(named::not_found(Self::NAME, &format!("workload {word}"), request, &[]));
         }
@@ -145,7 +145,7 @@ impl ReadOnlyCommand for PlacementArgs {
         });
         let simulated = failures.add_to(&mut document, request);
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>, options: &ViewOptions| {
-            self.assess_named(changed, install, options).findings
+            self.assess_named(changed, install, options).findings.into_vec()
         };
         document.risks = lasting::advise_on_view(
             &mut document.findings,
@@ -156,7 +156,7 @@ impl ReadOnlyCommand for PlacementArgs {
             if self.view.watch { None } else { Some(&checks) },
         );
 
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

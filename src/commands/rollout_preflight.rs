@@ -245,7 +245,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
             proposed::advise_on_rollouts(&mut document, &changed, &request.kubectl);
         }
         if document.rollouts.is_empty()
-            && document.verdict == Verdict::Safe
+            && document.findings.verdict() == Verdict::Safe
             && matches!(each, Some(Scope::Namespace(_)))
         {
             return Err(Failure::usage(
@@ -253,7 +253,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
                 Some("name another with -n, or check all with -A".to_owned()),
             ));
         }
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

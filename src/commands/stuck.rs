@@ -76,7 +76,7 @@ impl ReadOnlyCommand for StuckArgs {
         let document = stuck::assess(snapshot, installations, request, |drain, request| {
             remediation::attach_plans(drain, snapshot, installations, request);
         });
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

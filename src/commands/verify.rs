@@ -143,7 +143,7 @@ impl ReadOnlyCommand for VerifyArgs {
             if self.view.watch { None } else { Some(&verify::findings) },
         );
 
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

@@ -37,6 +37,14 @@ pub(crate) const UNREPLACED_POD_CODES: [Code; 3] =
     [Code::UnmanagedPod, Code::OrphanedPod, Code::OrphanedDaemonSetPod];
 
 impl AcceptRule {
+    /// Returns the rules that apply to a reboot. A maintenance must never cost etcd its quorum.
+    pub(crate) fn for_reboots(rules: &[Self]) -> Vec<Self> {
+        let allowed = rules
+            .iter()
+            .filter(|rule| !matches!(rule, Self::Code { code: Code::EtcdQuorumLost, .. }));
+        allowed.cloned().collect()
+    }
+
     /// Returns the rule that recognizes a finding in a later preflight. A pod that was moved has
     /// another name and another node, so findings about such pods and about nodes match by code.
     pub(crate) fn announced((code, object): &FindingKey) -> Self {

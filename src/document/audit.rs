@@ -1,5 +1,6 @@
 //! The result of `audit`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
 use crate::document::action::PlanCommand;
@@ -20,8 +21,8 @@ use crate::kubernetes::workloads::WorkloadKey;
 pub struct Audit {
     #[serde(flatten)]
     pub header: Header,
-    /// The worst verdict of all events.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// The simulated changes in the cures, in the order of their risks.
     pub fixes: Vec<PermanentFix>,
     /// The Helm values of all fixes for GPUStack, as YAML; absent if there are none.
@@ -41,8 +42,6 @@ pub struct Audit {
     pub workloads: Vec<WorkloadAudit>,
     /// The findings that count, grouped by cause. The most harmful risk comes first.
     pub risks: Vec<Risk>,
-    /// The findings of all events, worst first. Of severity `info`, only those that have a risk.
-    pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
     /// Whether a drain may hang, fail or be refused, or a rollout may stall.

@@ -1,8 +1,9 @@
 //! The result of `control-plane`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
-use crate::document::finding::{Finding, Verdict};
+use crate::document::finding::Finding;
 use crate::document::view::View;
 
 /// The result of `control-plane`.
@@ -67,10 +68,8 @@ pub struct ControlPlaneNode {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Reboot {
-    /// Verdict for the reboot.
-    pub verdict: Verdict,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
+    #[serde(flatten)]
+    pub findings: Findings,
 }
 
 impl Eq for Reboot {}

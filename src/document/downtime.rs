@@ -11,6 +11,7 @@ use crate::document::phrasing::{
 };
 use crate::document::preflight::{CountRange, WorkloadLoss, name_with_role};
 use crate::document::seconds::DurationRange;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// The end of an outage that needs no action.
 pub(crate) const UNTIL_REPLACED: &str = "until a replacement is Ready";
@@ -77,15 +78,92 @@ impl OutageKind {
     }
 }
 
+/// What an outage affects. It is displayed in full, such as `deployment web (app)`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum OutageSubject {
+    Workload {
+        key: WorkloadKey,
+        role: Option<String>,
+    },
+    /// A model that GPUStack serves.
+    Model(String),
+    Pod {
+        namespace: String,
+        name: String,
+    },
+    /// Anything else, such as a webhook, described in full and in short.
+    Other {
+        full: String,
+        short: String,
+    },
+}
+
+impl OutageSubject {
+    /// Returns the name for a sentence, without kind or namespace.
+    pub(crate) fn name(&self) -> String {
+        match self {
+            Self::Workload { key, role } => name_with_role(&key.name, role.as_deref()),
+            Self::Model(name) => format!("model {name}"),
+            Self::Pod { name, .. } => format!("pod {name}"),
+            Self::Other { short, .. } => short.clone(),
+        }
+    }
+
+    /// Returns its name, or its full description if another of the outages has that name, too.
+    pub(crate) fn name_among<'a>(&self, all: impl IntoIterator<Item = &'a Downtime>) -> String {
+        let name = self.name();
+        let has_twin =
+            all.into_iter().any(|other| other.subject != *self && other.subject.name() == name);
+        if has_twin { self.to_string() } else { name }
+    }
+
+    pub(crate) fn workload(&self) -> Option<&WorkloadKey> {
+        if let Self::Workload { key, .. } = self { Some(key) } else { None }
+    }
+
+    /// Returns the value of `--expect-down` that permits the outage.
+    pub(crate) fn flag_value(&self) -> String {
+        match self.workload() {
+            Some(key) => format!("{}/{}", key.namespace, key.name),
+            None => self.name(),
+        }
+    }
+}
+
+impl std::fmt::Display for OutageSubject {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Workload { key, role } => {
+                let workload =
+                    format!("{} {} ({})", key.kind.to_lowercase(), key.name, key.namespace);
+                formatter.write_str(&name_with_role(&workload, role.as_deref()))
+            }
+            Self::Model(name) => write!(formatter, "model {name}"),
+            Self::Pod { namespace, name } => write!(formatter, "pod {name} ({namespace})"),
+            Self::Other { full, .. } => formatter.write_str(full),
+        }
+    }
+}
+
+/// Lists of outages are printed in alphabetical order.
+impl Ord for OutageSubject {
+    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        self.to_string().cmp(&other.to_string())
+    }
+}
+
+impl PartialOrd for OutageSubject {
+    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
 /// An outage. It is serialized as a sentence.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Downtime {
     /// How long the outage lasts.
     pub length: OutageLength,
-    /// The affected object, such as `deployment web (app)`.
-    pub subject: String,
-    /// The object's name, without kind or namespace.
-    pub name: String,
+    pub subject: OutageSubject,
     /// The effect on the object.
     pub kind: OutageKind,
     /// The end of the outage, such as `until a replacement is Ready`; may be empty.
@@ -97,8 +175,7 @@ pub struct Downtime {
 impl Downtime {
     /// Builds a downtime whose harm follows from its kind and its length.
     pub fn new(
-        subject: String,
-        name: String,
+        subject: OutageSubject,
         kind: OutageKind,
         length: OutageLength,
         until: String,
@@ -112,7 +189,7 @@ impl Downtime {
             (OutageKind::NoEndpoint, _) => HarmClass::Extension,
             _ => HarmClass::Outage,
         };
-        Self { length, subject, name, kind, until, harm: Harm { class, downtime: None } }
+        Self { length, subject, kind, until, harm: Harm { class, downtime: None } }
     }
 
     /// Returns the sort key for its harm. The greater key is the worse.
@@ -168,11 +245,7 @@ impl Downtime {
         };
         Self {
             length,
-            subject: name_with_role(
-                &format!("{} {} ({})", loss.kind.to_lowercase(), loss.name, loss.namespace),
-                loss.role.as_deref(),
-            ),
-            name: loss.title(),
+            subject: OutageSubject::Workload { key: loss.key(), role: loss.role.clone() },
             kind: match (loss.always_down, loss.has_groups) {
                 (true, true) => OutageKind::ModelUnavailable,
                 (true, false) => OutageKind::NoReadyPod,
@@ -185,16 +258,16 @@ impl Downtime {
 
     /// Builds the outage of a pod that is not, or may not be, recreated.
     pub(crate) fn lost_pod((namespace, name): (&str, &str), kind: OutageKind) -> Self {
-        let (subject, name) = (format!("pod {name} ({namespace})"), format!("pod {name}"));
-        Self::new(subject, name, kind, OutageLength::Permanent, String::new())
+        let subject = OutageSubject::Pod { namespace: namespace.to_owned(), name: name.to_owned() };
+        Self::new(subject, kind, OutageLength::Permanent, String::new())
     }
 
     /// Builds the outage of pods that kubectl leaves Terminating.
     pub fn left_terminating(subject: String, pods: usize) -> Self {
         let kind =
             if pods == 1 { OutageKind::StaysTerminating } else { OutageKind::StayTerminating };
-        let (name, until) = (pluralize(pods, "pod"), String::new());
-        Self::new(subject, name, kind, OutageLength::UntilUncordoned, until)
+        let subject = OutageSubject::Other { full: subject, short: pluralize(pods, "pod") };
+        Self::new(subject, kind, OutageLength::UntilUncordoned, String::new())
     }
 
     /// Returns whether this outage is a consequence of a workload's outage.
@@ -211,8 +284,7 @@ impl Downtime {
     /// Builds the outage of a pod that is deleted before it finishes its work.
     pub(crate) fn interrupted_pod(name: String) -> Self {
         Self::new(
-            name.clone(),
-            name,
+            OutageSubject::Other { full: name.clone(), short: name },
             OutageKind::Interrupted,
             OutageLength::UntilReplaced,
             String::new(),
@@ -221,10 +293,11 @@ impl Downtime {
 
     /// Builds the downtime of a Job that a plan suspends, which deletes its pods.
     pub(crate) fn suspended_job((namespace, name): &(String, String)) -> Self {
-        Self {
-            subject: format!("job {name} ({namespace})"),
-            ..Self::interrupted_pod(format!("Job {name}"))
-        }
+        let subject = OutageSubject::Other {
+            full: format!("job {name} ({namespace})"),
+            short: format!("Job {name}"),
+        };
+        Self::new(subject, OutageKind::Interrupted, OutageLength::UntilReplaced, String::new())
     }
 }
 
@@ -316,18 +389,20 @@ fn describe_common_duration(group: &[&Downtime]) -> Option<String> {
 
 /// Returns each name once; in full where two have the same name.
 fn unique_names(all: &[&Downtime], with_durations: bool) -> Vec<String> {
-    let mut named: Vec<(&String, Option<DurationRange>)> = Vec::new();
+    let mut named: Vec<(String, Option<DurationRange>)> = Vec::new();
     for down in all {
-        let twin = all.iter().any(|other| other.name == down.name && other.subject != down.subject);
-        let name =
-            if twin && down.kind != OutageKind::RequestsFail { &down.subject } else { &down.name };
+        let name = if down.kind == OutageKind::RequestsFail {
+            down.subject.name()
+        } else {
+            down.subject.name_among(all.iter().copied())
+        };
         if named.iter().all(|(known, _)| *known != name) {
             named.push((name, down.harm.downtime.filter(|_| with_durations)));
         }
     }
     let names = named.into_iter().map(|(name, seconds)| match seconds {
         Some(seconds) => format!("{name} ({})", seconds.format_short()),
-        None => name.clone(),
+        None => name,
     });
     names.collect()
 }
@@ -338,7 +413,12 @@ mod tests {
 
     fn outage(name: &str, kind: OutageKind, length: OutageLength, until: &str) -> Downtime {
         let (subject, name) = (format!("thing {name}"), name.to_owned());
-        Downtime::new(subject, name, kind, length, until.to_owned())
+        Downtime::new(
+            OutageSubject::Other { full: subject, short: name },
+            kind,
+            length,
+            until.to_owned(),
+        )
     }
 
     fn outage_lasting(name: &str, seconds: Option<u32>) -> Downtime {

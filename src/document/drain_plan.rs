@@ -1,5 +1,6 @@
 //! The result of `drain-plan`.
 
+use super::findings::Findings;
 use std::collections::BTreeMap;
 
 use serde::Serialize;
@@ -7,7 +8,7 @@ use serde::Serialize;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::{Finding, NotAssessed, ObjectRef, Remedy, Verdict};
+use crate::document::finding::{NotAssessed, ObjectRef, Remedy, Verdict};
 use crate::document::header::Header;
 use crate::document::models::ServedModel;
 use crate::document::plan::Plan;
@@ -50,7 +51,9 @@ pub struct DrainPlan {
     /// The findings by cause, worst first.
     pub risks: Vec<Risk>,
     /// Findings, worst first.
-    pub findings: Vec<Finding>,
+    #[serde(serialize_with = "Findings::serialize_list")]
+    #[cfg_attr(test, schemars(with = "Vec<super::finding::Finding>"))]
+    pub findings: Findings,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
     /// Predictions for the tools that usually drain these nodes; absent if none is known.

@@ -1,12 +1,13 @@
 //! The result of `drain-preflight --by`.
 
+use super::findings::Findings;
 use std::collections::BTreeSet;
 
 use serde::Serialize;
 
 use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, describe_grouped_outages};
-use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
+use crate::document::finding::{Certainty, NotAssessed, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
@@ -26,8 +27,8 @@ pub struct DrainerRun {
     pub by: DrainerInfo,
     /// Names of the nodes.
     pub nodes: Vec<String>,
-    /// Verdict for the run.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// How the run ends. Each node's result assumes that the run reaches that node.
     pub drain: DrainResult,
     /// Number of nodes that are finished when the run ends, which depends on their order.
@@ -72,8 +73,6 @@ pub struct DrainerRun {
     pub settings: Vec<SettingInfo>,
     /// The findings that count, grouped by cause. The most harmful risk comes first.
     pub risks: Vec<Risk>,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }
@@ -101,7 +100,7 @@ impl OtherDrainer {
     pub(crate) fn from_run(run: &DrainerRun) -> Self {
         Self {
             name: run.by.name,
-            verdict: run.verdict,
+            verdict: run.findings.verdict(),
             outcome: run.drain.outcome,
             certainty: run.drain.certainty,
             text: run.summary(),
@@ -278,11 +277,12 @@ impl DrainerRun {
                 format!("{subject} {finishes}, but deletes {all} {despite}{after}")
             }
             DrainOutcome::Finishes
-                if self.drain.certainty == Certainty::Possible && self.verdict != Verdict::Safe =>
+                if self.drain.certainty == Certainty::Possible
+                    && self.findings.verdict() != Verdict::Safe =>
             {
                 format!("{subject} may not finish: {why}")
             }
-            _ if self.verdict == Verdict::Safe => {
+            _ if self.findings.verdict() == Verdict::Safe => {
                 // An outage that is accepted, or short and only possible, leaves the verdict safe.
                 if let Some(down) = describe_grouped_outages(&self.downtime()).first() {
                     return format!("{subject} {finishes}, but {down}");

@@ -1,5 +1,6 @@
 //! The result of `drain-preflight --each`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
 use crate::document::accepted::accepted_findings;
@@ -32,7 +33,9 @@ pub struct PerNodePreflights {
     pub risks: Vec<Risk>,
     /// Findings of all nodes except those of severity `info`, worst first. Each names the drained
     /// node.
-    pub findings: Vec<Finding>,
+    #[serde(serialize_with = "Findings::serialize_list")]
+    #[cfg_attr(test, schemars(with = "Vec<super::finding::Finding>"))]
+    pub findings: Findings,
     /// Checks that could not be made, across all nodes.
     pub not_assessed: Vec<NotAssessed>,
     /// The drainer that the predictions assume; absent for kubectl.

@@ -9,6 +9,7 @@ use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::origin::Origin;
 use crate::document::risk::Cause;
 use crate::document::script::Script;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::excerpt::Excerpt;
 
 /// The severity of a finding, in ascending order.
@@ -473,6 +474,12 @@ pub struct NotAssessed {
 }
 
 impl ObjectRef {
+    pub(crate) fn is(&self, key: &WorkloadKey) -> bool {
+        self.name == key.name
+            && self.kind == key.kind.as_str()
+            && self.namespace.as_ref() == Some(&key.namespace)
+    }
+
     /// Returns whether it is a workload, and not a node or another object that a view checks.
     pub(crate) fn is_workload(&self) -> bool {
         const OTHER_KINDS: [&str; 4] =

@@ -24,6 +24,7 @@ pub(crate) mod drill_report;
 pub(crate) mod each;
 pub mod explanation;
 pub mod finding;
+pub mod findings;
 pub mod fix;
 pub(crate) mod gap;
 pub mod harm;

@@ -1,24 +1,26 @@
 //! Reasons why no fix can be offered for a drain.
 
+use super::phrasing::distinct_names;
 use std::fmt;
 
 use serde::{Serialize, Serializer};
 
 use crate::document::phrasing::abbreviated_sentence_list;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// A reason why there is no fix, or none without downtime. It is serialized as a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoFixReason {
-    /// Names of the affected workloads; empty if the reason names its own subject.
-    pub workloads: Vec<String>,
+    /// The affected workloads; empty if the reason names its own subject.
+    pub workloads: Vec<WorkloadKey>,
     pub why: String,
     /// Whether it is only the message of a finding, which a page shows anyway.
     pub repeats_finding: bool,
 }
 
 impl NoFixReason {
-    pub(crate) fn for_workload(name: &str, why: String) -> Self {
-        Self { workloads: vec![name.to_owned()], ..why.into() }
+    pub(crate) fn for_workload(key: &WorkloadKey, why: String) -> Self {
+        Self { workloads: vec![key.clone()], ..why.into() }
     }
 
     /// Merges entries that have the same reason.
@@ -43,7 +45,11 @@ impl From<String> for NoFixReason {
 impl fmt::Display for NoFixReason {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.workloads.is_empty() {
-            write!(formatter, "{}: ", abbreviated_sentence_list(&self.workloads, 2))?;
+            write!(
+                formatter,
+                "{}: ",
+                abbreviated_sentence_list(&distinct_names(&self.workloads), 2)
+            )?;
         }
         formatter.write_str(&self.why)
     }

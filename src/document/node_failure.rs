@@ -1,11 +1,12 @@
 //! The results of `node-failure`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
 use crate::cluster::objects::WorkloadKind;
 use crate::document::action::PlanCommand;
 use crate::document::coverage::Unsettled;
-use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
+use crate::document::finding::{Certainty, NotAssessed, Verdict};
 use crate::document::harm::{Harm, HarmClass, Importance};
 use crate::document::header::Header;
 use crate::document::preflight::CountRange;
@@ -21,8 +22,8 @@ pub struct NodeFailure {
     pub header: Header,
     /// Names of the failed nodes.
     pub nodes: Vec<String>,
-    /// The overall result.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// Every workload that loses a pod, worst first.
     pub workloads: Vec<WorkloadRecovery>,
     /// The timers that the times are based on.
@@ -36,8 +37,6 @@ pub struct NodeFailure {
     pub after_repair: Vec<PlanCommand>,
     /// The findings that count, grouped by cause. The most harmful risk comes first.
     pub risks: Vec<Risk>,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
     #[serde(skip)]
@@ -237,7 +236,9 @@ pub struct NodeFailures {
     pub risks: Vec<Risk>,
     /// Findings of all failures except those of severity `info`, worst first. Each names the failed
     /// node, or the first node of the failed zone.
-    pub findings: Vec<Finding>,
+    #[serde(serialize_with = "Findings::serialize_list")]
+    #[cfg_attr(test, schemars(with = "Vec<super::finding::Finding>"))]
+    pub findings: Findings,
     /// Checks that could not be made, across all failures.
     pub not_assessed: Vec<NotAssessed>,
 }

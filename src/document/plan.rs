@@ -13,6 +13,7 @@ use crate::document::phrasing;
 use crate::document::preflight::DrainCall;
 use crate::document::preflight::DrainPreflight;
 use crate::document::risk::Cure;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// Longest plan whose commands are listed by default. Longer ones would push the findings off the
 /// screen.
@@ -34,7 +35,7 @@ impl From<&DrainPreflight> for FirstDrain {
             command: document.drain_command.clone(),
             flags: document.call.flags.clone(),
             findings: Finding::codes_and_objects_affecting_verdict(&document.findings),
-            verdict: document.verdict,
+            verdict: document.findings.verdict(),
         }
     }
 }
@@ -123,7 +124,7 @@ pub(crate) fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
             doc.drain_command.clone(),
             doc.drain.outcome,
             doc.drain.certainty,
-            doc.verdict,
+            doc.findings.verdict(),
         )
     }
 }
@@ -131,7 +132,7 @@ pub(crate) fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
 /// A workload that temporarily runs fewer replicas. It is serialized as a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FewerReplicas {
-    pub name: String,
+    pub workload: WorkloadKey,
     /// The number of replicas and the duration, as a sentence without its ending.
     pub description: String,
     pub certain: bool,

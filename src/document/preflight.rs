@@ -1,5 +1,6 @@
 //! The result of `drain-preflight`, field for field as `-o json` shows it.
 
+use super::findings::Findings;
 use std::collections::BTreeMap;
 
 use std::cmp::Reverse;
@@ -16,7 +17,7 @@ use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::FindingKey;
 use crate::document::finding::Remedy;
-use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef};
 use crate::document::harm::HarmClass;
 use crate::document::harm::{Harm, Importance};
 use crate::document::header::Header;
@@ -227,9 +228,8 @@ pub struct EvictionRow {
     /// Whether the pod is stopped but not deleted, and kubectl continues without waiting for it.
     #[serde(skip)]
     pub left_terminating: bool,
-    /// The name of its workload, if it has one.
     #[serde(skip)]
-    pub workload: Option<String>,
+    pub workload: Option<WorkloadKey>,
 }
 
 impl EvictionRow {
@@ -495,15 +495,13 @@ pub struct DrainPreflight {
     pub nodes: Vec<String>,
     /// The `kubectl drain` flags that the verdict assumes.
     pub flags: Vec<String>,
-    /// Verdict for the drain.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// How the drain ends.
     pub drain: DrainResult,
     /// The findings that count, grouped by cause. The most harmful risk comes first.
     #[cfg_attr(test, schemars(with = "Vec<super::risk::Risk>"))]
     pub risks: Risks,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
     /// Every pod on the drained nodes.
     pub evictions: Vec<EvictionRow>,
     /// Webhooks, APIs and Services that are unavailable during or after the drain, one entry per
@@ -557,9 +555,9 @@ pub struct DrainPreflight {
     /// A sentence for each of GPUStack's known traps that the drain avoids.
     #[serde(skip)]
     pub avoided_traps: Vec<String>,
-    /// By namespace and name. Unlike `losses`, it includes the workloads that recover without an outage.
+    /// Unlike `losses`, it includes the workloads that recover without an outage.
     #[serde(skip)]
-    pub ready_counts: BTreeMap<(String, String), ReadyCounts>,
+    pub ready_counts: BTreeMap<WorkloadKey, ReadyCounts>,
 }
 
 /// The Ready pods of a workload. For one with roles, those of the role that keeps the fewest.
@@ -575,6 +573,10 @@ pub(crate) fn name_with_role(name: &str, role: Option<&str>) -> String {
 }
 
 impl WorkloadLoss {
+    pub(crate) fn key(&self) -> WorkloadKey {
+        WorkloadKey::new(self.kind.as_str(), &self.namespace, &self.name)
+    }
+
     /// Returns whether GPUStack serves again only minutes after the pod is Ready, so that the pod's
     /// outage would mislead.
     pub(crate) fn serves_much_later(&self) -> bool {

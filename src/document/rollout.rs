@@ -1,9 +1,10 @@
 //! The result of `rollout-preflight`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
 use crate::document::action::PlanCommand;
-use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::finding::{Certainty, NotAssessed, ObjectRef};
 use crate::document::header::Header;
 use crate::document::helm_values::ReleaseRef;
 use crate::document::risk::Risks;
@@ -17,8 +18,8 @@ use std::collections::BTreeSet;
 pub struct RolloutPreflight {
     #[serde(flatten)]
     pub header: Header,
-    /// The overall result.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// What `--with` contains; absent without it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<ChangeSummary>,
@@ -29,8 +30,6 @@ pub struct RolloutPreflight {
     /// The findings that count, grouped by cause. The most harmful risk comes first.
     #[cfg_attr(test, schemars(with = "Vec<super::risk::Risk>"))]
     pub risks: Risks,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }

@@ -1,10 +1,11 @@
 //! The result of `stuck`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, NotAssessed, Verdict};
+use crate::document::finding::NotAssessed;
 use crate::document::header::Header;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::plan::Plan;
@@ -16,15 +17,13 @@ use crate::document::plan::Plan;
 pub struct StuckNodes {
     #[serde(flatten)]
     pub header: Header,
-    /// The overall result.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// Nodes that are cordoned, tainted by a drainer or being deleted, stuck nodes first.
     pub nodes: Vec<HeldNode>,
     /// Unreachable nodes with pods that are still to be replaced; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub failed_nodes: Vec<FailedNode>,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }

@@ -1,9 +1,10 @@
 //! The result of `values lint`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
 use crate::document::accepted::accepted_findings;
-use crate::document::finding::{Finding, NotAssessed, Verdict};
+use crate::document::finding::{Finding, NotAssessed};
 use crate::document::header::Header;
 use crate::document::phrasing::with_period;
 
@@ -20,12 +21,8 @@ pub(crate) struct ValuesLint {
     /// The summary. It is serialized from the rendered page, as for every document.
     #[serde(skip)]
     pub headline: LintSummary,
-    /// `safe`: every setting takes effect. `at-risk`: a setting has no effect or reduces
-    /// availability. `unsafe`: Helm or the API server rejects the values, or they make a drain
-    /// hang.
-    pub verdict: Verdict,
-    /// Findings, worst first. Each has a `location` and a `valuesKey`.
-    pub findings: Vec<Finding>,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
     /// Number of findings that `--fix` can repair.

@@ -1,9 +1,10 @@
 //! The result of `verify`.
 
+use super::findings::Findings;
 use serde::Serialize;
 
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, NotAssessed, Verdict};
+use crate::document::finding::NotAssessed;
 use crate::document::header::Header;
 use crate::document::placement::ComponentPlacement;
 use crate::document::risk::Risk;
@@ -15,8 +16,8 @@ use crate::document::risk::Risk;
 pub struct Verification {
     #[serde(flatten)]
     pub header: Header,
-    /// The overall result.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// Whether the installation survives the loss of any one node; `null` if unknown.
     pub survives_any_node: Option<bool>,
     /// The same result, in one sentence.
@@ -31,8 +32,6 @@ pub struct Verification {
     pub single_node: bool,
     /// The findings that count against the verdict, grouped by cause, worst first.
     pub risks: Vec<Risk>,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }

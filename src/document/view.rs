@@ -1,11 +1,12 @@
 //! The envelope that the results of all views share.
 
+use super::findings::Findings;
 use std::ops::Deref;
 
 use serde::Serialize;
 
 use crate::document::conditional::ConditionalResult;
-use crate::document::finding::{Finding, NotAssessed, Verdict};
+use crate::document::finding::{Finding, NotAssessed};
 use crate::document::header::Header;
 use crate::document::risk::Risk;
 
@@ -16,12 +17,10 @@ use crate::document::risk::Risk;
 pub struct View<T> {
     #[serde(flatten)]
     pub header: Header,
-    /// The overall result.
-    pub verdict: Verdict,
+    #[serde(flatten)]
+    pub findings: Findings,
     /// The findings that count against the verdict, grouped by cause, worst first.
     pub risks: Vec<Risk>,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
     #[serde(flatten)]
     pub rows: T,
     /// Checks that could not be made.
@@ -29,9 +28,9 @@ pub struct View<T> {
 }
 
 impl<T> View<T> {
-    /// Recomputes the verdict after findings were removed.
-    pub(crate) fn update_verdict(&mut self) {
-        self.verdict = Verdict::from_findings(&self.findings);
+    /// Keeps only some findings, also in the conditional result.
+    pub(crate) fn retain_findings(&mut self, keep: impl FnMut(&Finding) -> bool) {
+        self.findings.retain(keep);
         if let Some(provided) = self.header.provided.take() {
             self.header.provided = ConditionalResult::new(provided.what, &self.findings);
         }

@@ -29,6 +29,7 @@ use crate::document::drain_plan::{
     UpperBound,
 };
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
@@ -119,7 +120,7 @@ pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usi
     let verdicts = steps
         .iter()
         .map(|step| step.verdict)
-        .chain(blocked.iter().map(|(_, document)| document.verdict));
+        .chain(blocked.iter().map(|(_, document)| document.findings.verdict()));
     let verdict = verdicts.max().unwrap_or(Verdict::Safe);
     let provided = collector.conditional_result(verdict);
     DrainPlan {
@@ -143,7 +144,7 @@ pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usi
         estimate: window::estimate_total_duration(steps.iter().map(|step| step.estimate)),
         steps,
         risks: Vec::new(),
-        findings: collector.take_findings(),
+        findings: Findings::new(collector.take_findings(), &request.accept),
         not_assessed: collector.not_assessed(),
         other_drainers: Vec::new(),
     }
@@ -206,19 +207,14 @@ impl Planner<'_> {
         if let Some(lost) = lost.cloned()
             && self.etcd_tolerates_loss
         {
-            document.findings.insert(0, lost);
-            document.verdict = Verdict::from_findings(&document.findings);
+            document.findings.extend([lost]);
         }
         // A reboot also stops the models that GPUStack serves on the node.
         let models = document.reboot.findings.iter().filter(|finding| {
             (finding.code == Code::SingleReplica || finding.object.kind == MODEL_KIND)
                 && finding.severity > Severity::Info
         });
-        let models: Vec<Finding> = models.cloned().collect();
-        if !models.is_empty() {
-            document.findings.extend(models);
-            document.verdict = Verdict::from_findings(&document.findings);
-        }
+        document.findings.extend(models.cloned());
     }
 
     /// Builds a step from its drain without its plan, and with it. The first has all pods that move.
@@ -255,9 +251,9 @@ impl Planner<'_> {
         waits.extend(model_wait.clone());
         PlanStep {
             number,
-            verdict: prepared.verdict,
-            is_unsafe_unprepared: document.verdict == Verdict::Unsafe
-                && prepared.verdict != Verdict::Unsafe,
+            verdict: prepared.findings.verdict(),
+            is_unsafe_unprepared: document.findings.verdict() == Verdict::Unsafe
+                && prepared.findings.verdict() != Verdict::Unsafe,
             accepted: accepted_findings(&prepared.findings).next().is_some(),
             may_block: prepared.drain.outcome.may_block(prepared.drain.certainty),
             estimate: window::estimate_step_duration(document, self.sequence.current_state()),
@@ -392,7 +388,8 @@ fn drain_can_finish_with_quorum(document: &DrainPreflight) -> bool {
         return false;
     }
     document.drain.outcome == DrainOutcome::Finishes
-        || document.drain.certainty == Certainty::Possible && document.verdict != Verdict::Unsafe
+        || document.drain.certainty == Certainty::Possible
+            && document.findings.verdict() != Verdict::Unsafe
 }
 
 /// Describes a problem that the combined drain causes and none of the separate drains does.

@@ -6,6 +6,7 @@ use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::each::{NodePreflight, PerNodePreflights, findings_for_summary};
 use crate::document::finding::{Finding, NotAssessed};
+use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::gpustack::install::Installations;
 use crate::simulation::eviction::baseline::Baseline;
@@ -43,7 +44,7 @@ pub fn assess(
             &b.node,
         ))
     });
-    results::sort_findings(&mut findings);
+    let findings = Findings::new(findings, &request.accept);
     let (verdict, provided) =
         combine_verdicts(nodes.iter().map(|row| (row.verdict, row.provided.as_ref())));
     PerNodePreflights {
@@ -77,7 +78,7 @@ fn preflight_node(
     );
     (
         NodePreflight { provided: summary.provided, ..row },
-        findings_for_summary(node, summary.findings).collect(),
+        findings_for_summary(node, summary.findings.into_vec()).collect(),
         summary.not_assessed,
     )
 }

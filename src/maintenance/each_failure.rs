@@ -10,6 +10,7 @@ use crate::document::audit::EventKind;
 use crate::document::audit::Problem;
 use crate::document::each::findings_for_summary;
 use crate::document::finding::Finding;
+use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::node_failure::{FailureSummary, NodeFailures, Recovery, RecoveryCause};
@@ -62,8 +63,9 @@ pub(crate) fn assess(
         });
         document
     });
-    let (verdict, provided) =
-        combine_verdicts(documents.iter().map(|it| (it.verdict, it.header.provided.as_ref())));
+    let (verdict, provided) = combine_verdicts(
+        documents.iter().map(|it| (it.findings.verdict(), it.header.provided.as_ref())),
+    );
     let (mut failures, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
     for (domain, document) in domains.iter().zip(documents) {
         let node = domain.nodes.first().and_then(|name| snapshot.nodes.find("", name));
@@ -72,13 +74,13 @@ pub(crate) fn assess(
             node_zone: node_zone.filter(|zone| !zone.is_empty()).map(str::to_owned),
             zone: domain.zone.clone(),
             nodes: document.nodes,
-            verdict: document.verdict,
+            verdict: document.findings.verdict(),
             worst: Finding::most_severe(&document.findings).map(|finding| finding.message.clone()),
             workloads: document.workloads,
         });
         findings.extend(findings_for_summary(
             domain.nodes.first().map_or("", String::as_str),
-            document.findings,
+            document.findings.into_vec(),
         ));
         not_assessed.extend(document.not_assessed);
     }
@@ -88,7 +90,7 @@ pub(crate) fn assess(
         let harm = row.workloads.iter().map(|workload| workload.harm().class).max();
         Reverse((row.verdict, harm, lasting, down))
     });
-    results::sort_findings(&mut findings);
+    let findings = Findings::new(findings, &request.options.accept);
     NodeFailures {
         risks: Vec::new(),
         header: Header {

@@ -9,7 +9,7 @@ use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
 use crate::checks::drain::adapted_remedies;
 use crate::checks::failure::current;
 use crate::checks::present;
-use crate::checks::results::{ViewOptions, build_header, sort_findings};
+use crate::checks::results::{ViewOptions, build_header};
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::WorkloadKind;
@@ -23,6 +23,7 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{
     Certainty, Finding, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
 };
+use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::describe_nodes;
@@ -87,9 +88,10 @@ pub(crate) fn assess(
         let refusing = drainer.filter(|by| by.refusal_remedy.is_some());
         if let Some(by) = refusing.filter(|_| drain.drain.outcome == DrainOutcome::Refused) {
             // The search would add flags of kubectl, which this drainer does not take.
-            let findings = drain.findings.into_iter();
-            drain.findings =
-                findings.map(|finding| adapted_remedies::for_drainer(by, finding)).collect();
+            let findings = drain.findings.take().into_iter();
+            drain
+                .findings
+                .extend(findings.map(|finding| adapted_remedies::for_drainer(by, finding)));
         } else if state == HeldState::Stuck && stuck_count < MAX_SEARCHED_NODES {
             attach_plans(&mut drain, &request);
             drain.ways.extend(plan_deleting_awaited_pods(
@@ -126,13 +128,10 @@ pub(crate) fn assess(
     findings.extend(workloads_waiting_for_nodes(snapshot, options));
     findings.extend(leftovers::findings(snapshot, &options.kubectl, |_| true));
     findings.extend(leftovers::taint_finding(snapshot, &options.kubectl));
-    for finding in &mut findings {
-        finding.accepted = options.accept.iter().any(|accepted| accepted.matches(finding));
-    }
-    sort_findings(&mut findings);
-    findings.dedup();
+    let mut findings = Findings::new(findings, &options.accept);
+    findings.dedup_by(Finding::eq);
     nodes.sort_by_key(|node| (node.state, node.since.clone(), node.node.clone()));
-    let verdict = Verdict::from_findings(&findings);
+    let verdict = findings.verdict();
     let provided =
         ConditionalResult::combine(provided.iter()).filter(|_| verdict == Verdict::Unknown);
     let mut header = build_header("StuckNodes", snapshot, installations.single());
@@ -141,7 +140,7 @@ pub(crate) fn assess(
     header.assumed.extend(assumed);
     StuckNodes {
         header: Header { provided, ..header },
-        verdict,
+
         nodes,
         failed_nodes,
         findings,
@@ -166,14 +165,14 @@ fn workloads_waiting_for_nodes(snapshot: &Snapshot, options: &ViewOptions) -> Ve
         waiting.filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
 
     let facts = ClusterFacts::new(snapshot, None, &options.kubectl, false);
-    let mut findings: Vec<Finding> = keys
+    let outages = keys
         .iter()
         .filter(|key| matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet))
         .filter_map(|key| present::workloads::outage(&facts, key))
-        .map(|finding| finding.with_fact(format!("out of service: {}", describe_nodes(&closed))))
-        .collect();
+        .map(|finding| finding.with_fact(format!("out of service: {}", describe_nodes(&closed))));
+    let mut findings = Findings::new(outages, &options.accept);
     remediation::write_remedies(&mut findings, &[], &options.kubectl);
-    findings
+    findings.into_vec()
 }
 
 /// Returns the unreachable nodes that still have pods to replace. The plan for a stuck drain
@@ -259,7 +258,12 @@ pub(crate) fn plan_deleting_awaited_pods(
                     awaited().flat_map(|it| &it.remedy.command).flat_map(Script::actions).cloned(),
                 ),
         ),
-        ..Plan::unchanged(drain.drain_command.clone(), outcome, certainty, evicted.verdict)
+        ..Plan::unchanged(
+            drain.drain_command.clone(),
+            outcome,
+            certainty,
+            evicted.findings.verdict(),
+        )
     })
 }
 

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::failure::{self, FailureOptions};
 use crate::checks::object_ref;
-use crate::checks::results::{GapGroup, ViewOptions, finalize_findings, sort_findings};
+use crate::checks::results::{GapGroup, ViewOptions, finalize_findings};
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
 use crate::document::audit::Problem;
@@ -148,7 +148,7 @@ impl Failures {
         }
 
         // Unread data may leave open how an outage ends, but not that it happens.
-        let mut findings = failure.findings;
+        let mut findings = failure.findings.into_vec();
         for workload in alone {
             if !findings.iter().any(|finding| finding.object == *workload) {
                 let possible =
@@ -198,7 +198,9 @@ impl Failures {
         });
         outages.extend(hidden);
         view.findings.extend(outages.iter().map(|problem| (*problem.finding).clone()));
-        if !self.unread_volumes.is_empty() && !view.single_node && view.verdict != Verdict::Unknown
+        if !self.unread_volumes.is_empty()
+            && !view.single_node
+            && view.findings.verdict() != Verdict::Unknown
         {
             let gaps = self.unread_volumes.into_iter().map(Gap::decisive).collect();
             let about = object_ref("Cluster", "", "cluster");
@@ -206,14 +208,14 @@ impl Failures {
             view.findings.extend(unknown.findings);
             view.not_assessed.extend(unknown.not_assessed);
         }
-        sort_findings(&mut view.findings);
-        view.verdict = Verdict::from_findings(&view.findings);
-        let conditions = view.header.provided.take().filter(|_| view.verdict == Verdict::Unknown);
+
+        let conditions =
+            view.header.provided.take().filter(|_| view.findings.verdict() == Verdict::Unknown);
         view.header.provided =
             conditions.and_then(|provided| ConditionalResult::new(provided.what, &view.findings));
 
         // The roles of these views need not allow a full simulation, so its gaps are no `unknown`.
-        if !self.gaps.is_empty() && view.verdict != Verdict::Unknown {
+        if !self.gaps.is_empty() && view.findings.verdict() != Verdict::Unknown {
             let groups = GapGroup::group_by_cause(&self.gaps, true);
             let conditions = GapGroup::conditions(&groups, "its pods");
             let reasons: BTreeSet<String> =

@@ -210,7 +210,7 @@ impl PlanParts<'_> {
             let stays =
                 plan.downtime.iter().any(|it| it.subject == now.subject && it.length >= now.length);
             (stays && loss.is_down() && document.drain.outcome == DrainOutcome::Finishes)
-                .then_some(now.name)
+                .then(|| now.subject.name())
         };
         // The finding about the workload knows why its pod cannot move.
         let own =

@@ -29,7 +29,7 @@ pub(super) fn advise(
     request: &DrainRequest,
 ) {
     let mut preparation = document.ways.iter().take(1).flat_map(|plan| &plan.before);
-    if matches!(document.verdict, Verdict::Safe | Verdict::Unknown)
+    if matches!(document.findings.verdict(), Verdict::Safe | Verdict::Unknown)
         || snapshot.pods.loaded().len() > MAX_PODS_OF_VIEW
         || preparation.any(|command| matches!(command.action, PlanAction::Uncordon(_)))
     {
@@ -42,7 +42,7 @@ pub(super) fn advise(
     let Some(remedy) = repair::return_of_nodes(&missing, &request.kubectl) else { return };
 
     let after = preflight::assess(&with_nodes_back(snapshot, &missing), installations, request);
-    if after.verdict == Verdict::Unknown {
+    if after.findings.verdict() == Verdict::Unknown {
         return;
     }
     let left = cures::problems(snapshot, &after);
@@ -50,11 +50,11 @@ pub(super) fn advise(
     hazards.retain(|hazard| hazard.is_cured(&left) && hazard.lead().code != Code::NotAssessed);
     let problems = hazards.iter().flat_map(|hazard| &hazard.problems);
     let ended: BTreeSet<_> = problems.map(|problem| problem.finding.key()).collect();
-    for finding in &mut document.findings {
-        if ended.contains(&finding.key()) && finding.remedy.timing != RemedyTiming::First {
-            (finding.remedy, finding.fix) = (remedy.clone(), None);
-        }
-    }
+    document.findings.set_advice(|finding| {
+        let is_ended =
+            ended.contains(&finding.key()) && finding.remedy.timing != RemedyTiming::First;
+        is_ended.then(|| remedy.clone().into())
+    });
 }
 
 fn with_nodes_back(snapshot: &Snapshot, nodes: &[&Node]) -> Snapshot {

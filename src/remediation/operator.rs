@@ -49,7 +49,7 @@ pub(super) fn operator_plan(
         side_effects: plan::describe_non_outage_costs(&after),
         before: PlanCommand::from_actions(kubectl, before),
         after: PlanCommand::from_actions(kubectl, undo),
-        ..Plan::unchanged(command, outcome, Certainty::Possible, after.verdict)
+        ..Plan::unchanged(command, outcome, Certainty::Possible, after.findings.verdict())
     })
 }
 

@@ -27,6 +27,7 @@ use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, OutageKind};
 use crate::document::drain_plan::{BlockedNode, DrainPlan};
 use crate::document::finding::{Certainty, Finding, Remedy, RemedyTiming, Severity, Verdict};
+use crate::document::findings::Findings;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
@@ -105,7 +106,7 @@ fn search_and_attach_plans(
     may_restart: bool,
 ) -> Option<DrainRequest> {
     // A safe drain needs no plan. An unknown verdict needs the missing data first.
-    if matches!(document.verdict, Verdict::Safe | Verdict::Unknown) {
+    if matches!(document.findings.verdict(), Verdict::Safe | Verdict::Unknown) {
         return None;
     }
     let problems = problem::collect_problems(document, snapshot, request);
@@ -416,7 +417,9 @@ pub(super) fn build_plan(
     let mut fewer_replicas = summary::degraded_workloads(document, changes);
     let quorums =
         Vec::from_iter(downtime.iter().filter(|down| down.kind == OutageKind::MayLoseQuorum));
-    fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
+    fewer_replicas.retain(|fewer| {
+        quorums.iter().all(|down| down.subject.workload() != Some(&fewer.workload))
+    });
     let mut side_effects = plan::describe_non_outage_costs(document);
     let of_requests = request_findings(search, changes, document);
     let describe =
@@ -440,7 +443,7 @@ pub(super) fn build_plan(
         Certainty::Possible
     };
     let drain_command = document.drain_command.clone();
-    let verdict = match document.verdict {
+    let verdict = match document.findings.verdict() {
         Verdict::Safe => Verdict::from_findings(&of_requests),
         verdict => verdict,
     };
@@ -467,10 +470,11 @@ pub(super) fn build_plan(
 
 /// Drops the proposals to add a pod that a search has refuted, given by their workloads.
 pub(crate) fn drop_extra_pod_fixes(
-    findings: &mut [Finding],
+    findings: &mut Findings,
     is_refuted: impl Fn(&WorkloadKey) -> bool,
 ) {
-    for finding in findings {
-        finding.fix.take_if(|fix| fix.workload_gaining_pod().is_some_and(&is_refuted));
-    }
+    findings.set_advice(|finding| {
+        let workload = finding.fix.as_ref()?.workload_gaining_pod()?;
+        is_refuted(workload).then(|| finding.remedy.clone().into())
+    });
 }

@@ -7,6 +7,7 @@ use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::downtime::OutageSubject;
 use crate::document::downtime::{Downtime, OutageKind, OutageLength};
 use crate::document::drained_by::{DrainedBy, NODE_PLACEHOLDER};
 use crate::document::finding::{Certainty, Finding, ObjectRef};
@@ -272,10 +273,8 @@ fn lost_pod_downtime(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime>
 
 /// Builds the downtime entry for a model that GPUStack serves only from the drained node.
 pub(super) fn gpustack_model_downtime(model: &str, until: String) -> Downtime {
-    let name = format!("model {model}");
     Downtime::new(
-        name.clone(),
-        name,
+        OutageSubject::Model(model.to_owned()),
         OutageKind::ModelUnavailable,
         OutageLength::UntilReplaced,
         until,
@@ -300,7 +299,7 @@ fn endpoint_downtime(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
         OutageEnd::Never => (OutageLength::Permanent, "until you fix it".to_owned()),
     };
     let webhook = format!("{kind} {}", row.name);
-    let (subject, name, outage_kind) = match &row.pod_creation_outage {
+    let (full, short, outage_kind) = match &row.pod_creation_outage {
         Some(place) => (
             format!("pod creation{place} ({webhook})"),
             format!("pod creation{place}"),
@@ -308,7 +307,7 @@ fn endpoint_downtime(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
         ),
         None => (webhook.clone(), webhook, OutageKind::NoEndpoint),
     };
-    Some(Downtime::new(subject, name, outage_kind, length, until))
+    Some(Downtime::new(OutageSubject::Other { full, short }, outage_kind, length, until))
 }
 
 /// Returns the workloads whose outage does not count against the verdict.

@@ -4,7 +4,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::drain_plan::DrainPlan;
 use crate::document::drainer_run::DrainerRun;
-use crate::document::finding::Finding;
+use crate::document::findings::Findings;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::risk::{Cure, Risk, Risks, describe_fixes};
@@ -92,7 +92,7 @@ impl Prover for FirstCandidates<'_> {
 /// Returns the risks of the drains of several nodes, and writes the remedies of their findings.
 pub(crate) fn advise_on_drains(
     context: FixContext<'_>,
-    findings: &mut [Finding],
+    findings: &mut Findings,
     kubectl: &CommandBuilder,
 ) -> Vec<Risk> {
     let problems = causes::problems_by_node(context.snapshot, EventKind::Drain, findings);

@@ -20,8 +20,8 @@ pub(super) fn quorum_downtime(by: DrainedBy, loss: &WorkloadLoss) -> Option<Down
         false => (OutageLength::UntilUncordoned, by.describe_wait_for_nodes(NODE_PLACEHOLDER)),
     };
     let until = format!("({} of {} pods Ready) {until}", loss.lowest, loss.desired);
-    let Downtime { subject, name, .. } = Downtime::from_loss(loss);
-    Some(Downtime::new(subject, name, OutageKind::MayLoseQuorum, length, until))
+    let Downtime { subject, .. } = Downtime::from_loss(loss);
+    Some(Downtime::new(subject, OutageKind::MayLoseQuorum, length, until))
 }
 
 /// Returns the change that makes the drain evict one pod of the workload at a time. Returns

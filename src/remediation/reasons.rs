@@ -44,14 +44,18 @@ fn no_fix_reason(
         }
         Problem::NotRemoved { workload: Some(workload), .. } | Problem::Down(workload, _) => {
             if let Some(why) = why_cannot_scale(search, workload) {
-                return Some(NoFixReason::for_workload(&workload.name, why));
+                return Some(NoFixReason::for_workload(workload, why));
             }
-            finding_about(evaluation, &workload.name)?.message.clone()
+            finding_about(evaluation, &workload.namespace, &workload.name)?.message.clone()
         }
-        Problem::NotRemoved { budgets, .. } => {
-            budgets.iter().find_map(|budget| finding_about(evaluation, budget))?.message.clone()
+        Problem::NotRemoved { namespace, budgets, .. } => budgets
+            .iter()
+            .find_map(|budget| finding_about(evaluation, namespace, budget))?
+            .message
+            .clone(),
+        Problem::Quorum(workload) => {
+            finding_about(evaluation, &workload.namespace, &workload.name)?.message.clone()
         }
-        Problem::Quorum(workload) => finding_about(evaluation, &workload.name)?.message.clone(),
         Problem::ReturnsToNode(workload) => return why_tolerations_stay(search, workload),
     };
     Some(why.into())
@@ -60,7 +64,7 @@ fn no_fix_reason(
 /// Returns why a workload's toleration of the cordon cannot be removed, if the search tried that.
 fn why_tolerations_stay(search: &Search<'_>, workload: &WorkloadKey) -> Option<NoFixReason> {
     let why = search.impossible.get(&Change::DropCordonToleration(workload.clone()))?;
-    Some(NoFixReason::for_workload(&workload.name, why.clone()))
+    Some(NoFixReason::for_workload(workload, why.clone()))
 }
 
 /// Returns why one of the PDBs must not be loosened, if it protects work in progress.
@@ -83,9 +87,13 @@ fn why_cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<Strin
         .map(|(_, why)| why.clone())
 }
 
-fn finding_about<'a>(evaluation: &'a Evaluation, name: &str) -> Option<&'a Finding> {
+fn finding_about<'a>(
+    evaluation: &'a Evaluation,
+    namespace: &str,
+    name: &str,
+) -> Option<&'a Finding> {
     let findings = evaluation.document.findings.iter();
-    findings
-        .filter(|finding| finding.severity > Severity::Info)
-        .find(|finding| finding.object.name == name)
+    findings.filter(|finding| finding.severity > Severity::Info).find(|finding| {
+        finding.object.name == name && finding.object.namespace.as_deref() == Some(namespace)
+    })
 }

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::document::finding::{Finding, Remedy};
+use crate::document::finding::{Advice, Remedy};
+use crate::document::findings::Findings;
 use crate::document::fix::{Cost, Fix, script_of};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::Risk;
 
 /// Sets the remedy of each finding: the fix that its risk has chosen, or else the one that its check
 /// has proposed. A finding without either keeps the check's step in words.
-pub fn write_remedies(findings: &mut [Finding], risks: &[Risk], kubectl: &CommandBuilder) {
+pub fn write_remedies(findings: &mut Findings, risks: &[Risk], kubectl: &CommandBuilder) {
     let mut chosen = BTreeMap::new();
     for risk in risks {
         let proposed =
@@ -23,15 +24,19 @@ pub fn write_remedies(findings: &mut [Finding], risks: &[Risk], kubectl: &Comman
         }
     }
 
-    for finding in findings {
-        if let Some(fix) = chosen.get(&(finding.code, &finding.object, &finding.message)).copied() {
-            finding.fix = fix.cloned().map(Box::new);
-        }
-        if let Some(fix) = &finding.fix {
-            let alternative = finding.remedy.alternative.take();
-            finding.remedy = from_fix(fix, kubectl).with_alternative(alternative);
-        }
-    }
+    findings.set_advice(|finding| {
+        let fix = match chosen.get(&(finding.code, &finding.object, &finding.message)) {
+            Some(fix) => *fix,
+            None => Some(finding.fix.as_deref()?),
+        };
+        let remedy = match fix {
+            Some(fix) => {
+                from_fix(fix, kubectl).with_alternative(finding.remedy.alternative.clone())
+            }
+            None => finding.remedy.clone(),
+        };
+        Some(Advice { remedy, fix: fix.cloned().map(Box::new) })
+    });
 }
 
 pub(super) fn from_fix(fix: &Fix, kubectl: &CommandBuilder) -> Remedy {

@@ -39,7 +39,7 @@ impl StepPlanner {
         installations: &Installations<'_>,
         request: &DrainRequest,
     ) -> Option<(Plan, DrainPreflight)> {
-        let harmful = matches!(document.verdict, Verdict::AtRisk | Verdict::Unsafe);
+        let harmful = matches!(document.findings.verdict(), Verdict::AtRisk | Verdict::Unsafe);
         if self.budget == 0 || !harmful || document.losses.iter().all(|loss| loss.lowest > 0) {
             return None;
         }
@@ -63,7 +63,6 @@ impl StepPlanner {
         let mut requests = super::plans::request_findings(&search, &changes, &prepared);
         requests.retain(|new| prepared.findings.iter().all(|known| known.key() != new.key()));
         prepared.findings.extend(requests);
-        prepared.verdict = Verdict::from_findings(&prepared.findings);
         Some((plan, prepared))
     }
 }

@@ -1,7 +1,6 @@
 //! Summarizes a plan's steps, and the workloads that it leaves with fewer replicas.
 
 use crate::cluster::snapshot::Snapshot;
-use crate::document::finding::ObjectRef;
 use crate::document::phrasing::{self, pluralize};
 use crate::document::plan::FewerReplicas;
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
@@ -168,19 +167,22 @@ pub(super) fn degraded_workloads(
         let pods = format!("{least} instead of {before} Ready pods");
         let description = format!("{name} {has} {pods} {until} you uncordon the node{then}");
         Some(FewerReplicas {
-            name: name.clone(),
+            workload: loss.key(),
             description,
             certain: known && loss.after.most < before,
         })
     });
     let mut fewer: Vec<FewerReplicas> = degraded.collect();
-    let down =
-        |name: &str| document.losses.iter().any(|loss| loss.name == name && loss.after.least == 0);
-    for ObjectRef { name, .. } in workloads_returning_to_node(document) {
-        if !fewer.iter().any(|known| known.name == *name) && !down(name) {
+    for object in workloads_returning_to_node(document) {
+        let (workload, name) = (super::risks::causes::workload_key(object), &object.name);
+        let is_down = document
+            .losses
+            .iter()
+            .any(|loss| loss.matches_workload(&workload) && loss.after.least == 0);
+        if !is_down && fewer.iter().all(|known| known.workload != workload) {
             let description =
                 format!("a pod of {name} may start on the node again, and stop with the machine");
-            fewer.push(FewerReplicas { name: name.clone(), description, certain: false });
+            fewer.push(FewerReplicas { workload, description, certain: false });
         }
     }
     fewer

@@ -36,7 +36,7 @@ impl Audit {
     fn answer(&self) -> Answer<'_> {
         Answer {
             header: &self.header,
-            verdict: self.verdict,
+            verdict: self.findings.verdict(),
             findings: &self.findings,
             risks: &self.risks,
         }

@@ -38,7 +38,7 @@ impl view::ViewContent for ControlPlaneMembers {
             let state = |state: &'static str| {
                 Cell::new(state).tinted((state == "down").then_some(Tint::Bad))
             };
-            let tint = Some(Tint::for_verdict(node.reboot.verdict, false));
+            let tint = Some(Tint::for_verdict(node.reboot.findings.verdict(), false));
             let reboot = node.reboot.main_message().unwrap_or("the control plane keeps working");
             table.push(
                 vec![
@@ -56,7 +56,7 @@ impl view::ViewContent for ControlPlaneMembers {
             let text = reboot.main_message().unwrap_or("the control plane keeps working");
             Block::from(Prose::labelled(
                 "Rebooted together",
-                format!("{}: {}", reboot.verdict.as_str(), with_period(text)),
+                format!("{}: {}", reboot.findings.verdict().as_str(), with_period(text)),
             ))
         });
         page.add_section("Reboot", together);
@@ -70,7 +70,7 @@ impl view::ViewContent for ControlPlaneMembers {
 impl Reboot {
     /// Returns a warning about rebooting, or `None` if the reboot is safe.
     pub fn warning(&self) -> Option<Prose> {
-        let text = self.main_message().filter(|_| self.verdict != Verdict::Safe)?;
+        let text = self.main_message().filter(|_| self.findings.verdict() != Verdict::Safe)?;
         Some(Prose::labelled("If you reboot", with_period(text)))
     }
 }

@@ -146,7 +146,7 @@ fn describe_preparation(plan: &Plan) -> String {
 /// Names the workloads that go down in a step, if its cell only counts them.
 fn describe_outages(step: &PlanStep) -> Option<String> {
     let names: Vec<String> =
-        sorted_by_harm(&step.down).iter().map(|down| down.name.clone()).collect();
+        sorted_by_harm(&step.down).iter().map(|down| down.subject.name_among(&step.down)).collect();
     (names.len() > 1).then(|| format!("down: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES)))
 }
 

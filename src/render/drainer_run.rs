@@ -66,7 +66,7 @@ impl Report for DrainerRun {
 fn headline(doc: &DrainerRun, wide: bool) -> Headline {
     let answer = Answer {
         header: &doc.header,
-        verdict: doc.verdict,
+        verdict: doc.findings.verdict(),
         findings: &doc.findings,
         risks: &doc.risks,
     };

@@ -273,21 +273,21 @@ fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
 /// Lists the workloads that have no Ready pod at some point, worst first. Without `wide`, names
 /// only the worst and counts the rest.
 pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
-    let all = sorted_by_harm(all).into_iter();
-    let outages = all.filter(|downtime| {
+    let outages = sorted_by_harm(all).into_iter().filter(|downtime| {
         matches!(
             downtime.kind,
             OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod | OutageKind::ModelUnavailable
         )
     });
-    let names = Vec::from_iter(outages.map(name_with_duration));
+    let names = Vec::from_iter(outages.map(|down| name_with_duration(down, all)));
     match names.as_slice() {
         [worst, others @ ..] if !wide && !others.is_empty() => format!("{worst} +{}", others.len()),
         _ => names.join(", "),
     }
 }
 
-fn name_with_duration(down: &Downtime) -> String {
+fn name_with_duration(down: &Downtime, all: &[Downtime]) -> String {
+    let name = down.subject.name_among(all);
     let length = match down.length {
         _ if down.harm.class == HarmClass::NeedsAction => Some("until you act".to_owned()),
         OutageLength::UntilReplaced => down.harm.downtime.map(DurationRange::format_short),
@@ -296,7 +296,7 @@ fn name_with_duration(down: &Downtime) -> String {
     let data = down.harm.class.is_data_loss().then(|| "loses data".to_owned());
     let possible = (down.kind == OutageKind::MayHaveNoReadyPod).then(|| "possible".to_owned());
     match Vec::from_iter(length.into_iter().chain(possible).chain(data)).join(", ") {
-        notes if notes.is_empty() => down.name.clone(),
-        notes => format!("{} ({notes})", down.name),
+        notes if notes.is_empty() => name,
+        notes => format!("{name} ({notes})"),
     }
 }

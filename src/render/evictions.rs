@@ -10,6 +10,7 @@ use crate::document::preflight::{
     CountRange, DrainPreflight, EvictionRow, NodeReason, PodAction, ReadyCounts, ReplacementInfo,
     ReplacementOutcome,
 };
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, MIN_ROWS, Table};
@@ -67,22 +68,26 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
 
 /// Builds a row for each workload of a drain that finishes. Of many, those that only move are counted.
 pub(super) fn workload_blocks(doc: &DrainPreflight) -> Vec<Block> {
-    let mut workloads: BTreeMap<(&str, &str), Vec<&ReplacementInfo>> = BTreeMap::new();
+    let mut workloads: BTreeMap<WorkloadKey, Vec<&ReplacementInfo>> = BTreeMap::new();
     for row in doc.evictions.iter().filter(|row| row.action != PodAction::Keep) {
         workloads
-            .entry((&row.namespace, row.workload.as_ref().unwrap_or(&row.pod)))
+            .entry(
+                row.workload
+                    .clone()
+                    .unwrap_or_else(|| WorkloadKey::new("Pod", &row.namespace, &row.pod)),
+            )
             .or_default()
             .push(&row.replacement);
     }
     let mut rows = Vec::new();
-    for ((namespace, name), mut replacements) in workloads {
+    for (key, mut replacements) in workloads {
+        let (namespace, name) = (key.namespace.as_str(), key.name.as_str());
         replacements.sort_by_key(|new| {
             (new.outcome == ReplacementOutcome::Lands, new.outcome == ReplacementOutcome::None)
         });
         // The losses also cover the other states in which the drain may start.
-        let losses =
-            doc.losses.iter().filter(|loss| loss.name == name && loss.namespace == namespace);
-        let counts = doc.ready_counts.get(&(namespace.to_owned(), name.to_owned())).copied();
+        let losses = doc.losses.iter().filter(|loss| loss.matches_workload(&key));
+        let counts = doc.ready_counts.get(&key).copied();
         let ready = losses
             .map(|loss| ReadyCounts { lowest: loss.lowest, before: loss.before })
             .chain(counts)

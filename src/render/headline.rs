@@ -12,6 +12,7 @@ use crate::document::phrasing::{self, join_sentences, singular_or_plural};
 use crate::document::plan;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome, WorkloadLoss};
 use crate::document::risk::{Cause, Risk};
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::render::accepted::accepted_reminder;
 use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Headline, Prose};
@@ -21,15 +22,20 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let (clauses, stated) = opening(doc);
     // A conditional result has its own reason.
     let risks = if doc.header.provided.is_some() { &[] } else { &doc.risks[..] };
-    let answer =
-        Answer { header: &doc.header, verdict: doc.verdict, findings: &doc.findings, risks };
+    let answer = Answer {
+        header: &doc.header,
+        verdict: doc.findings.verdict(),
+        findings: &doc.findings,
+        risks,
+    };
     let headline = answer.opening(Lead { clauses, stated: stated.clone() }, wide);
     let plan = doc.ways.first();
     let changed = plan.filter(|plan| !plan.is_unchanged_drain);
     let mut notes: Vec<Prose> = doc.avoided_traps.iter().map(Prose::text).collect();
     // A plan's result already mentions the models that go down with the reboot.
     let only_models = doc.reboot.findings.iter().all(|finding| finding.code == Code::SingleReplica);
-    let is_in_result = doc.reboot.verdict != Verdict::Unsafe && only_models && changed.is_some();
+    let is_in_result =
+        doc.reboot.findings.verdict() != Verdict::Unsafe && only_models && changed.is_some();
     notes.extend(doc.reboot.warning().filter(|_| !is_in_result));
     notes.extend(also_note(doc, &stated).filter(|_| changed.is_none()));
     if !doc.moving.is_empty() && !wide && doc.models.iter().any(ServedModel::is_only_replica) {
@@ -161,7 +167,7 @@ fn to_do_text(doc: &DrainPreflight, wide: bool) -> String {
 /// Returns the "Also" note: effects of the unchanged drain that are not risks, and have no row.
 fn also_note(doc: &DrainPreflight, stated: &[&Finding]) -> Option<Prose> {
     // If some data could not be read, the numbers are only a worst case.
-    if doc.verdict == Verdict::Unknown || doc.drain.outcome == DrainOutcome::Unknown {
+    if doc.findings.verdict() == Verdict::Unknown || doc.drain.outcome == DrainOutcome::Unknown {
         return None;
     }
     let mut clauses = Vec::new();
@@ -169,10 +175,11 @@ fn also_note(doc: &DrainPreflight, stated: &[&Finding]) -> Option<Prose> {
     if let ([only], None) = (down.as_slice(), doc.deciding_finding()) {
         clauses.extend(downtime::describe_grouped_outages([&Downtime::from_loss(only)]));
     }
-    let has_row =
-        |name: &str| doc.risks.iter().flat_map(|it| &it.workloads).any(|it| it.name == name);
+    let has_row = |key: &WorkloadKey| {
+        doc.risks.iter().flat_map(|risk| &risk.workloads).any(|object| object.is(key))
+    };
     let fewer = doc.ways.iter().take(1).flat_map(|plan| &plan.fewer_replicas);
-    clauses.extend(plans::describe_fewer_replicas(fewer.filter(|it| !has_row(&it.name))));
+    clauses.extend(plans::describe_fewer_replicas(fewer.filter(|it| !has_row(&it.workload))));
     match doc.risks.first().and_then(Risk::lead).map(|lead| lead.code) {
         None => clauses.extend(safe_drain_side_effects(doc)),
         Some(Code::ReplacementPending | Code::GpuCapacityShort | Code::ReplacementNotCreated) => {

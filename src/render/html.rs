@@ -421,7 +421,9 @@ mod tests {
     #[test]
     fn honors_ascii_and_no_headers() {
         let mut doc = documents::at_risk_drain();
-        doc.findings[0].message = "größer".to_owned();
+        let mut findings = doc.findings.take();
+        findings[0].message = "größer".to_owned();
+        doc.findings.extend(findings);
         assert!(!render(&doc.page(true), false, true).is_ascii());
         assert!(render(&doc.page(true), true, true).is_ascii());
         let bare = render(&doc.page(true), false, false);

@@ -91,7 +91,7 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
     let worst = risks::predicted(&doc.risks).find(|it| it.severity != Severity::Unknown);
     let answer = Answer {
         header: &doc.header,
-        verdict: doc.verdict,
+        verdict: doc.findings.verdict(),
         findings: &doc.findings,
         risks: &doc.risks,
     };

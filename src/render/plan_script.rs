@@ -258,8 +258,8 @@ impl InheritedState {
                 text.push_str(&format!("  EXPECTED=\"$EXPECTED {rule}\"\n"));
             }
         }
-        for name in step.down.iter().map(|down| &down.name) {
-            if survives_word_splitting(name) && self.down.insert(name.clone()) {
+        for name in step.down.iter().map(|down| down.subject.flag_value()) {
+            if survives_word_splitting(&name) && self.down.insert(name.clone()) {
                 text.push_str(&format!("  DOWN=\"$DOWN {name}\"\n"));
             }
         }

@@ -152,7 +152,7 @@ pub(crate) fn describe_fewer_replicas<'a>(
         [] => None,
         [one] => Some(one.description.clone()),
         several => {
-            let names = Vec::from_iter(several.iter().map(|fewer| fewer.name.clone()));
+            let names = phrasing::distinct_names(several.iter().map(|fewer| &fewer.workload));
             let run = if several.iter().all(|fewer| fewer.certain) { "run" } else { "may run" };
             Some(format!(
                 "{} {run} fewer replicas",

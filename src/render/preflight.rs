@@ -371,7 +371,7 @@ mod tests {
         let mut doc = documents::at_risk_drain();
         let first = doc.findings[0].clone();
         for severity in [Severity::Unsafe, Severity::AtRisk, Severity::AtRisk, Severity::Info] {
-            doc.findings.push(Finding { severity, ..first.clone() });
+            doc.findings.extend([Finding { severity, ..first.clone() }]);
         }
         for wide in [false, true] {
             let text = render(&doc, 100, wide);
@@ -396,9 +396,9 @@ mod tests {
         assert!(
             first(&doc).starts_with("UNSAFE   Draining cp-1 finishes, but kueue-manager-pdb wants")
         );
-        doc.findings.clear();
+        doc.findings.take();
         doc.risks.counted.clear();
-        doc.verdict = Verdict::Safe;
+
         doc.nodes = (1..=4).map(|index| format!("cp-{index}")).collect();
         assert!(first(&doc).starts_with("SAFE     Draining 4 nodes finishes: "));
     }

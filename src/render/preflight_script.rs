@@ -6,6 +6,7 @@ use std::fmt::Display;
 
 use crate::document::accepted::AcceptRule;
 use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::downtime::Downtime;
 use crate::document::finding::{Finding, FindingKey, Verdict};
 use crate::document::phrasing::describe_nodes;
 use crate::document::plan::{Plan, unchanged_drain_plan};
@@ -18,7 +19,7 @@ use super::plan_script::{plugin_function, prepare_flag, quote_all, run_id, shell
 
 pub(super) fn script(doc: &DrainPreflight) -> Option<String> {
     let plain = unchanged_drain_plan(doc);
-    let plan = doc.ways.first().or((doc.verdict == Verdict::Safe).then_some(&plain))?;
+    let plan = doc.ways.first().or((doc.findings.verdict() == Verdict::Safe).then_some(&plain))?;
     let call = plan.call.as_ref().unwrap_or(&doc.call);
     let read_at = doc.header.observed_at.as_deref();
 
@@ -80,7 +81,7 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
 
     let mut announced = Finding::codes_and_objects_affecting_verdict(&doc.findings);
     announced.extend(plan.remaining_findings.iter().cloned());
-    let unprepared = expect_flags(&announced, doc.verdict.max(plan.verdict));
+    let unprepared = expect_flags(&announced, doc.findings.verdict().max(plan.verdict));
     // A preflight cannot see the effect of a step that is left to an operator or a webhook. After
     // a first drain, its replacements may still be starting.
     let is_simulated = plan.call.is_some() && direct.is_empty() && plan.first_drain.is_none();
@@ -146,11 +147,17 @@ fn expect_flags(findings: &[FindingKey], verdict: Verdict) -> String {
 }
 
 fn outage_flags(doc: &DrainPreflight, plan: &Plan) -> String {
-    let mut names: BTreeSet<&String> = plan.downtime.iter().map(|down| &down.name).collect();
+    let mut names: BTreeSet<String> =
+        plan.downtime.iter().map(|down| down.subject.flag_value()).collect();
     if plan.call.is_none() {
-        names.extend(doc.losses.iter().filter(|loss| loss.is_down()).map(|loss| &loss.name));
+        names.extend(
+            doc.losses
+                .iter()
+                .filter(|loss| loss.is_down())
+                .map(|loss| Downtime::from_loss(loss).subject.flag_value()),
+        );
     }
-    names.into_iter().map(|name| continued_flag("expect-down", name)).collect()
+    names.into_iter().map(|name| continued_flag("expect-down", &name)).collect()
 }
 
 /// Returns a flag on a continuation line.

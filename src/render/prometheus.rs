@@ -127,7 +127,7 @@ pub(crate) fn audit_metrics(doc: &Audit) -> Vec<Gauge> {
         Gauge {
             name: "gpustack_ha_audit_verdict",
             help: "Verdict of audit, as a label.",
-            series: vec![unit_series([("verdict", doc.verdict.as_str())])],
+            series: vec![unit_series([("verdict", doc.findings.verdict().as_str())])],
         },
         Gauge {
             name: "gpustack_ha_audit_workloads",
@@ -137,7 +137,7 @@ pub(crate) fn audit_metrics(doc: &Audit) -> Vec<Gauge> {
         Gauge {
             name: "gpustack_ha_audit_cause",
             help: "How many objects give audit its verdict for this reason. The labels name the first.",
-            series: cause_series(&doc.findings, |_| Some(doc.verdict)),
+            series: cause_series(&doc.findings, |_| Some(doc.findings.verdict())),
         },
         broken_metric("audit", &doc.findings),
         read_time_metric("audit", &doc.header),
@@ -170,7 +170,7 @@ pub(crate) fn verify_metrics(doc: &Verification) -> Vec<Gauge> {
         Gauge {
             name: "gpustack_ha_verify_verdict",
             help: "Verdict of verify, as a label.",
-            series: vec![unit_series([("verdict", doc.verdict.as_str())])],
+            series: vec![unit_series([("verdict", doc.findings.verdict().as_str())])],
         },
         Gauge {
             name: "gpustack_ha_verify_survives_any_node",
@@ -182,7 +182,7 @@ pub(crate) fn verify_metrics(doc: &Verification) -> Vec<Gauge> {
             name: "gpustack_ha_verify_cause",
             help: "How many objects give verify its verdict for this reason. The labels name \
                 the first.",
-            series: cause_series(&doc.findings, |_| Some(doc.verdict)),
+            series: cause_series(&doc.findings, |_| Some(doc.findings.verdict())),
         },
         broken_metric("verify", &doc.findings),
         read_time_metric("verify", &doc.header),

@@ -158,7 +158,7 @@ impl RolloutPreflight {
         }
         let answer = Answer {
             header: &self.header,
-            verdict: self.verdict,
+            verdict: self.findings.verdict(),
             findings: &self.findings,
             risks: &self.risks,
         };
@@ -202,7 +202,7 @@ impl RolloutPreflight {
                 .then(|| format!("for example on {}", abbreviated_list(&row.nodes, 10)));
             table.push(cells, example.into_iter().collect());
             let verdict = own.map(|it| it.severity.verdict());
-            let others = (self.verdict != Verdict::Unknown).then_some(Verdict::Safe);
+            let others = (self.findings.verdict() != Verdict::Unknown).then_some(Verdict::Safe);
             table.grade_last(verdict.or(others), own.is_some_and(|it| it.leads_a_risk));
         }
         let mut rest = Vec::new();

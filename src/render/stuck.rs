@@ -152,8 +152,12 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
     }
 
     // Its subjects are nodes, in the order of their states, so it has no risks.
-    let answer =
-        Answer { header: &doc.header, verdict: doc.verdict, findings: &doc.findings, risks: &[] };
+    let answer = Answer {
+        header: &doc.header,
+        verdict: doc.findings.verdict(),
+        findings: &doc.findings,
+        risks: &[],
+    };
     answer
         .opening(Lead::plain(sentences.join(". ")), wide)
         .with_to_do(accepted_reminder(&doc.findings).or(to_do_text(doc)))

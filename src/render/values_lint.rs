@@ -9,7 +9,8 @@ impl Report for ValuesLint {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new(format!("Values of {}", self.files.join(", ")));
         let todo = self.headline.todo.clone().or_else(|| accepted_reminder(&self.findings));
-        let headline = Headline::new(self.verdict, &self.findings, self.headline.text.clone());
+        let headline =
+            Headline::new(self.findings.verdict(), &self.findings, self.headline.text.clone());
         let headline = headline.with_to_do(todo).with_source(&self.header, wide);
         page.add_section("", [headline.into()]);
         // Each finding has its own location, so none is treated as a repeat of the headline.

@@ -75,7 +75,7 @@ impl Report for Verification {
         };
         let answer = Answer {
             header: &self.header,
-            verdict: self.verdict,
+            verdict: self.findings.verdict(),
             findings: &self.findings,
             risks: &self.risks,
         };

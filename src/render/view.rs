@@ -49,13 +49,14 @@ pub trait ViewContent: Serialize + Sized {
 
 impl<T: ViewContent> Report for View<T> {
     fn page(&self, wide: bool) -> Page {
-        let skipped = T::why_nothing_was_checked(self).filter(|_| self.verdict == Verdict::Safe);
+        let skipped =
+            T::why_nothing_was_checked(self).filter(|_| self.findings.verdict() == Verdict::Safe);
         let is_skipped = skipped.is_some();
         let good = skipped
             .map_or_else(|| T::healthy_headline(self), |why| format!("{NOTHING_CHECKED}: {why}"));
         let answer = Answer {
             header: &self.header,
-            verdict: self.verdict,
+            verdict: self.findings.verdict(),
             findings: &self.findings,
             risks: &self.risks,
         };

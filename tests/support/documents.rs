@@ -180,7 +180,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
         },
         nodes: strings(&["cp-1"]),
         flags: strings(&["--ignore-daemonsets", "--delete-emptydir-data"]),
-        verdict,
+
         drain: DrainResult {
             outcome,
             certainty: Certainty::Certain,
@@ -194,7 +194,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
                 cause: None,
             }],
         },
-        findings: Vec::new(),
+        findings: Default::default(),
         evictions: kept_pods(),
         unserved: Vec::new(),
         leaders: Vec::new(),
@@ -203,10 +203,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
         models: Vec::new(),
         moving: Vec::new(),
         node_loads: Vec::new(),
-        reboot: crate::document::control_plane::Reboot {
-            verdict: Verdict::Safe,
-            findings: Vec::new(),
-        },
+        reboot: crate::document::control_plane::Reboot { findings: Default::default() },
         after: Aftermath {
             pending: Vec::new(),
             pending_pods: CountRange::default(),
@@ -276,7 +273,7 @@ pub fn hanging_drain() -> DrainPreflight {
         DrainOutcome::Hangs,
         "kueue-manager-pdb wants 2 of Kueue's 2 replicas and never allows an eviction",
     );
-    doc.findings.push(Finding {
+    doc.findings.extend([Finding {
         evidence: strings(&["minAvailable 2, 2 replicas, 2 ready", "allows 0 now and for ever"]),
         consequence: "The eviction gets 429 every 5 s until you stop it; cp-1 stays cordoned, and \
             the worker's third replica, already evicted by then, stays Pending"
@@ -296,13 +293,13 @@ pub fn hanging_drain() -> DrainPreflight {
             object("PodDisruptionBudget", "gpustack-system", "kueue-manager-pdb"),
             "kueue-manager-pdb wants 2 of Kueue's 2 replicas and never allows an eviction",
         )
-    });
-    doc.findings.push(finding(
+    }]);
+    doc.findings.extend([finding(
         Code::LeaderMoves,
         Severity::Info,
         object("Lease", "gpustack-system", "worker.gpustack.ai"),
         "cp-1 -> cp-2 or cp-3, about 2 s",
-    ));
+    )]);
     let kueue = evicted_row("gpustack-system", KUEUE, "gq6tc", "kueue-manager-pdb", &[]);
     let none = kept_pods().remove(0).replacement;
     doc.evictions.extend([
@@ -351,19 +348,19 @@ pub fn safe_drain() -> DrainPreflight {
         DrainOutcome::Finishes,
         "every budget allows its pod to go, and everything stays served",
     );
-    doc.findings.push(finding(
+    doc.findings.extend([finding(
         Code::LeaderMoves,
         Severity::Info,
         object("Lease", "gpustack-system", "c1f6bfd2.kueue.x-k8s.io"),
         "its holder on cp-1 ends, and a standby on cp-2 or cp-3 takes over",
-    ));
+    )]);
     for workload in ["gpustack-operator-worker", "kueue-controller-manager"] {
-        doc.findings.push(finding(
+        doc.findings.extend([finding(
             Code::ReplacementPending,
             Severity::Info,
             object("Deployment", "gpustack-system", workload),
             "its third replica stays Pending until cp-1 is uncordoned; 2 of 3 stay Ready",
-        ));
+        )]);
     }
     doc.evictions.extend([
         with_pending_replacement(evicted_row(
@@ -426,7 +423,7 @@ pub fn unknown_drain() -> DrainPreflight {
         DrainOutcome::Unknown,
         "the budgets of team-a were not readable, and one could refuse an eviction",
     );
-    doc.findings.push(Finding {
+    doc.findings.extend([Finding {
         evidence: strings(&[
             "poddisruptionbudgets.policy is forbidden: User \"viewer\" cannot list resource \
                 \"poddisruptionbudgets\" in API group \"policy\" in the namespace \"team-a\"",
@@ -447,7 +444,7 @@ pub fn unknown_drain() -> DrainPreflight {
             object("Namespace", "", "team-a"),
             "The budgets of team-a were not readable",
         )
-    });
+    }]);
     let mut row = evicted_row("team-a", "llm", "0", "", &["gpu-2"]);
     row.owner = Some(OwnerInfo { kind: "StatefulSet".into(), name: "llm".into() });
     row.replacement.outcome = ReplacementOutcome::Unknown;
@@ -484,7 +481,7 @@ pub fn unknown_drain() -> DrainPreflight {
 pub fn at_risk_drain() -> DrainPreflight {
     let mut doc =
         document(Verdict::AtRisk, DrainOutcome::Finishes, "no budget holds anything back");
-    doc.findings.push(Finding {
+    doc.findings.extend([Finding {
         node: Some("cp-2".into()),
         certainty: Certainty::Possible,
         evidence: strings(&[
@@ -507,8 +504,8 @@ pub fn at_risk_drain() -> DrainPreflight {
             object("Deployment", "gpustack-system", "csi-nfs-controller"),
             "The replacement of csi-nfs-controller may land on cp-2, where port 29652 is taken",
         )
-    });
-    doc.findings.push(Finding {
+    }]);
+    doc.findings.extend([Finding {
         accepted: true,
         ..finding(
             Code::SingleReplica,
@@ -516,14 +513,14 @@ pub fn at_risk_drain() -> DrainPreflight {
             object("Deployment", "gpustack-system", "gpustack-operator-worker"),
             "Nobody answers for the worker until its replacement is Ready",
         )
-    });
+    }]);
     for index in 0..12 {
-        doc.findings.push(finding(
+        doc.findings.extend([finding(
             Code::LocalData,
             Severity::Info,
             object("Pod", "team-a", &format!("cache-{index}")),
             "Its emptyDir is lost",
-        ));
+        )]);
     }
     let mut nfs =
         evicted_row("gpustack-system", "csi-nfs-controller-5c9f7d5d5b", "m9k4q", "", &["cp-2"]);
@@ -570,7 +567,7 @@ pub fn hostile_drain() -> DrainPreflight {
         NodeResult { node: evil.into(), ..doc.drain.per_node[0].clone() },
     ];
     doc.header.cluster.context = Some(evil.into());
-    doc.findings.push(Finding {
+    doc.findings.extend([Finding {
         node: Some(evil.into()),
         evidence: strings(&[evil]),
         consequence: evil.into(),
@@ -581,8 +578,13 @@ pub fn hostile_drain() -> DrainPreflight {
             ..Remedy::default()
         },
         ..finding(Code::PdbBlocksDrain, Severity::Unsafe, object(evil, evil, evil), evil)
-    });
-    doc.findings.push(finding(Code::LeaderMoves, Severity::Info, object(evil, evil, evil), evil));
+    }]);
+    doc.findings.extend([finding(
+        Code::LeaderMoves,
+        Severity::Info,
+        object(evil, evil, evil),
+        evil,
+    )]);
     let mut row = with_pending_replacement(evicted_row(evil, evil, evil, evil, &[evil]));
     row.replacement.reasons[0].reason = evil.into();
     row.replacement.reasons[0].nodes = strings(&[evil]);

@@ -3,6 +3,7 @@
 use crate::catalog::drainers::{Drainer, OldNodeFate};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::finding::Advice;
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::preflight::DrainPreflight;
 use crate::document::script::Script;
@@ -29,17 +30,18 @@ pub(crate) fn for_drainer(drainer: &Drainer, finding: Finding) -> Finding {
 
 /// Removes the commands that name a simulated replacement, because the real one gets another name.
 pub(crate) fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapshot) {
-    for finding in &mut document.findings {
-        let (namespace, remedy) = (finding.object.namespace.as_deref(), &mut finding.remedy);
+    document.findings.set_advice(|finding| {
+        let (namespace, remedy) = (finding.object.namespace.as_deref(), &finding.remedy);
         let actions = remedy.command.iter().flat_map(Script::actions);
         let arguments = Vec::from_iter(actions.filter_map(|action| action.argv()).flatten());
-        if arguments
+        let names_replacement = arguments
             .iter()
-            .any(|argument| argument_names_replacement_pod(snapshot, namespace, argument))
-        {
-            remedy.command = None;
-        }
-    }
+            .any(|argument| argument_names_replacement_pod(snapshot, namespace, argument));
+        names_replacement.then(|| Advice {
+            remedy: Remedy { command: None, ..remedy.clone() },
+            fix: finding.fix.clone(),
+        })
+    });
 }
 
 /// Returns whether a command's argument, `NAME` or `pod/NAME`, is a simulated replacement pod.

@@ -1,9 +1,7 @@
 //! Describes a drain to the rules for providers and node autoscalers.
 
 use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
-use crate::checks::results::sort_findings;
 use crate::document::control_plane::Reboot;
-use crate::document::finding::Verdict;
 use crate::simulation::apply::pods::pending_copy;
 
 use super::{CheckContext, workloads};
@@ -39,9 +37,7 @@ pub(super) fn circumstances(context: &CheckContext<'_>) -> Circumstances {
 }
 
 /// Adds the users of the drained nodes' NFS exports, which stop only with the machine.
-pub(super) fn add_reboot_findings(context: &CheckContext<'_>, reboot: Reboot) -> Reboot {
-    let mut findings = reboot.findings;
-    findings.extend(event(context, Vec::new()).reboot_findings(&context.drained_nodes()));
-    sort_findings(&mut findings);
-    Reboot { verdict: Verdict::from_findings(&findings), findings }
+pub(super) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot) -> Reboot {
+    reboot.findings.extend(event(context, Vec::new()).reboot_findings(&context.drained_nodes()));
+    reboot
 }

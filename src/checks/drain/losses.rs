@@ -7,6 +7,7 @@ use crate::checks::saturating_i64;
 use crate::document::preflight::{CountRange, OutageImpact, ReadyCounts, WorkloadLoss};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::Owner;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::state::ReplacementStage;
 use crate::simulation::eviction::trace::{FinalState, Trace};
@@ -18,12 +19,11 @@ fn lowest_ready(trace: &Trace<'_>, index: WorkloadId) -> i64 {
     trace.final_states.iter().map(|end| end.workload_lows[index].possible).min().unwrap_or(0)
 }
 
-pub(super) fn ready_counts(trace: &Trace<'_>) -> BTreeMap<(String, String), ReadyCounts> {
+pub(super) fn ready_counts(trace: &Trace<'_>) -> BTreeMap<WorkloadKey, ReadyCounts> {
     let mut all = BTreeMap::new();
     for (index, entry) in trace.model.workloads.with_ids().filter(|(_, entry)| entry.fully_read) {
         let counts = ReadyCounts { lowest: lowest_ready(trace, index), before: entry.ready_before };
-        let known =
-            all.entry((entry.key.namespace.clone(), entry.key.name.clone())).or_insert(counts);
+        let known = all.entry(entry.key.clone()).or_insert(counts);
         *known = counts.min(*known);
     }
     all

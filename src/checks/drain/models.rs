@@ -10,7 +10,7 @@ use crate::checks::impact::routers;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::control_plane::Reboot;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::models::{MigrationStep, ModelFate, ServedModel};
 use crate::fixes::repair;
 use crate::gpustack::{migration, models};
@@ -308,13 +308,12 @@ pub(crate) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot
                 None => "no GPUStack worker on the node starts it again".to_owned(),
             })
             .with_remedy(move_remedy(&rows, format!("move it first: `drain-preflight {node} -o wide` has the commands, and the script of drain-plan does it with MOVE_MODELS=1")));
-            reboot.findings.push(finding);
+            reboot.findings.extend([finding]);
         }
     }
     let pods = rows.iter().filter_map(|row| context.snapshot.pods.find(&row.namespace, &row.pod));
     reboot.findings.extend(routers::findings(context.snapshot, pods));
-    crate::checks::results::sort_findings(&mut reboot.findings);
-    Reboot { verdict: Verdict::from_findings(&reboot.findings), findings: reboot.findings }
+    reboot
 }
 
 /// Returns the steps that move the models of one node, preferably one with a model's only replica.

@@ -6,7 +6,7 @@ use typed_arena::Arena;
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::conditional::ConditionalResult;
-use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{DrainPreflight, NodeResult, WorkloadLoss};
 use crate::gpustack::install;
@@ -51,7 +51,7 @@ pub(crate) fn assess(
             sequence.simulate_drain(&installations, &node_request, options);
         let mut step = merge_alternatives(first, others, earlier_drains_finish);
         collector.add_unknowns(&step);
-        collector.add_findings(std::mem::take(&mut step.findings));
+        collector.add_findings(step.findings.take());
         earlier_drains_finish &= step.drain.outcome == DrainOutcome::Finishes;
         combined = Some(match combined {
             None => step,
@@ -81,8 +81,7 @@ pub(crate) fn assess(
         });
     }
     document.findings.extend(collector.take_findings());
-    document.verdict = Verdict::from_findings(&document.findings);
-    document.header.provided = collector.conditional_result(document.verdict);
+    document.header.provided = collector.conditional_result(document.findings.verdict());
     document.not_assessed = collector.not_assessed();
     document.nodes.clone_from(&request.nodes);
     (document.uncordon, document.cordoned) = (None, request.cordoned_nodes(snapshot));
@@ -140,7 +139,8 @@ fn merge_alternatives(
             downgrade_to_possible(worst)
         });
     }
-    first.findings = findings;
+    first.findings.take();
+    first.findings.extend(findings);
     for other in others {
         if other.drain.outcome != first.drain.outcome {
             let worse = first.drain.outcome.max(other.drain.outcome);

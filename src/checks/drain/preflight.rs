@@ -12,9 +12,11 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::action::PlanCommand;
 use crate::document::conditional::ConditionalResult;
+use crate::document::control_plane::Reboot;
 use crate::document::coverage::Unsettled;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
+use crate::document::findings::Findings;
 use crate::document::gap::Gap;
 use crate::document::header::Header;
 use crate::document::kubectl::CommandBuilder;
@@ -172,6 +174,9 @@ pub(crate) fn evaluate_drain(
             &request.nodes,
             &request.kubectl,
         );
+        let reboot = Reboot {
+            findings: Findings::new(reboot.findings, &AcceptRule::for_reboots(&request.accept)),
+        };
         let cordoned = request.cordoned_nodes(snapshot);
         let mut header = build_header("DrainPreflight", snapshot, context.install);
         header.assumed.extend(context.trace.model.assumed_replicas());
@@ -182,7 +187,7 @@ pub(crate) fn evaluate_drain(
             header: Header { provided: summary.provided, ..header },
             nodes: request.nodes.clone(),
             flags: request.flag_args.clone(),
-            verdict: Verdict::from_findings(&summary.findings),
+
             drain: summary.drain,
             findings: summary.findings,
             evictions: merge_rows(traces.iter().map(|trace| rows(trace, !options.brief)).collect()),
@@ -224,7 +229,7 @@ pub(crate) fn evaluate_drain(
 /// The summary of a drain, without the per-pod rows.
 pub struct DrainSummary {
     /// Findings, most severe first.
-    pub findings: Vec<Finding>,
+    pub findings: Findings,
     pub not_assessed: Vec<NotAssessed>,
     pub unsettled: Unsettled,
     /// The verdict that would replace `unknown` if the unknown data turned out to be harmless.

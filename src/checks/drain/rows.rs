@@ -48,7 +48,7 @@ pub(super) fn rows(trace: &Trace<'_>, with_node_names: bool) -> Vec<EvictionRow>
                     .metadata
                     .controller()
                     .map(|owner| OwnerInfo { kind: owner.kind.clone(), name: owner.name.clone() }),
-                workload: replicas::workload_of(trace.model.snapshot, pod).map(|key| key.name),
+                workload: replicas::workload_of(trace.model.snapshot, pod),
                 action: worst_action(trace, index),
                 certainty: action_certainty(trace, index),
                 budgets: if trace.model.is_removal_requested(candidate)

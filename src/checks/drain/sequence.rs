@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use typed_arena::Arena;
 
-use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::findings::sort_findings;
 
 use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, FindingKey, NotAssessed, Verdict};
@@ -135,7 +135,7 @@ impl FindingCollector {
     pub(crate) fn take_findings(&mut self) -> Vec<Finding> {
         self.positions.clear();
         let mut findings = std::mem::take(&mut self.findings);
-        results::sort_findings(&mut findings);
+        sort_findings(&mut findings);
         findings
     }
 }

@@ -12,6 +12,7 @@ use crate::checks::{new_finding, saturating_i64, workload_ref};
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::downtime::OutageSubject;
 use crate::document::downtime::{Downtime, OutageKind, OutageLength};
 use crate::document::finding::{Advice, Certainty, Finding, Remedy, Severity};
 use crate::document::harm::{Harm, Importance};
@@ -21,7 +22,6 @@ use crate::document::seconds::DurationRange;
 use crate::fixes::{FixContext, budget};
 use crate::kubernetes::disruption;
 use crate::kubernetes::eviction;
-use crate::kubernetes::workloads::WorkloadKey;
 
 use super::CheckContext;
 
@@ -208,15 +208,13 @@ impl Overtaken<'_> {
     }
 
     pub(crate) fn downtime(&self) -> Downtime {
-        let Replicas { key: WorkloadKey { kind, namespace, name }, role, .. } = &self.replicas;
-        let subject =
-            name_with_role(&format!("{} {name} ({namespace})", kind.to_lowercase()), *role);
+        let Replicas { key, role, .. } = &self.replicas;
+        let subject = OutageSubject::Workload { key: key.clone(), role: role.map(str::to_owned) };
         let (kind, until) =
             (OutageKind::MayHaveNoReadyPod, "until a replacement is Ready".to_owned());
-        let name = name_with_role(name, *role);
         Downtime {
             harm: self.harm(),
-            ..Downtime::new(subject, name, kind, OutageLength::UntilReplaced, until)
+            ..Downtime::new(subject, kind, OutageLength::UntilReplaced, until)
         }
     }
 }

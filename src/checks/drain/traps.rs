@@ -4,17 +4,18 @@ use crate::document::finding::{Certainty, Verdict};
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
+use crate::kubernetes::workloads::WorkloadKey;
 
 pub(super) fn avoided(drain: &DrainPreflight, install: &Install<'_>) -> Vec<String> {
-    if drain.verdict != Verdict::Safe {
+    if drain.findings.verdict() != Verdict::Safe {
         return Vec::new();
     }
     kueue_webhook(drain, install).into_iter().chain(nfs_port(drain, install)).collect()
 }
 
 fn kueue_webhook(drain: &DrainPreflight, install: &Install<'_>) -> Option<String> {
-    let ((namespace, _), ready) =
-        drain.ready_counts.iter().find(|((namespace, name), ready)| {
+    let (WorkloadKey { namespace, .. }, ready) =
+        drain.ready_counts.iter().find(|(WorkloadKey { namespace, name, .. }, ready)| {
             ready.lowest < ready.before
                 && install.component_of(namespace, name) == Some(ComponentId::Kueue)
         })?;
@@ -31,7 +32,7 @@ fn kueue_webhook(drain: &DrainPreflight, install: &Install<'_>) -> Option<String
 
 fn nfs_port(drain: &DrainPreflight, install: &Install<'_>) -> Option<String> {
     let own = drain.removed_pods().filter(|row| {
-        row.workload.as_ref().and_then(|name| install.component_of(&row.namespace, name))
+        row.workload.as_ref().and_then(|key| install.component_of(&key.namespace, &key.name))
             == Some(ComponentId::NfsController)
     });
     let worst = own.map(|row| &row.replacement).max_by_key(|new| {

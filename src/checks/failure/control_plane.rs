@@ -40,7 +40,7 @@ pub(crate) fn node_breaking_control_plane(snapshot: &Snapshot) -> Option<&str> {
     let fatal = nodes.find(|node| {
         let name = std::slice::from_ref(&node.metadata.name);
         let kubectl = CommandBuilder::default();
-        control_plane::evaluate_reboot(snapshot, Ok(&plane), name, &kubectl).verdict
+        control_plane::evaluate_reboot(snapshot, Ok(&plane), name, &kubectl).findings.verdict()
             == Verdict::Unsafe
     });
     fatal.map(|node| node.metadata.name.as_str())

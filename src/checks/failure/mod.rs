@@ -27,7 +27,7 @@ use crate::checks::impact::routers;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Verdict};
+use crate::document::finding::{Certainty, Finding};
 use crate::document::gap::Gap;
 use crate::document::harm::Importance;
 use crate::document::header::Header;
@@ -195,16 +195,16 @@ fn build_document(
     // Within a severity, the findings about workloads and their data come first, by their harm.
     let rows = workloads.iter().enumerate().rev();
     let rows: HashMap<_, _> = rows.map(|(at, it)| ((Some(&it.namespace), &it.name), at)).collect();
-    findings.sort_by_cached_key(|finding| {
+    findings.sort_within_severity(|finding| {
         let object = &finding.object;
         let row = rows.get(&(object.namespace.as_ref(), &object.name)).copied();
         let is_control_plane = object.kind == "Node" && context.failure.stops_control_plane;
         let harm = (row.is_some()
             || matches!(finding.code, Code::LocalData | Code::DependencyOutage))
         .then_some(finding.harm.class);
-        (Reverse(finding.severity), !is_control_plane, Reverse(harm), row)
+        (!is_control_plane, Reverse(harm), row)
     });
-    let verdict = Verdict::from_findings(&findings);
+
     let (emergency_steps, after_repair) =
         emergency::emergency_steps(context, &workloads, &findings);
     let FailureModel { timers, detection, .. } = context.failure;
@@ -213,7 +213,7 @@ fn build_document(
     NodeFailure {
         header: Header { provided, ..header },
         nodes: context.nodes.to_vec(),
-        verdict,
+
         timers: FailureTimers {
             read: timers.read,
             detection_seconds: *detection,

@@ -4,11 +4,12 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::checks::acceptance::mark_accepted;
-use crate::checks::results::{GapGroup, not_assessed_findings, sort_findings};
+use crate::checks::results::{GapGroup, not_assessed_findings};
 use crate::document::accepted::AcceptRule;
 use crate::document::conditional::ConditionalResult;
 use crate::document::coverage::Unsettled;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::findings::Findings;
 use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 
@@ -22,12 +23,12 @@ pub(crate) struct Alternatives {
     disputed: Vec<Finding>,
     /// Whether the result depends on the assumptions.
     pub differ: bool,
+    accept: Vec<AcceptRule>,
 }
 
 /// The parts of a document that state its verdict.
 pub(crate) struct Conclusion {
-    /// The findings, worst first.
-    pub findings: Vec<Finding>,
+    pub findings: Findings,
     pub not_assessed: Vec<NotAssessed>,
     /// If the verdict is unknown, the verdict that holds if the gaps are harmless.
     pub provided: Option<ConditionalResult>,
@@ -49,7 +50,13 @@ impl Alternatives {
                 && same.all(|it| it.severity < finding.severity)
         };
         let disputed = all.iter().flatten().filter(is_disputed).cloned().collect();
-        Self { best_case: all.into_iter().next().unwrap_or_default(), proven, disputed, differ }
+        Self {
+            best_case: all.into_iter().next().unwrap_or_default(),
+            proven,
+            disputed,
+            differ,
+            accept: accept.to_vec(),
+        }
     }
 
     /// Returns the gaps with what they could change, for a caller that decides them per workload.
@@ -75,12 +82,11 @@ impl Alternatives {
         kubectl: &CommandBuilder,
     ) -> Conclusion {
         let groups = GapGroup::group_by_cause(gaps, self.differ);
-        let mut findings = self.proven;
-        findings.extend(not_assessed_findings(&groups, about, kubectl));
-        sort_findings(&mut findings);
+        let unread = not_assessed_findings(&groups, about, kubectl);
+        let findings = Findings::new(self.proven.into_iter().chain(unread), &self.accept);
         let provided =
             ConditionalResult::new(GapGroup::conditions(&groups, affected), &self.best_case)
-                .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown);
+                .filter(|_| findings.verdict() == Verdict::Unknown);
         Conclusion { findings, not_assessed: GapGroup::entries(&groups), provided }
     }
 }

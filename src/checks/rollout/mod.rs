@@ -39,7 +39,7 @@ use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
 };
 use crate::document::action::PlanCommand;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
+use crate::document::finding::{Certainty, Finding, ObjectRef};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
 use crate::document::rollout::ChangeSummary;
@@ -189,7 +189,7 @@ pub(crate) fn assess_separately(
         let (findings, gaps) = (take(&mut assessment.findings), take(&mut assessment.gaps));
         let conclusion =
             results::finalize_findings(findings, &gaps, &workload_ref(key), options.request);
-        results.push((conclusion.findings, gaps));
+        results.push((conclusion.findings.into_vec(), gaps));
     }
     results
 }
@@ -558,10 +558,10 @@ impl<'a> Assessment<'a> {
             basis: AssumptionBasis::Unknowable,
         }));
         header.assumed.extend(self.assumptions.into_iter().chain(timeout_assumption));
-        let verdict = Verdict::from_findings(&findings);
+
         RolloutPreflight {
             header,
-            verdict,
+
             change,
             rollouts: self.rows,
             unchanged,

@@ -10,6 +10,7 @@ use crate::document::budgets::BudgetView;
 use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, ObjectRef, Verdict};
+use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::leases::LeaseStatus;
 use crate::document::phrasing::pluralize;
@@ -20,9 +21,7 @@ use crate::gpustack::serving;
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::pdb_analysis::BestCase;
 
-use super::results::{
-    ViewOptions, build_header, finalize_findings, install_not_found, sort_findings,
-};
+use super::results::{ViewOptions, build_header, finalize_findings, install_not_found};
 use super::standing::facts::{ClusterFacts, WorkloadFacts};
 use super::standing::rollout;
 use super::{accelerators, control_plane, join_names, leases, object_ref, pdb, placement};
@@ -98,7 +97,7 @@ struct Views {
     budgets: BudgetView,
     leases: LeaseStatus,
     /// The findings of all three and of the cluster-wide checks, without duplicates.
-    findings: Vec<Finding>,
+    findings: Findings,
 }
 
 impl Views {
@@ -107,9 +106,9 @@ impl Views {
         let budgets = pdb::assess(snapshot, install, request);
         let leases = leases::assess_with_other_checks(snapshot, install, request);
         let cluster_wide = cluster_findings(facts, request);
-        let all = [&placement.findings, &budgets.findings, &leases.findings, &cluster_wide];
-        let mut findings = Vec::from_iter(all.into_iter().flatten().cloned());
-        sort_findings(&mut findings);
+        let all: [&[Finding]; 4] =
+            [&placement.findings, &budgets.findings, &leases.findings, &cluster_wide];
+        let mut findings = Findings::new(all.concat(), &request.accept);
         let mut seen = BTreeSet::new();
         findings.retain(|finding| seen.insert((finding.code, finding.object.clone())));
         Self { placement, budgets, leases, findings }
@@ -131,7 +130,9 @@ pub(crate) fn findings(
     let request = &scoped_request(install, request);
     let mut facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
     facts.rollouts_of.clone_from(&request.rollouts_of);
-    Views::assess(&facts, request, placement::assess(snapshot, install, request)).findings
+    Views::assess(&facts, request, placement::assess(snapshot, install, request))
+        .findings
+        .into_vec()
 }
 
 /// Checks the install, or every workload if there is none. `placement` has the simulated outages.
@@ -176,14 +177,14 @@ pub(crate) fn assess(
     let open =
         ConditionalResult::combine(parts.into_iter().filter_map(|header| header.provided.as_ref()));
     let provided = open.and_then(|open| ConditionalResult::new(open.what, &findings));
-    let verdict = Verdict::from_findings(&findings);
+    let verdict = findings.verdict();
     Verification {
         header: Header {
             provided: provided.filter(|_| verdict == Verdict::Unknown),
             assumed: placement.header.assumed.clone(),
             ..build_header("Verification", snapshot, install)
         },
-        verdict,
+
         single_node: placement.single_node,
         risks: Vec::new(),
         survives_any_node,
@@ -236,6 +237,7 @@ fn cluster_findings(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Vec<Find
     }
     finalize_findings(findings, &BTreeSet::new(), &object_ref("Namespace", "", "default"), request)
         .findings
+        .into_vec()
 }
 
 fn is_in_checked_namespace(facts: &ClusterFacts<'_>, finding: &Finding) -> bool {

@@ -187,17 +187,16 @@ impl ReadOnlyCommand for AuditArgs {
         let evaluator = Evaluator::new(options, installations.single(), self.downtime.max_downtime);
         let document =
             audit::assess(&evaluator, snapshot, &nodes::resolve(&[], None, snapshot)?, &scope);
-        if let Some(namespace) = scope
-            .namespace
-            .filter(|_| document.workloads.is_empty() && document.verdict == Verdict::Safe)
-        {
+        if let Some(namespace) = scope.namespace.filter(|_| {
+            document.workloads.is_empty() && document.findings.verdict() == Verdict::Safe
+        }) {
             let hint = "name another with -n, or omit -n for the whole cluster".to_owned();
             return Err(Failure::usage(
                 format!("namespace {namespace} has no workload"),
                 Some(hint),
             ));
         }
-        let verdict = document.verdict;
+        let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
 }

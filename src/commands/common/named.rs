@@ -38,8 +38,7 @@ pub(crate) fn retain_findings<T>(
             .iter()
             .any(|problem| problem.subject.namespace.is_none() || is_wanted(&problem.subject))
     };
-    view.findings.retain(|finding| is_wanted(&finding.object) || concerns(finding));
-    view.update_verdict();
+    view.retain_findings(|finding| is_wanted(&finding.object) || concerns(finding));
 }
 
 pub(crate) fn not_found(

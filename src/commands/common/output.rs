@@ -3,6 +3,7 @@
 use std::io::{self, BufWriter, Write};
 
 use crate::document::accepted::AcceptRule;
+use crate::document::codes::Code;
 use crate::render::accepted::OutputDocument;
 use crate::render::page::Report;
 use crate::render::style::Style;
@@ -46,15 +47,18 @@ fn detect_style(flags: &OutputFlags) -> Style {
     Style::detect(color, flags.ascii, !flags.no_headers)
 }
 
-/// Warns about each `--accept` that matches no finding, because it is misspelled or obsolete.
+/// Warns about each `--accept` without an effect, because it is misspelled, obsolete or not allowed.
 pub(crate) fn warn_unmatched_accepts(accept: &[AcceptRule], document: &impl Report) {
-    for accepted in accept {
-        if !document.findings().into_iter().flatten().any(|finding| accepted.matches(finding)) {
-            crate::tell!(
-                "note: --accept {} matches no finding",
-                escape(&accepted.to_string(), false)
-            );
-        }
+    for rule in accept {
+        let problem =
+            match document.findings().into_iter().flatten().find(|finding| rule.matches(finding)) {
+                None => "matches no finding",
+                Some(finding) if finding.code == Code::EtcdQuorumLost && !finding.accepted => {
+                    "is ignored, because a planned reboot must not cost etcd its quorum"
+                }
+                Some(_) => continue,
+            };
+        crate::tell!("note: --accept {} {problem}", escape(&rule.to_string(), false));
     }
 }
 

@@ -114,7 +114,7 @@ impl Job<'_> {
             question.request.flags = plan.drain.flags.clone();
             question.request.flag_args.clone_from(&plan.drain.flag_args);
             monitor.expect(question.check_again(guard, &plan.agreement).await?);
-            report.preflight = monitor.current.document.verdict;
+            report.preflight = monitor.current.document.findings.verdict();
             print_summary(&monitor.current.document);
         }
         Ok(())

@@ -18,7 +18,7 @@ pub(super) fn initial(current: &CurrentPreflight) -> DrainReport {
     DrainReport {
         header,
         nodes: request.nodes.clone(),
-        preflight: document.verdict,
+        preflight: document.findings.verdict(),
         outcome: RealDrainOutcome::Refused,
         because: None,
         evicted: Vec::new(),

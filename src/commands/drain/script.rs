@@ -51,7 +51,7 @@ pub(super) struct ScriptFlags {
     #[arg(long, hide = true, requires = "phase", value_parser = parse_expected)]
     expect: Vec<AcceptRule>,
 
-    /// A workload whose outage the plan has announced
+    /// A workload whose outage the plan has announced, as NAMESPACE/NAME
     #[arg(long, hide = true, requires = "phase")]
     expect_down: Vec<String>,
 

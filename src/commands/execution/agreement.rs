@@ -42,7 +42,8 @@ impl Agreement {
     /// Agrees to what remains with a plan.
     pub(super) fn to_plan(plan: &Plan, seen: &CurrentPreflight) -> Self {
         let mut available = available_workloads(seen);
-        available.retain(|key| plan.downtime.iter().all(|down| down.name != key.name));
+        available
+            .retain(|key| plan.downtime.iter().all(|down| down.subject.workload() != Some(key)));
         let remaining = plan.remaining_findings.iter().map(AcceptRule::announced);
         Self { available, ..Self::new(remaining, plan.verdict, Verdict::Safe) }
     }
@@ -52,7 +53,10 @@ impl Agreement {
     pub(crate) fn to_outages(checked: &CurrentPreflight, announced: Option<&[String]>) -> Self {
         let mut available = available_workloads(checked);
         if let Some(names) = announced {
-            let unnamed = checked.workloads().into_iter().filter(|key| !names.contains(&key.name));
+            let unnamed = checked
+                .workloads()
+                .into_iter()
+                .filter(|key| !names.iter().any(|name| names_workload(name, key)));
             available.extend(unnamed.filter(|key| is_outage_only_a_note(&checked.document, key)));
         }
         Self { findings: Vec::new(), floor: Verdict::Unsafe, available }
@@ -130,6 +134,14 @@ fn available_workloads(seen: &CurrentPreflight) -> BTreeSet<WorkloadKey> {
     available
 }
 
+/// Matches a value of `--expect-down`. Scripts that were saved earlier omit the namespace.
+fn names_workload(value: &str, key: &WorkloadKey) -> bool {
+    match value.split_once('/') {
+        Some((namespace, name)) => namespace == key.namespace && name == key.name,
+        None => value == key.name,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -139,6 +151,13 @@ mod tests {
     use crate::document::finding::{Certainty, Severity};
     use crate::kubernetes::drain::DrainFlags;
     use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn an_announced_outage_covers_only_its_namespace() {
+        let key = WorkloadKey::new("Deployment", "prod", "web");
+        assert!(names_workload("prod/web", &key) && names_workload("web", &key));
+        assert!(!names_workload("dev/web", &key));
+    }
 
     fn surprises(code: Code, kind: &str, name: &str, severity: Severity) -> bool {
         let finding = |name, severity| {

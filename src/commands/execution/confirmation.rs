@@ -46,9 +46,10 @@ pub(crate) fn print_summary(document: &DrainPreflight) -> Option<String> {
             crate::tell!("{:9}{}", "", escape(&with_period(&finding.message), false));
         }
     }
-    let refused = matches!(document.verdict, Verdict::Unsafe | Verdict::Unknown);
+    let refused = matches!(document.findings.verdict(), Verdict::Unsafe | Verdict::Unknown);
     let reason = document.deciding_finding().map_or(&document.drain.why, |it| &it.message);
-    refused.then(|| format!("the preflight says {}: {reason}", document.verdict.as_str()))
+    refused
+        .then(|| format!("the preflight says {}: {reason}", document.findings.verdict().as_str()))
 }
 
 /// Prints what earlier runs have left on the nodes.

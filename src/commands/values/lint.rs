@@ -16,7 +16,8 @@ use crate::commands::common::pipeline::exit;
 use crate::commands::common::rbac;
 use crate::commands::reading;
 use crate::document::accepted::AcceptRule;
-use crate::document::finding::{Certainty, Finding, Location, NotAssessed, Remedy, Verdict};
+use crate::document::finding::{Certainty, Finding, Location, NotAssessed, Remedy};
+use crate::document::findings::Findings;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::values_lint::{LintCoverage, LintSummary, ValuesLint};
 use crate::gpustack::install::Install;
@@ -171,7 +172,7 @@ pub(super) async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result
         build_document(args, &releases, &known, nodes, snapshot.as_ref(), install.as_ref());
     crate::commands::common::output::print(&document, &args.output)?;
     crate::commands::common::output::warn_unmatched_accepts(&args.accept, &document);
-    Ok(exit(document.verdict, Some(args.fail_on)))
+    Ok(exit(document.findings.verdict(), Some(args.fail_on)))
 }
 
 /// Returns what the flags and the installation say about the release, before any file is read.
@@ -210,7 +211,7 @@ fn fix_files(
     let new = new.sources;
     let releases = read_releases(if done { new } else { sources }, known)?;
     let findings = faults_to_findings(args, &releases, lint_all(&releases, nodes));
-    Ok(exit(Verdict::from_findings(&findings), Some(args.fail_on)))
+    Ok(exit(findings.verdict(), Some(args.fail_on)))
 }
 
 /// Returns whether every input is a regular file, as opposed to a pipe or the running release.
@@ -250,15 +251,9 @@ fn available_nodes<'a>(
 }
 
 /// Converts faults to findings, most severe first.
-fn faults_to_findings(args: &LintArgs, releases: &[Values], faults: Vec<Fault>) -> Vec<Finding> {
+fn faults_to_findings(args: &LintArgs, releases: &[Values], faults: Vec<Fault>) -> Findings {
     let sources = shared_sources(releases);
-    let mut findings: Vec<Finding> =
-        faults.into_iter().map(|fault| fault_to_finding(sources, fault)).collect();
-    for finding in &mut findings {
-        finding.accepted = args.accept.iter().any(|accepted| accepted.matches(finding));
-    }
-    findings.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
-    findings
+    Findings::new(faults.into_iter().map(|fault| fault_to_finding(sources, fault)), &args.accept)
 }
 
 /// Returns the source files, which all releases share.
@@ -310,7 +305,7 @@ fn build_document(
         header,
         files: sources.iter().map(|source| source.name.clone()).collect(),
         headline: LintSummary::default(),
-        verdict: Verdict::from_findings(&findings),
+
         findings,
         not_assessed,
         fixable,

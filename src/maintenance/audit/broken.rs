@@ -1,11 +1,12 @@
 //! Adds what is broken now to an audit.
 
 use crate::checks::acceptance::mark_accepted;
-use crate::checks::{present, results};
+use crate::checks::present;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
+use crate::document::findings::sort_findings;
 use crate::remediation::lasting::events::{self, Depth, Evaluator, Event, Outcomes};
 use crate::remediation::repaired::Faults;
 
@@ -66,6 +67,6 @@ fn findings_in_scope(
         !origin.workloads.is_empty() || scope.contains(&finding.object)
     });
     mark_accepted(&evaluator.options.accept, &mut findings);
-    results::sort_findings(&mut findings);
+    sort_findings(&mut findings);
     findings
 }

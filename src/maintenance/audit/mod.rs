@@ -22,7 +22,9 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{Audit, EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{ObjectRef, Severity, Verdict};
+use crate::document::finding::Finding;
+use crate::document::finding::{ObjectRef, Severity};
+use crate::document::findings::Findings;
 use crate::document::gap::Gap;
 use crate::document::risk::{Cause, Risk, Risks};
 use crate::fixes::FixContext;
@@ -94,7 +96,10 @@ pub(crate) fn assess(
         problems.iter().for_each(|problem| table.add_problem(event, problem));
         if let Some(open) = questions.get(event) {
             let mut conclusion = conclude(&table.add_gaps(event, problems, open), &event.object());
-            conclusion.findings.iter_mut().for_each(|it| it.node = event.node().cloned());
+            let gaps = conclusion.findings.take().into_iter();
+            conclusion
+                .findings
+                .extend(gaps.map(|gap| Finding { node: event.node().cloned(), ..gap }));
             unchecked.push((event.kind(), conclusion));
         }
     }
@@ -160,7 +165,7 @@ pub(crate) fn assess(
         risks = Risks { counted: risks, notes }.into_merged();
     }
     findings.extend(unchecked.into_iter().flat_map(|(_, it)| it.findings));
-    results::sort_findings(&mut findings);
+    let mut findings = Findings::new(findings, &evaluator.options.accept);
     write_remedies(&mut findings, &risks, &evaluator.options.kubectl);
 
     let is_attached = plan.attach(&mut risks, evaluator.options);
@@ -184,7 +189,7 @@ pub(crate) fn assess(
     }
     Audit {
         header,
-        verdict: Verdict::from_findings(&findings),
+
         is_blocked: problems.iter().any(|it| it.blocks && it.finding.affects_verdict()),
         values_files: scope
             .lists_values

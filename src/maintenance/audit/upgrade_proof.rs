@@ -54,7 +54,7 @@ impl Upgrade {
             run_limit: None,
         };
         let change = invocation.stage(snapshot, changes)?;
-        let mut findings = rollout::assess(snapshot, change, &options).findings;
+        let mut findings = rollout::assess(snapshot, change, &options).findings.into_vec();
         findings.retain(Finding::affects_verdict);
         let cluster = invocation.apply(snapshot.clone(), changes, 0).ok();
         let scale_down = |key: &WorkloadKey| {

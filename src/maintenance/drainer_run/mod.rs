@@ -28,12 +28,13 @@ use crate::catalog::drainers::{
 };
 use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
 use crate::checks::drain::sequence::{DrainSequence, Successors};
-use crate::checks::results::{build_header, sort_findings};
+use crate::checks::results::build_header;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::each::{NodePreflight, PerNodePreflights, findings_for_summary};
 use crate::document::finding::{Certainty, Verdict};
+use crate::document::findings::Findings;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainPreflight, EvictionRow, PodAction};
 use crate::gpustack::install::Installations;
@@ -129,11 +130,11 @@ pub(crate) fn assess_each_node(
             provided: run.header.provided.clone(),
             ..NodePreflight::new(node, &run.findings, &run.drain, evicted, &run.losses, pending)
         });
-        findings.extend(findings_for_summary(node, run.findings));
+        findings.extend(findings_for_summary(node, run.findings.into_vec()));
         not_assessed.extend(run.not_assessed);
     }
     rows.sort_by_key(|row| Reverse((row.verdict, row.outcome, row.certainty, row.evicted)));
-    sort_findings(&mut findings);
+    let findings = Findings::new(findings, &options.request.accept);
     let configured =
         drainers::with_configured_timeout(options.drainer, snapshot, &options.request.nodes);
     PerNodePreflights {

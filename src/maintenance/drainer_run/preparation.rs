@@ -69,7 +69,7 @@ pub(super) fn search_and_attach_plan(
         side_effects: best.run.side_effects.clone(),
         before: best.before,
         after: best.after,
-        ..Plan::unchanged(command, drain.outcome, drain.certainty, best.run.verdict)
+        ..Plan::unchanged(command, drain.outcome, drain.certainty, best.run.findings.verdict())
     });
 }
 
@@ -189,7 +189,7 @@ impl CandidatePlan {
             let why = "its replacements hold up the next node, too. Change its pod template first";
             return Err(vec![NoFixReason {
                 repeats_finding: false,
-                workloads: vec![again.name.clone()],
+                workloads: vec![again.clone()],
                 why: why.to_owned(),
             }]);
         }

@@ -3,7 +3,6 @@
 use crate::catalog::drainers::PodSelection;
 use crate::checks::drain::slow_starts::{self, Pace};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::finding::Verdict;
 use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 
@@ -40,11 +39,10 @@ pub(super) fn add_outages(
             batches.iter_mut().find(|batch| batch.nodes.contains(&overtaken.last.node_name))
         {
             batch.downtime.push(overtaken.downtime());
-            batch.document.verdict = batch.document.verdict.max(Verdict::AtRisk);
             batch
                 .document
                 .findings
-                .push(overtaken.finding(FixContext::new(snapshot, installations.single())));
+                .extend([overtaken.finding(FixContext::new(snapshot, installations.single()))]);
         }
     }
 }

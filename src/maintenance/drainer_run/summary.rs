@@ -17,7 +17,8 @@ use crate::cluster::objects::{Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drainer_run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
-use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainResult, EvictionRow, NodeResult, PodAction};
@@ -113,16 +114,13 @@ pub(super) fn build_run_document(
     };
     findings.extend(lost.iter().map(|claim| lost_data_finding(drainer, claim)));
     findings.extend(kured::blocking_pod_findings(options, end.snapshot));
-    for finding in &mut findings {
-        finding.accepted = request.accept.iter().any(|accepted| accepted.matches(finding));
-    }
-    collector.add_findings(findings);
-    let mut findings = collector.take_findings();
+    collector.add_findings(Findings::new(findings, &request.accept).into_vec());
+    let mut findings = Findings::new(collector.take_findings(), &request.accept);
     // Each node reports the same unread kind.
     findings.dedup_by(|one, other| {
         one.code == Code::NotAssessed && other.code == one.code && one.message == other.message
     });
-    let verdict = Verdict::from_findings(&findings);
+    let verdict = findings.verdict();
     let stopped: Vec<&BatchDrain> =
         batches.iter().filter(|batch| batch.blocked.is_some()).collect();
     let drain = overall_drain_result(drainer, &batches, &refusing, &excluded, &findings);
@@ -148,7 +146,7 @@ pub(super) fn build_run_document(
         },
         by: drainer_info(drainer),
         nodes: request.nodes.clone(),
-        verdict,
+
         done: match drainer.on_timeout {
             _ if stopped.is_empty() => CountRange { least: done, most: done },
             drainers::TimeoutAction::Skips => CountRange { least: done, most: done },
@@ -243,7 +241,7 @@ fn build_run_step(batch: &BatchDrain) -> RunStep {
     let drain = &batch.document.drain;
     RunStep {
         nodes: batch.nodes.clone(),
-        verdict: batch.document.verdict,
+        verdict: batch.document.findings.verdict(),
         outcome: if batch.blocked.is_some() { drain.outcome } else { DrainOutcome::Finishes },
         certainty: batch.blocked.unwrap_or(drain.certainty),
         evictions: batch.document.removed_pods().count(),

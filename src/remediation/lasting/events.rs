@@ -123,7 +123,7 @@ impl<'a> Evaluator<'a> {
         let results = evaluate_each(snapshot, &of_nodes, |baseline, event| match event {
             Event::Failure(nodes) => {
                 let document = failure::assess(baseline, nodes, &failure);
-                (problems(snapshot, event, document.findings), document.unsettled)
+                (problems(snapshot, event, document.findings.into_vec()), document.unsettled)
             }
             _ => {
                 let nodes = Vec::from_iter(event.node().cloned());
@@ -131,7 +131,7 @@ impl<'a> Evaluator<'a> {
                 let summary =
                     preflight::summarize_drain_with(baseline, &installations, &request, effort);
                 let (drain, mut all) =
-                    (&summary.drain, problems(snapshot, event, summary.findings));
+                    (&summary.drain, problems(snapshot, event, summary.findings.into_vec()));
                 for problem in all.iter_mut().filter(|_| drain.outcome.may_block(drain.certainty)) {
                     problem.blocks = BLOCKING_CODES.contains(&problem.code)
                         || drain.is_caused_by(&problem.finding);

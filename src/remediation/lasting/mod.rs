@@ -16,6 +16,7 @@ use crate::checks::results::ViewOptions;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::Problem;
 use crate::document::finding::Finding;
+use crate::document::findings::Findings;
 use crate::document::risk::Risk;
 use crate::document::view::View;
 use crate::fixes::FixContext;
@@ -38,7 +39,7 @@ pub(crate) fn advise_on_event(
     evaluator: &Evaluator<'_>,
     snapshot: &Snapshot,
     event: Event,
-    findings: &mut [Finding],
+    findings: &mut Findings,
 ) -> Vec<Risk> {
     let problems = events::problems(snapshot, &event, findings.to_vec());
     let mut simulation =
@@ -63,7 +64,7 @@ pub(crate) struct SimulatedProblems {
 /// Returns the risks of a view, and writes the remedies of its findings. `checks` returns its own
 /// findings for a changed cluster. Without them, no cure is simulated.
 pub(crate) fn advise_on_view(
-    findings: &mut [Finding],
+    findings: &mut Findings,
     simulated: SimulatedProblems,
     (snapshot, install): (&Snapshot, Option<&Install<'_>>),
     options: &ViewOptions,

@@ -137,7 +137,7 @@ pub(in crate::render) fn picture(doc: &DrainPreflight) -> Option<Picture> {
         lanes = self::lanes(doc, 0);
     }
     // With unread data, the loads hold for only one of several assumptions.
-    let known = doc.node_loads.iter().filter(|_| doc.verdict != Verdict::Unknown);
+    let known = doc.node_loads.iter().filter(|_| doc.findings.verdict() != Verdict::Unknown);
     let unchanged = |load: &NodeLoad| CountRange { least: load.before, most: load.before };
     let mut loads = Vec::from_iter(known.filter(|it| it.after_range != unchanged(it)).cloned());
     loads.sort_by_key(|load| {

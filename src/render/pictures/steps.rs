@@ -94,7 +94,7 @@ fn row_html(steps: &[PlanStep], markup: Markup) -> String {
             OutageKind::MayHaveNoReadyPod => "may be down",
             _ => "affected",
         };
-        markup.chip(&down.name, remark, Some(Tint::Risk))
+        markup.chip(&down.subject.name_among(&first.down), remark, Some(Tint::Risk))
     });
     let down = Vec::from_iter(api.into_iter().chain(workloads));
     let down = match (down.is_empty(), first.verdict) {

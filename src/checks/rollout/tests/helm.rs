@@ -84,11 +84,11 @@ fn the_timeout_must_cover_all_pods_of_a_rollout() {
     let predict = |seconds| {
         Upgrade::new(PLAIN, &[]).with_new_image().with_options(waiting(seconds)).predict()
     };
-    let verdicts = [80, 120, 300].map(|seconds| predict(seconds).verdict);
+    let verdicts = [80, 120, 300].map(|seconds| predict(seconds).findings.verdict());
     assert_eq!(verdicts, [Verdict::Unsafe, Verdict::AtRisk, Verdict::Safe]);
     assert!(predict(80).findings[0].consequence.contains("rolls back"));
     let unchanged = Upgrade::new(PLAIN, &[]).with_options(waiting(1)).predict();
-    assert_eq!(unchanged.verdict, Verdict::Safe);
+    assert_eq!(unchanged.findings.verdict(), Verdict::Safe);
 }
 
 #[test]
@@ -106,13 +106,16 @@ fn a_dropped_secret_stalls_only_a_workload_that_restarts() {
     let dropped = || Upgrade::new(USES_SECRET, &[SECRET]).without("Secret");
     let document = dropped().predict();
     assert_eq!(first_message(&document), "the change deletes Secret login, which web needs");
-    assert_eq!(document.verdict, Verdict::AtRisk);
+    assert_eq!(document.findings.verdict(), Verdict::AtRisk);
     assert_eq!(
         severity(&dropped().with_new_image().predict(), Code::RolloutStalls),
         Some(Severity::Unsafe)
     );
     let unused = Upgrade::new(PLAIN, &[SECRET]).without("Secret").predict();
-    assert_eq!((unused.verdict, unused.change.unwrap().deletions.len()), (Verdict::Safe, 1));
+    assert_eq!(
+        (unused.findings.verdict(), unused.change.unwrap().deletions.len()),
+        (Verdict::Safe, 1)
+    );
 }
 
 #[test]
@@ -143,7 +146,7 @@ fn a_dropped_key_counts_like_its_secret() {
 fn a_key_of_string_data_stays_in_the_secret() {
     let mut upgrade = Upgrade::new(USES_SECRET, &[SECRET]);
     upgrade.new[1]["stringData"] = json!({"renamed": "b"});
-    assert_eq!(upgrade.predict().verdict, Verdict::Safe);
+    assert_eq!(upgrade.predict().findings.verdict(), Verdict::Safe);
 }
 
 #[test]
@@ -155,7 +158,7 @@ fn only_the_live_objects_policy_keeps_it() {
         Arc::make_mut(&mut upgrade.cluster.change_lookups)
             .presence
             .insert(ObjectId::of(&yaml(config)), presence);
-        upgrade.predict().verdict
+        upgrade.predict().findings.verdict()
     };
     assert_eq!([Presence::Kept, Presence::Present].map(verdict), [Verdict::Safe, Verdict::AtRisk]);
 }
@@ -163,17 +166,22 @@ fn only_the_live_objects_policy_keeps_it() {
 #[test]
 fn the_deletion_of_an_unlisted_kind_is_unknown() {
     let range = "{apiVersion: networking.k8s.io/v1, kind: ServiceCIDR, metadata: {name: more}}";
-    assert_eq!(Upgrade::new(PLAIN, &[range]).predict().verdict, Verdict::Safe);
+    assert_eq!(Upgrade::new(PLAIN, &[range]).predict().findings.verdict(), Verdict::Safe);
     assert_eq!(
-        Upgrade::new(PLAIN, &[range]).without("ServiceCIDR").predict().verdict,
+        Upgrade::new(PLAIN, &[range]).without("ServiceCIDR").predict().findings.verdict(),
         Verdict::Unknown
     );
 }
 
 #[test]
 fn an_object_without_a_verdict_is_unknown_unless_it_is_imitated() {
-    let verdict =
-        |why| Upgrade::new(PLAIN, &[]).answered(ServerAnswer::NotValidated(why)).predict().verdict;
+    let verdict = |why| {
+        Upgrade::new(PLAIN, &[])
+            .answered(ServerAnswer::NotValidated(why))
+            .predict()
+            .findings
+            .verdict()
+    };
     assert_eq!(
         verdict(NotValidated::NoVerdict("the server answers 500".to_owned())),
         Verdict::Unknown
@@ -187,7 +195,7 @@ fn an_unknown_flag_is_named() {
     upgrade.helm.unchecked.push(UncheckedPart::Flag("--prune".to_owned()));
     let document = upgrade.predict();
     assert_eq!(
-        (document.verdict, first_message(&document)),
+        (document.findings.verdict(), first_message(&document)),
         (Verdict::Unknown, "could not check what Helm's --prune does")
     );
 }
@@ -206,7 +214,10 @@ fn a_force_flag_must_suit_the_apply_method() {
             force_conflicts: !force_replace,
             ..HelmOptions::default()
         };
-        assert_eq!(Upgrade::new(PLAIN, &[]).with_options(options).predict().verdict, verdict);
+        assert_eq!(
+            Upgrade::new(PLAIN, &[]).with_options(options).predict().findings.verdict(),
+            verdict
+        );
     }
 }
 
@@ -244,7 +255,7 @@ fn a_config_map_that_does_not_exist_stalls_unless_something_may_create_it() {
         let mut upgrade = Upgrade::new(pod, others).with_new_image();
         let id = ObjectId::new("", "ConfigMap", "app", "env");
         Arc::make_mut(&mut upgrade.cluster.change_lookups).presence.insert(id, Presence::Absent);
-        upgrade.predict().verdict
+        upgrade.predict().findings.verdict()
     };
     assert_eq!(verdict(&[]), Verdict::Unsafe);
     assert_eq!(

@@ -7,6 +7,7 @@ use crate::cluster::files;
 use crate::cluster::kinds::Kind;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
+use crate::document::finding::Verdict;
 use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::testing::{snapshot, snapshot_without};
 use crate::what_if::Invocation;
@@ -197,7 +198,7 @@ fn a_pod_that_fits_nowhere_stalls_part_way_and_has_no_fix() {
     let cluster = Cluster::new(4).web(&[0, 1, 2, 3], PLAIN, "{}");
     let document = cluster.command("kubectl set resources deploy/web -n app --requests=cpu=5");
     assert_eq!(outcomes(&document), "Stalls 3");
-    assert_eq!((document.verdict, &document.rollouts[0].fix), (Verdict::Unsafe, &None));
+    assert_eq!((document.findings.verdict(), &document.rollouts[0].fix), (Verdict::Unsafe, &None));
 }
 
 #[test]
@@ -297,7 +298,7 @@ fn daemon_sets_stall_on_their_own_port_and_on_a_dead_node() {
 
 #[test]
 fn a_webhook_that_admits_its_own_pods_deadlocks_with_recreate() {
-    assert_eq!(cluster_with_webhook("{}").restart().verdict, Verdict::Safe);
+    assert_eq!(cluster_with_webhook("{}").restart().findings.verdict(), Verdict::Safe);
     let document = cluster_with_webhook(RECREATE).restart();
     assert_eq!(outcomes(&document), "Stalls 0");
     assert_eq!(severity(&document, Code::WebhookUnserved), Some(Severity::Unsafe));
@@ -322,7 +323,9 @@ fn max_downtime_tolerates_only_shorter_outages() {
 
 fn verdict_with_max_downtime(snapshot: &Snapshot, seconds: u64) -> Verdict {
     let max_downtime = Some(Duration::from_secs(seconds));
-    preflight(snapshot, Change::none(snapshot), Some(Scope::Cluster), max_downtime).verdict
+    preflight(snapshot, Change::none(snapshot), Some(Scope::Cluster), max_downtime)
+        .findings
+        .verdict()
 }
 
 #[test]
@@ -401,7 +404,9 @@ fn unread_nodes_or_pods_give_unknown() {
     for kind in [Kind::Node, Kind::Pod] {
         let snapshot = snapshot_without(&[kind], &Cluster::new(2).web(&[0], GPU, "{}").text());
         assert_eq!(
-            preflight(&snapshot, Change::none(&snapshot), Some(Scope::Cluster), None).verdict,
+            preflight(&snapshot, Change::none(&snapshot), Some(Scope::Cluster), None)
+                .findings
+                .verdict(),
             Verdict::Unknown
         );
     }
