@@ -147,7 +147,7 @@ fn checks_build_no_command_that_changes_a_cluster() {
 }
 
 #[test]
-fn one_function_outside_the_checks_sets_the_remedy_of_a_finding() {
+fn only_the_checks_assign_the_remedy_of_a_finding() {
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut files = source_files(&source);
     files.retain(|file| {
@@ -156,5 +156,5 @@ fn one_function_outside_the_checks_sets_the_remedy_of_a_finding() {
             && !file.ends_with("layers.rs")
             && code.contains("finding.remedy = ")
     });
-    assert_eq!(files, [source.join("remediation/remedies.rs")]);
+    assert!(files.is_empty(), "use Findings::set_advice in {files:?}");
 }

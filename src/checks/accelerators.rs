@@ -21,6 +21,7 @@ use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{EvictionRow, ReplacementOutcome};
 use crate::document::script::Script;
+use crate::document::statement::Statement;
 use crate::fixes::repair;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
@@ -193,6 +194,19 @@ fn workloads_using_accelerators(
         let amounts: Vec<String> =
             row.asks.iter().map(|(name, count)| format!("{count} {name}")).collect();
         let amounts = amounts.join(", ");
+        let why = match obstacles.get(&(row.namespace.clone(), row.name.clone())) {
+            Some(why) => format!("{amounts} is free on {why}"),
+            None if has_free_elsewhere(snapshot, node, &row.asks) => {
+                format!(
+                    "the pods of {node} compete for the free accelerators, which are too few for all of them"
+                )
+            }
+            None => format!("no other node has {amounts} free"),
+        };
+        let statement = Statement::new(format!(
+            "if {node} is drained or fails, {subject} {finds} no other node"
+        ))
+        .because(why);
         let (message, remedy) = match obstacles.get(&(row.namespace.clone(), row.name.clone())) {
             Some(why) => (
                 format!(
@@ -200,9 +214,10 @@ fn workloads_using_accelerators(
                 ),
                 "add a node that it can use, or plan for the outage",
             ),
+
             None => (
                 format!("without {node}, {subject} {finds} no other node with {amounts}"),
-                "keep that many free on another node, or plan for the outage",
+                "keep enough accelerators free on other nodes, or plan for the outage",
             ),
         };
         let object = object_ref(&row.kind, &row.namespace, &row.name);
@@ -214,6 +229,7 @@ fn workloads_using_accelerators(
             message,
         )
         .on_node(node)
+        .with_statement(statement)
         .with_evidence(describe_free_elsewhere(snapshot, node, &row.asks))
         .with_consequence(row.ends.clone())
         .with_remedy(Remedy::new(remedy).with_command(kubectl.read_only_script([
@@ -238,7 +254,7 @@ fn describe_rejection_despite_room(
     let nodes = row.replacement.reasons.iter().flat_map(|reason| &reason.nodes);
     nodes.filter(|name| **name != row.node).find_map(|name| {
         let why = rejection_despite_room(&baseline.placement, name, pod, requested)?;
-        Some(format!("{name}, but the scheduler rejects it: {why}"))
+        Some(format!("{name}, but the scheduler rejects that node: {why}"))
     })
 }
 
@@ -519,4 +535,16 @@ fn hpa_finding(
     new_finding(code, Severity::AtRisk, Certainty::Certain, object, message)
         .with_consequence(consequence)
         .with_remedy(Remedy::new(advice).with_command(command))
+}
+
+/// Returns whether another schedulable node has these accelerators free now.
+fn has_free_elsewhere(snapshot: &Snapshot, node: &str, requested: &BTreeMap<String, i64>) -> bool {
+    let placement = Placement::new(snapshot);
+    let mut others = placement.nodes().filter(|other| other.name() != node && !other.is_cordoned());
+    others.any(|other| {
+        requested.iter().all(|(name, count)| {
+            let (used, all) = other.usage(name);
+            all - used >= *count
+        })
+    })
 }

@@ -167,7 +167,7 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
         .filter(|voter| !voter.healthy)
         .map(|voter| voter.node.metadata.name.clone())
         .collect();
-    let members = format!("members on {}", join_names(&names));
+    let members = format!("etcd runs on {}", join_names(&names));
     if voters >= 2 && up <= quorum {
         let remedy = match down.is_empty() {
             true => grow_etcd_remedy(snapshot),
@@ -284,7 +284,7 @@ pub(crate) fn evaluate_reboot(
         || nodes.iter().any(|node| control_plane::looks_like_control_plane(snapshot, node));
     let findings = match detected {
         Ok(plane) if plane.servers.is_empty() && plane.voters.is_empty() && may_belong() => {
-            let gap = Gap::undecided(REBOOT_CHECK_NAME, "what was read shows no API server");
+            let gap = Gap::undecided(REBOOT_CHECK_NAME, "no kube-apiserver pod was found");
             reboot_gap_findings(gap, nodes, kubectl)
         }
         Ok(plane) => reboot_findings(snapshot, plane, nodes),
@@ -318,7 +318,7 @@ fn reboot_findings(
             Severity::Unsafe,
             &node.metadata.name,
             format!("the reboot of {} leaves no API server", node.metadata.name),
-            "running pods continue, but nothing is scheduled, replaced or scaled until then",
+            "any pods on other nodes keep running, but nothing is scheduled, replaced or scaled without an API server",
             "reboot it when an outage of the API is acceptable, or add control-plane nodes first",
         );
     }

@@ -24,10 +24,14 @@ pub(crate) mod rollout;
 pub(crate) mod standing;
 pub(crate) mod verify;
 
+use crate::cluster::objects::Webhook;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::harm::Harm;
 use crate::document::phrasing::abbreviated_list;
+use crate::document::statement::Statement;
+use crate::kubernetes::admission;
 
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
@@ -55,6 +59,8 @@ pub(crate) fn new_finding(
         stays_up: false,
         is_minor: false,
         is_covered: false,
+        statement: None,
+        why_harmless: None,
         effect: None,
         condition: None,
         not_tolerated: None,
@@ -113,4 +119,24 @@ pub(crate) fn describe_first_request(affected: &[String]) -> String {
 /// Builds the reference to a workload.
 pub(crate) fn workload_ref(key: &WorkloadKey) -> ObjectRef {
     object_ref(&key.kind, &key.namespace, &key.name)
+}
+
+/// Says which requests fail while webhooks are down. `period` says for how long, and may be empty.
+pub(crate) fn describe_rejection(
+    snapshot: &Snapshot,
+    webhooks: &[&Webhook],
+    certainty: Certainty,
+    period: &str,
+) -> Option<Statement> {
+    let rejects = if certainty == Certainty::Certain { "rejects" } else { "may reject" };
+    let effect =
+        |what: &str| Statement::new(format!("the API server {rejects} {what} {period}").trim_end());
+    if let Some(place) = admission::pod_creation_outage_scope(snapshot, webhooks) {
+        return Some(effect(&format!("new pods{place}")));
+    }
+    let example = admission::affected_requests(snapshot, webhooks).into_iter().next()?;
+    Some(Statement {
+        details: vec![("Rejected", format!("for example, requests to {example}"))],
+        ..effect("some requests")
+    })
 }

@@ -11,6 +11,7 @@ use crate::document::gap::Gap;
 use crate::gpustack::install::Install;
 use crate::kubernetes::pdb_analysis::{BestCase, PdbAnalysis};
 use crate::kubernetes::selectors;
+use crate::kubernetes::workloads::WorkloadKey;
 
 use super::budgets::format_threshold;
 use super::object_ref;
@@ -31,7 +32,7 @@ pub fn assess(
     let mut gaps: BTreeSet<Gap> = budgets
         .missing
         .iter()
-        .map(|missing| Gap::unread("which PDBs there are, and what they count", missing).decisive())
+        .map(|missing| Gap::unread("which PDBs there are", missing).decisive())
         .collect();
     gaps.extend(install_lookup_gap(snapshot, install).filter(|_| request.only.is_none()));
     for analysis in analyses {
@@ -118,13 +119,23 @@ fn selects_template(budget: &PodDisruptionBudget, workload: &WorkloadFacts<'_>) 
             .is_some_and(|(selector, (labels, _))| selectors::matches(selector, labels))
 }
 
-/// Reduces the result to the PDBs with this name, the workloads that they guard, and the findings
-/// about those.
-pub(crate) fn retain_budgets_named(document: &mut BudgetView, name: &str) {
+/// Reduces the result to its remaining PDBs, the workloads that they guard or that are selected, and
+/// the findings about those.
+pub(crate) fn retain_related(
+    document: &mut BudgetView,
+    is_selected: impl Fn(&WorkloadKey) -> bool,
+) {
     let rows = &mut document.rows;
-    rows.budgets.retain(|budget| budget.name == name);
-    rows.components.retain(|component| component.budgets.iter().any(|budget| budget == name));
-    rows.pods.retain(|pod| pod.budgets.iter().any(|budget| budget == name));
+    let is_guarded = |namespace: &String, names: &[String]| {
+        rows.budgets
+            .iter()
+            .any(|budget| budget.namespace == *namespace && names.contains(&budget.name))
+    };
+    rows.components.retain(|row| {
+        is_guarded(&row.namespace, &row.budgets)
+            || is_selected(&WorkloadKey::new(&row.kind, &row.namespace, &row.name))
+    });
+    rows.pods.retain(|pod| is_guarded(&pod.namespace, &pod.budgets));
     rows.elsewhere = 0;
     let rows = rows.clone();
     document.retain_findings(|finding| is_about(finding, &rows));

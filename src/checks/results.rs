@@ -10,6 +10,7 @@ use crate::cluster::snapshot::{
 };
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
+use crate::document::finding::describe_absent_kinds;
 use crate::document::finding::{
     Certainty, Finding, MissingPermission, NotAssessed, ObjectRef, Remedy, Severity,
 };
@@ -18,6 +19,7 @@ use crate::document::gap::Gap;
 use crate::document::header::{API_VERSION, ClusterInfo, Header, InstallInfo};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::document::statement::Statement;
 use crate::document::view::View;
 use crate::fixes::repair;
 use crate::gpustack::install::Install;
@@ -127,6 +129,11 @@ impl GapGroup {
             why,
             affects_verdict: all_decisive || group.iter().any(|gap| gap.decisive),
             missing_right: gap.missing.as_ref().and_then(missing_permission),
+            absent_kind: gap
+                .missing
+                .as_ref()
+                .filter(|missing| missing.reason.is_about_files())
+                .map(|missing| missing.kind.info().kind),
         };
         Some(Self { gap, entry, checks: what })
     }
@@ -196,7 +203,14 @@ pub(crate) fn build_view<T>(
     });
     let Conclusion { findings, not_assessed, provided } =
         finalize_findings(findings, gaps, about, request);
-    View { header: Header { provided, ..header }, risks: Vec::new(), findings, rows, not_assessed }
+    View {
+        header: Header { provided, ..header },
+        risks: Vec::new(),
+        findings,
+        rows,
+        not_assessed,
+        is_filtered: false,
+    }
 }
 
 /// Builds the header that every document starts with.
@@ -300,6 +314,10 @@ fn incomplete_capture_finding(
         about.clone(),
         format!("the files do not show {}", abbreviated_list(&what, 3)),
     )
+    .with_statement(Statement {
+        why: describe_absent_kinds(&absent),
+        ..Statement::new("the input is incomplete, so risks may be missing from this answer")
+    })
     .with_evidence(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
     .with_consequence("what is missing could change the verdict");
 

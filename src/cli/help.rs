@@ -13,11 +13,15 @@ use super::Cli;
 /// Maximum width of the top-level help.
 const MAX_WIDTH: usize = 80;
 
-/// Command groups in the top-level help. Commands not listed here appear under "More".
-const COMMAND_GROUPS: [(&str, &[&str]); 3] = [
-    ("The current state", &["audit", "placement", "pdb", "leases", "verify"]),
+/// Command groups in the top-level help.
+const COMMAND_GROUPS: [(&str, &[&str]); 4] = [
+    (
+        "The current state",
+        &["audit", "placement", "pdb", "leases", "verify", "control-plane", "gpu"],
+    ),
     ("Before a change", &["drain-preflight", "rollout-preflight", "node-failure", "drain-plan"]),
-    ("During maintenance", &["drain", "stuck"]),
+    ("During maintenance", &["drain", "stuck", "failover-drill"]),
+    ("Tools", &["values", "explain", "snapshot", "mcp", "completion", "version"]),
 ];
 
 const EXAMPLES: &str = "\
@@ -45,7 +49,7 @@ const COMMAND_EXAMPLES: [(&str, [&str; 2]); 22] = [
     ("leases", ["", "-w"]),
     ("control-plane", ["", "cp-1 cp-2"]),
     ("gpu", ["", "-o wide"]),
-    ("drain", ["cp-1", "cp-1 --restore"]),
+    ("drain", ["cp-1", "cp-1 --prepare"]),
     ("failover-drill", ["", "--max-gap 20s"]),
     ("explain", ["", "pdb-blocks-drain"]),
     ("values", ["lint ha.yaml", "generate -O ha.yaml"]),
@@ -59,8 +63,18 @@ const COMMAND_EXAMPLES: [(&str, [&str; 2]); 22] = [
 
 /// Shared flags that still appear in a command's short help. The other shared flags appear only in
 /// `help COMMAND`.
-const SHORT_HELP_FLAGS: [&str; 7] =
-    ["filename", "complete", "with", "output", "fail_on", "since", "accept"];
+const SHORT_HELP_FLAGS: [&str; 10] = [
+    "filename",
+    "complete",
+    "with",
+    "output",
+    "fail_on",
+    "since",
+    "accept",
+    "force",
+    "dry_run",
+    "max_downtime",
+];
 
 /// The output formats that only some commands have.
 const SPECIAL_FORMATS: [(Format, &[&str]); 2] = [
@@ -137,19 +151,12 @@ pub fn build_command() -> Command {
     if let Some(about) = command.get_about() {
         text.push_str(&format!("{about}\n"));
     }
-    let grouped = |name: &str| COMMAND_GROUPS.iter().any(|(_, names)| names.contains(&name));
-    let commands = command.get_subcommands().filter(|command| !command.is_hide_set());
-    // The last lines explain `help`.
-    let others = commands.map(Command::get_name).filter(|name| !grouped(name) && *name != "help");
-    let others = Vec::from_iter(others);
+
     text.push_str(&format!("\n{EXAMPLES}"));
     for group in COMMAND_GROUPS {
         push_group(&mut text, &command, group);
     }
-    text.push_str("\nMore:\n");
-    for line in wrap(&others.join(", "), MAX_WIDTH - 2) {
-        text.push_str(&format!("  {line}\n"));
-    }
+
     text.push_str(&format!("\n{FOOTER}"));
     let command = Cli::command().mut_args(|arg| arg.hide_short_help(true));
     command.mut_subcommands(|command| shorten_help(command, "")).override_help(text)
@@ -177,10 +184,7 @@ mod tests {
         let text = build_command().render_help().to_string();
         for command in Cli::command().get_subcommands() {
             let name = command.get_name();
-            let has_line = text.contains(&format!("\n  {name} "));
-            let (_, more) = text.split_once("More:").unwrap();
-            let is_listed = more.split([' ', ',', '\n']).any(|word| word == name);
-            assert!(has_line != is_listed, "{name} in {text}");
+            assert_eq!(text.matches(&format!("\n  {name} ")).count(), 1, "{name} in {text}");
         }
     }
 

@@ -12,7 +12,7 @@ use crate::cluster::connect::{ConnectError, Environment, Kuberc};
 /// Parses the process arguments. Exits after printing help or a usage error.
 pub(crate) fn parse_command_line() -> Cli {
     let mut command = help::build_command();
-    let mut words: Vec<OsString> = std::env::args_os().collect();
+    let mut words: Vec<OsString> = std::env::args_os().map(rename_script_flag).collect();
     if words.len() < 2 {
         words = vec!["kubectl-gpustack_ha".into(), "--help".into()];
     }
@@ -71,4 +71,13 @@ fn accepts_default(flags: &[&clap::Arg], matches: &ArgMatches, name: &str) -> bo
     flag.is_some_and(|flag| {
         matches.value_source(flag.get_id().as_str()) != Some(ValueSource::CommandLine)
     })
+}
+
+/// Scripts pass their steps as `--prepare=JSON`. For people, `--prepare` takes no value, so the
+/// parser knows the scripts' flag as `--step`.
+fn rename_script_flag(word: OsString) -> OsString {
+    match word.to_str().and_then(|text| text.strip_prefix("--prepare={")) {
+        Some(rest) => format!("--step={{{rest}").into(),
+        None => word,
+    }
 }

@@ -18,6 +18,7 @@ pub(super) fn improve_error_tips(error: &mut Error, words: &[OsString]) {
             error.remove(ContextKind::Usage);
             tip_for_flag(error, words)
         }
+        ErrorKind::InvalidValue => tip_for_format(error),
         ErrorKind::InvalidSubcommand => tip_for_node_name(error, words),
         _ => None,
     };
@@ -57,10 +58,30 @@ fn tip_for_flag(error: &mut Error, words: &[OsString]) -> Option<String> {
     })
 }
 
+fn tip_for_format(error: &mut Error) -> Option<String> {
+    let value = error.get(ContextKind::InvalidValue)?.to_string();
+    ["jsonpath", "go-template", "custom-columns"]
+        .iter()
+        .find(|format| value.starts_with(*format))?;
+    error.remove(ContextKind::SuggestedValue);
+    Some("to select fields, pipe '-o json' into jq, such as: -o json | jq -r .verdict".to_owned())
+}
+
 fn tip_for_node_name(error: &Error, words: &[OsString]) -> Option<String> {
     let word = error.get(ContextKind::InvalidSubcommand)?.to_string();
     if ["status", "check", "report"].contains(&word.as_str()) {
         return Some("to check the whole cluster, run 'kubectl gpustack-ha audit'".to_owned());
+    }
+    if ["get", "describe", "list", "show"].contains(&word.as_str()) {
+        let object =
+            words.iter().skip_while(|own| **own != *word).nth(1).and_then(|object| object.to_str());
+        let view = match object.unwrap_or_default().trim_end_matches('s') {
+            "pdb" | "poddisruptionbudget" => "pdb",
+            "lease" => "leases",
+            "gpu" => "gpu",
+            _ => "placement",
+        };
+        return Some(format!("the views need no '{word}': run 'kubectl gpustack-ha {view}'"));
     }
     let is_typo = error.get(ContextKind::SuggestedSubcommand).is_some()
         && word.chars().all(|character| character.is_ascii_lowercase() || character == '-');

@@ -65,7 +65,7 @@ pub struct DrainArgs {
     pub yes: bool,
 
     /// Apply the preflight's advice, then undo it
-    #[arg(long)]
+    #[arg(long = "prepare", visible_alias = "restore")]
     pub restore: bool,
 
     /// Only undo what a killed drain has left on the nodes

@@ -2,6 +2,7 @@
 
 use clap::Args;
 
+use crate::document::accepted::BY_DESIGN;
 use crate::document::codes::Code;
 use crate::document::explanation::Explanation;
 
@@ -13,7 +14,7 @@ use crate::commands::common::output;
 #[derive(Args, Clone, Debug)]
 pub struct ExplainArgs {
     /// Code of a finding; without one, all codes are listed
-    #[arg(value_name = "CODE", value_parser = parse_code)]
+    #[arg(value_name = "CODE", value_parser = parse_topic)]
     pub code: Option<Code>,
 
     /// How the answer is printed.
@@ -29,4 +30,9 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<u8, Failure> {
     let codes = args.code.as_ref().map_or(Code::ALL, std::slice::from_ref);
     output::print(&Explanation::for_codes(codes), &args.output)?;
     Ok(0)
+}
+
+/// Also accepts `by-design`, as `--accept` does. It stands for the rollout strategy of GPUStack's worker.
+fn parse_topic(text: &str) -> Result<Code, String> {
+    if text == BY_DESIGN { Ok(Code::StrategyRecreate) } else { parse_code(text) }
 }

@@ -25,6 +25,10 @@ pub struct GpuArgs {
     #[arg(value_name = "NODE")]
     pub nodes: Vec<String>,
 
+    /// Has no effect: all namespaces are always shown
+    #[arg(short = 'A', long)]
+    pub all_namespaces: bool,
+
     /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,

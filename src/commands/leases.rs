@@ -3,6 +3,7 @@
 use clap::Args;
 
 use crate::checks::leases;
+use crate::checks::object_ref;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -11,6 +12,7 @@ use crate::commands::common::named;
 use crate::document::finding::Verdict;
 use crate::document::leases::LeaseStatus;
 use crate::gpustack::install::Installations;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
@@ -22,9 +24,13 @@ use crate::commands::reading::views::{self, ReadSpec};
 /// Arguments of `leases`.
 #[derive(Args, Clone, Debug)]
 pub struct LeasesArgs {
-    /// Show only this lease, in any namespace or that of -n
+    /// Show only this lease, or those of this workload or component
     #[arg(value_name = "NAME")]
     pub name: Option<String>,
+
+    /// Show only what has these labels, on itself or on its pods
+    #[arg(short = 'l', long = "selector", id = "labels", value_name = "SELECTOR")]
+    pub selector: Option<named::Selector>,
 
     /// Show all leases, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
@@ -36,6 +42,10 @@ pub struct LeasesArgs {
 }
 
 impl LeasesArgs {
+    fn filter(&self) -> named::Filter<'_> {
+        named::Filter { name: self.name.as_deref(), selector: self.selector.as_ref() }
+    }
+
     fn read_spec(&self) -> ReadSpec<'_> {
         ReadSpec {
             cluster: &[Kind::Node, Kind::Namespace],
@@ -72,11 +82,11 @@ impl ReadOnlyCommand for LeasesArgs {
     }
 
     fn repeat_args(&self) -> Vec<String> {
-        self.name.iter().cloned().chain(self.all.then(|| "-A".to_owned())).collect()
+        self.filter().to_args().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
     fn needs_install(&self) -> bool {
-        !self.all && self.name.is_none()
+        !self.all && !self.filter().is_set()
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
@@ -89,15 +99,20 @@ impl ReadOnlyCommand for LeasesArgs {
         installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(LeaseStatus, Verdict), Failure> {
-        let request = &named::scope(request, self.name.is_some() && !self.all);
+        let request = &named::scope(request, self.filter().is_set() && !self.all);
         let mut document = leases::assess(snapshot, installations.single(), request);
-        if let Some(word) = &self.name {
-            retain_named(snapshot, &mut document, word);
+        if self.filter().is_set() {
+            retain_named(snapshot, &mut document, self.filter());
             if document.leases.is_empty()
                 && document.missing.is_empty()
                 && document.findings.verdict() != Verdict::Unknown
             {
-                return Err(named::not_found(Self::NAME, &format!("lease {word}"), request, &[]));
+                return Err(named::not_found(
+                    Self::NAME,
+                    &self.filter().describe("lease"),
+                    request,
+                    &[],
+                ));
             }
         }
         lasting::advise_without_simulation(
@@ -110,10 +125,21 @@ impl ReadOnlyCommand for LeasesArgs {
     }
 }
 
-fn retain_named(snapshot: &Snapshot, document: &mut LeaseStatus, word: &str) {
+fn retain_named(snapshot: &Snapshot, document: &mut LeaseStatus, filter: named::Filter<'_>) {
     let rows = &mut document.rows;
-    rows.leases.retain(|lease| named::matches(word, "Lease", &lease.name));
-    rows.missing.retain(|lease| named::matches(word, "Lease", &lease.name));
+    let is_exact = rows.leases.iter().any(|lease| filter.names("Lease", &lease.name));
+    let mut kept = Vec::new();
+    let mut keep = |namespace: &str, name: &str, component: Option<&str>| {
+        let key = component.and_then(|component| workload_of(namespace, component));
+        let own = snapshot.leases.find(namespace, name).map(|lease| &lease.metadata);
+        let is_named = filter.names("Lease", name)
+            || !is_exact && key.iter().any(|key| filter.names_workload(snapshot, key));
+        let is_kept = is_named && filter.selects(snapshot, own, key.as_ref());
+        kept.extend(is_kept.then(|| object_ref("Lease", namespace, name)));
+        is_kept
+    };
+    rows.leases.retain(|lease| keep(&lease.namespace, &lease.name, lease.component.as_deref()));
+    rows.missing.retain(|lease| keep(&lease.namespace, &lease.name, Some(&lease.component)));
     rows.without_election.clear();
 
     let holders = rows
@@ -125,9 +151,18 @@ fn retain_named(snapshot: &Snapshot, document: &mut LeaseStatus, word: &str) {
         .collect();
     named::retain_findings(snapshot, document, |object| {
         let is = |word: &str| named::matches(word, &object.kind, &object.name);
-        object.kind == "Lease" && is(word)
+        kept.contains(object)
             || holders.iter().any(|(namespace, holder)| {
                 object.namespace.as_ref() == Some(namespace) && is(holder)
             })
     });
+}
+
+/// Reads the `kind/name` of a row, whose kind is in lowercase.
+fn workload_of(namespace: &str, component: &str) -> Option<WorkloadKey> {
+    let (kind, name) = component.split_once('/')?;
+    let known = ["Deployment", "StatefulSet", "DaemonSet"]
+        .into_iter()
+        .find(|known| known.eq_ignore_ascii_case(kind));
+    Some(WorkloadKey::new(known.unwrap_or(kind), namespace, name))
 }

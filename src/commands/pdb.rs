@@ -11,6 +11,7 @@ use crate::commands::common::named;
 use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::{Install, Installations};
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::lasting::{self, SimulatedProblems};
 use crate::remediation::risks::notes;
 
@@ -23,9 +24,13 @@ use crate::commands::reading::views::{self, ReadSpec};
 /// Arguments of `pdb`.
 #[derive(Args, Clone, Debug)]
 pub struct PdbArgs {
-    /// Show only this PDB, in any namespace or that of -n
+    /// Show only this PDB, or those of this workload or component
     #[arg(value_name = "NAME")]
     pub name: Option<String>,
+
+    /// Show only what has these labels, on itself or on its pods
+    #[arg(short = 'l', long = "selector", id = "labels", value_name = "SELECTOR")]
+    pub selector: Option<named::Selector>,
 
     /// Show all PDBs, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
@@ -37,6 +42,10 @@ pub struct PdbArgs {
 }
 
 impl PdbArgs {
+    fn filter(&self) -> named::Filter<'_> {
+        named::Filter { name: self.name.as_deref(), selector: self.selector.as_ref() }
+    }
+
     fn read_spec(&self) -> ReadSpec<'_> {
         ReadSpec {
             // Nodes determine how many replicas fit.
@@ -75,11 +84,11 @@ impl ReadOnlyCommand for PdbArgs {
     }
 
     fn repeat_args(&self) -> Vec<String> {
-        self.name.iter().cloned().chain(self.all.then(|| "-A".to_owned())).collect()
+        self.filter().to_args().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
     fn needs_install(&self) -> bool {
-        !self.all && self.name.is_none()
+        !self.all && !self.filter().is_set()
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
@@ -92,17 +101,21 @@ impl ReadOnlyCommand for PdbArgs {
         installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(BudgetView, Verdict), Failure> {
-        let request = &named::scope(request, self.name.is_some() && !self.all);
+        let request = &named::scope(request, self.filter().is_set() && !self.all);
         let mut document = pdb::assess(snapshot, installations.single(), request);
-        if let Some(name) = &self.name {
+        if self.filter().is_set() {
             let others = Vec::from_iter(document.budgets.iter().map(|it| it.name.clone()));
-            let name = others
-                .iter()
-                .find(|own| named::matches(name, "PodDisruptionBudget", own))
-                .unwrap_or(name);
-            pdb::retain_budgets_named(&mut document, name);
-            if document.budgets.is_empty() && document.findings.verdict() != Verdict::Unknown {
-                return Err(named::not_found(Self::NAME, &format!("PDB {name}"), request, &others));
+            retain_selected(snapshot, &mut document, self.filter());
+            if document.budgets.is_empty()
+                && document.components.is_empty()
+                && document.findings.verdict() != Verdict::Unknown
+            {
+                return Err(named::not_found(
+                    Self::NAME,
+                    &self.filter().describe("PDB"),
+                    request,
+                    &others,
+                ));
             }
         }
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>, options: &ViewOptions| {
@@ -126,4 +139,32 @@ impl ReadOnlyCommand for PdbArgs {
         let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
+}
+
+/// Keeps the PDBs that match, or whose workload does. The name of a PDB wins over that of a workload.
+fn retain_selected(snapshot: &Snapshot, document: &mut BudgetView, filter: named::Filter<'_>) {
+    const KIND: &str = "PodDisruptionBudget";
+    let rows = &mut document.rows;
+    let is_exact =
+        filter.name.is_some() && rows.budgets.iter().any(|budget| filter.names(KIND, &budget.name));
+    let names_workload = |key: &WorkloadKey| !is_exact && filter.names_workload(snapshot, key);
+    rows.budgets.retain(|budget| {
+        let own =
+            snapshot.budgets.find(&budget.namespace, &budget.name).map(|budget| &budget.metadata);
+        let guarded = rows
+            .components
+            .iter()
+            .filter(|row| row.namespace == budget.namespace && row.budgets.contains(&budget.name));
+        let keys: Vec<_> =
+            guarded.map(|row| WorkloadKey::new(&row.kind, &row.namespace, &row.name)).collect();
+        let has_labels = if keys.is_empty() {
+            filter.selects(snapshot, own, None)
+        } else {
+            keys.iter().any(|key| filter.selects(snapshot, own, Some(key)))
+        };
+        has_labels && (filter.names(KIND, &budget.name) || keys.iter().any(names_workload))
+    });
+    pdb::retain_related(document, |key| {
+        names_workload(key) && filter.selects(snapshot, None, Some(key))
+    });
 }

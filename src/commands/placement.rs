@@ -10,8 +10,10 @@ use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::named;
 use crate::commands::common::view_failures::FailureCache;
 use crate::document::finding::Verdict;
+use crate::document::placement::ComponentPlacement;
 use crate::document::placement::PlacementStatus;
 use crate::gpustack::install::{Install, Installations};
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::maintenance::view_failures::{ControlPlaneScope, Failures};
 use crate::remediation::lasting;
 
@@ -24,9 +26,13 @@ use crate::commands::reading::views::{self, ReadSpec};
 /// Arguments of `placement`.
 #[derive(Args, Clone, Debug)]
 pub struct PlacementArgs {
-    /// Show only this workload, in any namespace or that of -n
+    /// Show only this workload or component, or the workloads on this node
     #[arg(value_name = "NAME")]
     pub name: Option<String>,
+
+    /// Show only what has these labels, on itself or on its pods
+    #[arg(short = 'l', long = "selector", id = "labels", value_name = "SELECTOR")]
+    pub selector: Option<named::Selector>,
 
     /// Show all workloads, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
@@ -41,17 +47,30 @@ pub struct PlacementArgs {
 }
 
 impl PlacementArgs {
-    fn assess_named(
+    /// Returns the selected workloads. A name is that of a workload, or else of a component or a node.
+    fn select(&self, snapshot: &Snapshot, rows: &[ComponentPlacement]) -> Vec<WorkloadKey> {
+        let filter = self.filter();
+        let is_exact = rows.iter().any(|row| filter.names(&row.kind, &row.name));
+        let named = rows.iter().filter(|row| {
+            if is_exact {
+                return filter.names(&row.kind, &row.name);
+            }
+            let mut nodes = row.replicas.iter().filter_map(|replica| replica.node.as_ref());
+            filter.names_workload(snapshot, &key_of(row))
+                || nodes.any(|node| filter.names("Node", node))
+        });
+        named.map(key_of).filter(|key| filter.selects(snapshot, None, Some(key))).collect()
+    }
+
+    fn narrow(
         &self,
         snapshot: &Snapshot,
-        install: Option<&Install<'_>>,
-        request: &ViewOptions,
+        mut document: PlacementStatus,
+        selected: Option<&[WorkloadKey]>,
     ) -> PlacementStatus {
-        let mut document = placement::assess(snapshot, install, request);
-        if let Some(word) = &self.name {
+        if let Some(keys) = selected {
             let rows = &mut document.rows;
-            rows.components
-                .retain(|component| named::matches(word, &component.kind, &component.name));
+            rows.components.retain(|row| keys.contains(&key_of(row)));
             rows.nodes.retain(|node| {
                 rows.components
                     .iter()
@@ -60,10 +79,15 @@ impl PlacementArgs {
             });
             rows.daemon_sets.clear();
             named::retain_findings(snapshot, &mut document, |object| {
-                named::matches(word, &object.kind, &object.name)
+                keys.iter().any(|key| object.is(key))
+                    || self.name.is_some() && self.filter().names(&object.kind, &object.name)
             });
         }
         document
+    }
+
+    fn filter(&self) -> named::Filter<'_> {
+        named::Filter { name: self.name.as_deref(), selector: self.selector.as_ref() }
     }
 
     fn read_spec(&self) -> ReadSpec<'_> {
@@ -113,11 +137,11 @@ impl ReadOnlyCommand for PlacementArgs {
     }
 
     fn repeat_args(&self) -> Vec<String> {
-        self.name.iter().cloned().chain(self.all.then(|| "-A".to_owned())).collect()
+        self.filter().to_args().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
     fn needs_install(&self) -> bool {
-        !self.all && self.name.is_none()
+        !self.all && !self.filter().is_set()
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
@@ -131,13 +155,27 @@ impl ReadOnlyCommand for PlacementArgs {
         request: &ViewOptions,
     ) -> Result<(PlacementStatus, Verdict), Failure> {
         let install = installations.single();
-        let request = &named::scope(request, self.name.is_some() && !self.all);
-        let mut document = self.assess_named(snapshot, install, request);
-        if let Some(word) = &self.name
+        let request = &named::scope(request, self.filter().is_set() && !self.all);
+        let all = placement::assess(snapshot, install, request);
+        let selected = self.filter().is_set().then(|| self.select(snapshot, &all.components));
+        let mut document = self.narrow(snapshot, all, selected.as_deref());
+        let is_node = self.name.is_some()
+            && snapshot
+                .nodes
+                .loaded()
+                .iter()
+                .any(|node| self.filter().names("Node", &node.metadata.name));
+        if selected.is_some()
+            && !is_node
             && document.components.is_empty()
             && document.findings.verdict() != Verdict::Unknown
         {
-            return Err(named::not_found(Self::NAME, &format!("workload {word}"), request, &[]));
+            return Err(named::not_found(
+                Self::NAME,
+                &self.filter().describe("workload"),
+                request,
+                &[],
+            ));
         }
         let failures = self.failures.get_or_simulate(snapshot, || {
             let scope = ControlPlaneScope::NodesOfWorkloads;
@@ -145,11 +183,13 @@ impl ReadOnlyCommand for PlacementArgs {
         });
         let simulated = failures.add_to(&mut document, request);
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>, options: &ViewOptions| {
-            self.assess_named(changed, install, options).findings.into_vec()
+            self.narrow(changed, placement::assess(changed, install, options), selected.as_deref())
+                .findings
+                .into_vec()
         };
         document.risks = lasting::advise_on_view(
             &mut document.findings,
-            lasting::SimulatedProblems { covers_release: self.name.is_none(), ..simulated },
+            lasting::SimulatedProblems { covers_release: !self.filter().is_set(), ..simulated },
             (snapshot, install),
             request,
             // A watch has not read all that the simulation of a cure needs.
@@ -159,4 +199,8 @@ impl ReadOnlyCommand for PlacementArgs {
         let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
+}
+
+fn key_of(row: &ComponentPlacement) -> WorkloadKey {
+    WorkloadKey::new(&row.kind, &row.namespace, &row.name)
 }

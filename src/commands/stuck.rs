@@ -9,6 +9,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::hint::Hint;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::nodes;
 use crate::document::finding::Verdict;
 use crate::document::stuck::StuckNodes;
 use crate::gpustack::install::Installations;
@@ -25,6 +26,10 @@ use crate::commands::reading;
 /// Arguments of `stuck`.
 #[derive(Args, Clone, Debug)]
 pub struct StuckArgs {
+    /// Show only these nodes
+    #[arg(value_name = "NODE")]
+    pub nodes: Vec<String>,
+
     /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
@@ -43,6 +48,10 @@ impl ReadOnlyCommand for StuckArgs {
 
     fn common_flags(&self) -> CommonFlags<'_> {
         CommonFlags { metrics_to: self.metrics_to.as_deref(), ..self.view.common_flags() }
+    }
+
+    fn repeat_args(&self) -> Vec<String> {
+        self.nodes.clone()
     }
 
     fn permissions(&self) -> Permissions {
@@ -72,10 +81,16 @@ impl ReadOnlyCommand for StuckArgs {
             Failure::unreadable(format!("cannot tell who is drained: {missing}"), None)
                 .with_hint(Hint::capture_cluster())
         })?;
+        let selected = if self.nodes.is_empty() {
+            Vec::new()
+        } else {
+            nodes::resolve(&self.nodes, None, snapshot)?
+        };
         let _progress = ProgressLine::new("simulating the drains", Instant::now());
-        let document = stuck::assess(snapshot, installations, request, |drain, request| {
-            remediation::attach_plans(drain, snapshot, installations, request);
-        });
+        let document =
+            stuck::assess(snapshot, installations, request, &selected, |drain, request| {
+                remediation::attach_plans(drain, snapshot, installations, request);
+            });
         let verdict = document.findings.verdict();
         Ok((document, verdict))
     }

@@ -12,6 +12,7 @@ use crate::document::header::Header;
 use crate::document::helm_values::HelmSetting;
 use crate::document::risk::{Cause, Risk};
 use crate::document::values_file::ValuesFile;
+
 use crate::kubernetes::workloads::WorkloadKey;
 
 /// The effects of every drain, rollout and node failure, and the fixes in order of priority.
@@ -94,6 +95,12 @@ pub struct Problem {
     /// The workloads whose webhooks deadlock, if that is the cause.
     #[serde(skip)]
     pub culprits: Vec<WorkloadKey>,
+    /// For an outage: a node of the event that runs the workload.
+    #[serde(skip)]
+    pub pod_node: Option<String>,
+    /// What stops, if the problem is an outage of GPUStack's server or gateway.
+    #[serde(skip)]
+    pub platform: Option<PlatformOutage>,
     #[serde(skip)]
     pub finding: Box<Finding>,
 }
@@ -181,4 +188,11 @@ impl AuditCell {
             _ => proven,
         }
     }
+}
+
+/// What stops working with GPUStack's server or gateway, as clauses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PlatformOutage {
+    pub with_duration: &'static str,
+    pub without_duration: &'static str,
 }

@@ -252,7 +252,10 @@ impl Downtime {
                 (false, _) => OutageKind::MayHaveNoReadyPod,
             },
             until,
-            harm: loss.harm(),
+            harm: Harm {
+                downtime: loss.harm().downtime.filter(|_| !loss.serves_much_later()),
+                ..loss.harm()
+            },
         }
     }
 

@@ -1,6 +1,8 @@
 //! Findings, and the verdict that follows from them.
 
+use super::phrasing::abbreviated_sentence_list;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 use crate::document::codes::Code;
 use crate::document::fix::Fix;
@@ -9,6 +11,7 @@ use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::origin::Origin;
 use crate::document::risk::Cause;
 use crate::document::script::Script;
+use crate::document::statement::Statement;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::excerpt::Excerpt;
 
@@ -296,6 +299,9 @@ pub struct Finding {
     pub node: Option<String>,
     /// What happens, in one sentence.
     pub message: String,
+    /// The effect and the cause for people, if the message has both or is too technical.
+    #[serde(skip)]
+    pub statement: Option<Box<Statement>>,
     /// Facts from the cluster that support the finding.
     pub evidence: Vec<String>,
     /// The impact, and who is affected.
@@ -315,6 +321,9 @@ pub struct Finding {
     /// Whether nobody notices the loss, because other pods do the work.
     #[serde(skip)]
     pub is_covered: bool,
+    /// Why an outage is only a note, as a clause that follows "because".
+    #[serde(skip)]
+    pub why_harmless: Option<&'static str>,
     /// What the outage means for the whole cluster, as a clause for the headline.
     #[serde(skip)]
     pub effect: Option<&'static str>,
@@ -395,6 +404,26 @@ impl Finding {
         self
     }
 
+    pub(crate) fn with_statement(self, statement: impl Into<Option<Statement>>) -> Self {
+        Self { statement: statement.into().map(Box::new), ..self }
+    }
+
+    /// Appends the cause to the message, which so far has only the effect.
+    pub(crate) fn because(mut self, why: impl std::fmt::Display) -> Self {
+        let statement =
+            self.statement.take().map_or_else(|| Statement::new(&self.message), |own| *own);
+        self.message = format!("{}: {why}", self.message);
+        self.with_statement(statement.because(why.to_string()))
+    }
+
+    /// Makes the same edit in the message and in the effect.
+    pub(crate) fn edit_effect(&mut self, edit: impl Fn(&mut String)) {
+        edit(&mut self.message);
+        if let Some(statement) = &mut self.statement {
+            edit(&mut statement.effect);
+        }
+    }
+
     /// Sets the consequence.
     pub(crate) fn with_consequence(self, consequence: impl Into<String>) -> Self {
         Self { consequence: consequence.into(), ..self }
@@ -471,6 +500,9 @@ pub struct NotAssessed {
     pub affects_verdict: bool,
     /// The permission that the check needs; `null` if no permission is missing.
     pub missing_right: Option<MissingPermission>,
+    /// The kind of which the files lack objects, if that is the reason.
+    #[serde(skip)]
+    pub absent_kind: Option<&'static str>,
 }
 
 impl ObjectRef {
@@ -486,4 +518,17 @@ impl ObjectRef {
             ["HorizontalPodAutoscaler", "Lease", "PodDisruptionBudget", "Service"];
         self.namespace.is_some() && !OTHER_KINDS.contains(&self.kind.as_str())
     }
+}
+
+/// Names the kinds of objects that the files lack for some checks, as a clause.
+pub(crate) fn describe_absent_kinds(gaps: &[&NotAssessed]) -> Option<String> {
+    let kinds: BTreeSet<String> =
+        gaps.iter().filter_map(|gap| gap.absent_kind).map(str::to_owned).collect();
+    let kinds: Vec<String> = kinds.into_iter().collect();
+    (!kinds.is_empty()).then(|| {
+        format!(
+            "the files lack some or all {} objects",
+            abbreviated_sentence_list(&kinds, kinds.len())
+        )
+    })
 }

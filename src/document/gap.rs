@@ -150,7 +150,7 @@ impl Gap {
                 Some(GapClass::Nodes) => "the evicted pods fit on other nodes".to_owned(),
                 Some(GapClass::Replacements) => "the evicted pods are recreated".to_owned(),
                 Some(GapClass::Webhooks) => "webhooks and admission policies allow it".to_owned(),
-                None => "the open checks pass".to_owned(),
+                None => "what was not checked changes nothing".to_owned(),
             };
         };
         let place = match &missing.scope {
@@ -180,7 +180,7 @@ impl Gap {
             | Kind::CustomResourceDefinition => {
                 "every webhook and aggregated API keeps an endpoint".to_owned()
             }
-            kind => format!("the unread {}{place} are harmless", kind.info().plural),
+            kind => format!("the {}{place} that were not read change nothing", kind.info().plural),
         }
     }
 

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::text::shell::shell_quote;
 
 /// The connection flags and the command of the current run, used to build suggested commands.
@@ -50,8 +49,7 @@ impl CommandBuilder {
         let edited = BTreeSet::from_iter(edited.filter(|it| self.applied_by_helm.contains(it)));
         let names = Vec::from_iter(edited.into_iter().map(|(_, it)| it));
         (!names.is_empty()).then(|| {
-            let names = abbreviated_list(&names, MAX_LISTED_NAMES);
-            format!("Helm 4 then needs --force-conflicts to set another value in {names}")
+            let subject = match names.as_slice() { [one] => one.clone(), all => format!("{} workloads", all.len()) }; format!("After kubectl edits {subject}, a Helm 4 upgrade that changes an edited field needs --force-conflicts")
         })
     }
 

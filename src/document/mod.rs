@@ -48,6 +48,7 @@ pub mod risk;
 pub(crate) mod rollout;
 pub mod script;
 pub(crate) mod seconds;
+pub mod statement;
 pub(crate) mod stuck;
 pub mod values_file;
 pub(crate) mod values_lint;

@@ -217,7 +217,7 @@ pub struct Plan {
     /// The plan's other costs, such as interrupted Jobs and deleted data, one clause each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub side_effects: Vec<String>,
-    /// The side effect on Helm 4, which `drain --restore` and the scripts avoid.
+    /// The side effect on Helm 4, which `drain --prepare` and the scripts avoid.
     #[serde(skip)]
     pub helm_conflict: Option<String>,
     /// The few requests that may fail although nothing goes down, as a clause.

@@ -27,7 +27,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
 use crate::document::risk::Risks;
 use crate::document::seconds::DurationRange;
-use crate::kubernetes::workloads::WorkloadKey;
+pub(crate) use crate::kubernetes::workloads::WorkloadKey;
 
 /// The outcome of a whole drain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -689,14 +689,6 @@ impl DrainPreflight {
     /// Returns the finding that decides the verdict.
     pub(crate) fn deciding_finding(&self) -> Option<&Finding> {
         Finding::most_severe(&self.findings)
-    }
-
-    /// Says what stops working, if a finding is an outage of GPUStack's platform.
-    pub(crate) fn what_stops_with(&self, finding: &Finding) -> Option<&'static str> {
-        if finding.harm.class != HarmClass::Platform {
-            return None;
-        }
-        self.losses.iter().find(|loss| loss.is_down() && loss.matches_finding(finding))?.stops
     }
 
     /// Returns the remedy for the first risk, if there is no plan.

@@ -15,6 +15,7 @@ use super::kubectl::CommandBuilder;
 use super::phrasing::{abbreviated_sentence_list, distinct_names, with_period};
 use super::script::Script;
 use crate::document::origin::Fault;
+use crate::document::statement::Statement;
 
 /// The reason for a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -119,6 +120,8 @@ const fn title_of_code(code: Code) -> &'static str {
         Code::QuorumLost => "may lose quorum",
         Code::UnmanagedPod | Code::OrphanedPod => "is not recreated",
         Code::LocalData => "loses data",
+        Code::LastControlPlaneNode | Code::ApiEndpointOnNode => "the API server stops",
+        Code::EtcdQuorumLost => "etcd loses its quorum",
         Code::StuckTerminating | Code::FinalizerHoldsPod | Code::NodePluginDown => {
             "stays Terminating"
         }
@@ -212,31 +215,6 @@ impl Problem {
         (self.event, &self.node, self.code, &self.object)
             == (other.event, &other.node, other.code, &other.object)
     }
-
-    /// Returns the cause as a clause, unless the message of the finding names it.
-    pub(crate) fn reason(&self) -> Option<String> {
-        let it = if self.object == self.subject { "it" } else { &self.subject.name };
-        let is_certain = self.finding.certainty == Certainty::Certain;
-        Some(match self.cause {
-            _ if self.is_standing() => return None,
-            // The message about a Job has the scheduler's reason.
-            Cause::NoRoom if self.code == Code::JobInterrupted => return None,
-            Cause::OneReplica => format!("{it} has one replica"),
-            Cause::SharedNode => format!("{it} runs all its replicas there"),
-            Cause::NeedsFencing => "nothing confirms that the old pod has stopped".to_owned(),
-            Cause::RolloutStrategy | Cause::WorkerRollout => "all old pods stop first".to_owned(),
-            Cause::NoRoom if self.event == EventKind::NodeFailure => {
-                format!("{it} fits on no other node")
-            }
-            Cause::NoRoom if self.event == EventKind::Drain && self.object == self.subject => {
-                let fits = if is_certain { "fits" } else { "may fit" };
-                format!("its replacement {fits} on no other node")
-            }
-            Cause::VolumePinned => "no other node can use its volume".to_owned(),
-            Cause::SpreadCountsFailedNode => "its spread still counts the failed node".to_owned(),
-            _ => return None,
-        })
-    }
 }
 
 /// Rates a finding of a view's own checks, which simulate no outage.
@@ -273,7 +251,8 @@ pub struct Risk {
     /// The worst severity of its findings.
     pub severity: Severity,
     /// The worst effect and its cause, in words.
-    pub text: String,
+    #[cfg_attr(test, schemars(with = "String"))]
+    pub text: Statement,
     /// The workloads that it harms, worst first.
     pub workloads: Vec<ObjectRef>,
     /// The step that removes the risk.
@@ -298,6 +277,10 @@ impl Risk {
     /// Returns whether it is about something that is broken now.
     pub(crate) fn is_present(&self) -> bool {
         matches!(self.cause, Cause::Broken(_))
+    }
+
+    pub(crate) fn code(&self) -> Option<Code> {
+        self.lead().map(|lead| lead.code)
     }
 
     /// Returns the finding that the text describes.
@@ -424,6 +407,9 @@ pub struct Cure {
     /// Whether it is the whole plan of a drain.
     #[serde(skip)]
     pub is_whole_plan: bool,
+    /// Whether its values are all that `values generate` changes, and were simulated as one upgrade.
+    #[serde(skip)]
+    pub is_whole_release: bool,
 }
 
 impl Cure {
@@ -492,9 +478,9 @@ impl Cure {
         let commands = self.shown.iter().filter(|it| !it.is_read_only()).flat_map(Script::commands);
         let below = match commands.count() {
             _ if !self.releases.is_empty() && self.beside_values.is_some() => {
-                " (Helm values and commands below)"
+                " (Helm upgrade and commands below)"
             }
-            _ if !self.releases.is_empty() => " (Helm values below)",
+            _ if !self.releases.is_empty() => " (Helm upgrade below)",
             0 => "",
             1 => " (command below)",
             _ => " (commands below)",

@@ -24,6 +24,9 @@ pub struct StuckNodes {
     /// Unreachable nodes with pods that are still to be replaced; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub failed_nodes: Vec<FailedNode>,
+    /// The nodes that the user asked about; empty for all.
+    #[serde(skip)]
+    pub selected: Vec<String>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }

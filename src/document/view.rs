@@ -25,12 +25,16 @@ pub struct View<T> {
     pub rows: T,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
+    /// Whether the user has selected some of its objects.
+    #[serde(skip)]
+    pub is_filtered: bool,
 }
 
 impl<T> View<T> {
     /// Keeps only some findings, also in the conditional result.
     pub(crate) fn retain_findings(&mut self, keep: impl FnMut(&Finding) -> bool) {
         self.findings.retain(keep);
+        self.is_filtered = true;
         if let Some(provided) = self.header.provided.take() {
             self.header.provided = ConditionalResult::new(provided.what, &self.findings);
         }

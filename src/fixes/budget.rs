@@ -426,7 +426,7 @@ fn release_unready_pods(key: &WorkloadKey) -> PlanAction {
 /// Returns the cost of a PDB that GPUStack's chart renders. Only NFD's lets unready pods go.
 fn cost_of_rendered_budget(context: FixContext<'_>, key: &WorkloadKey) -> Option<Cost> {
     let (_, id) = context.component(key)?;
-    let text = "the chart's PDB lacks unhealthyPodEvictionPolicy: AlwaysAllow, so pods that crash can hold a drain";
+    let text = "the chart cannot set unhealthyPodEvictionPolicy: AlwaysAllow in its PDB, so crashing pods can block a drain";
     (id != ComponentId::NfdMaster).then(|| Cost::Trade(text.to_owned()))
 }
 

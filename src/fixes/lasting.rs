@@ -358,7 +358,7 @@ pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blo
             Remedy::no_fix(format!("accept the outages of {name}, which elects no leader"))
         }
         _ => Remedy::no_fix(format!(
-            "plan for the outages of {name}. It gets no second pod, because {blocker}"
+            "plan for the outages of {name}. A second replica is no option, because {blocker}"
         )),
     }
 }

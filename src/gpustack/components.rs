@@ -35,6 +35,18 @@ pub enum LossImpact {
     Housekeeping,
 }
 
+impl LossImpact {
+    /// Says why a short outage is no risk, as a clause that follows "because".
+    pub(crate) const fn why_pause_is_harmless(self) -> Option<&'static str> {
+        match self {
+            Self::ApiRequests => None,
+            Self::FeatureLabels => Some("the nodes keep their labels"),
+            Self::Storage => Some("mounted volumes keep working"),
+            Self::Housekeeping => Some("only a cleanup is delayed"),
+        }
+    }
+}
+
 /// Static description of a component, including its keys in the chart's values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Component {
@@ -114,6 +126,18 @@ impl Election {
 }
 
 impl ComponentId {
+    /// Returns the name by which a view selects it.
+    pub(crate) const fn short_name(self) -> &'static str {
+        match self {
+            Self::Worker => "worker",
+            Self::Kueue => "kueue",
+            Self::NfdMaster | Self::NfdGc => "nfd",
+            Self::NfsController => "nfs",
+            Self::S3Controller => "s3",
+            Self::SnapshotController => "snapshot",
+        }
+    }
+
     /// Every component.
     pub const ALL: &[Self] = &[
         Self::Worker,

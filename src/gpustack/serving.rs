@@ -48,6 +48,22 @@ impl ServingComponent {
         }
     }
 
+    /// Like [`Self::describe_outage`], for a sentence that has its own duration.
+    pub(crate) const fn describe_effect(self) -> &'static str {
+        match self {
+            Self::Server { routes: None } => {
+                "GPUStack's UI, API and scheduler do not work. Up to version 2.2 no model answers either"
+            }
+            Self::Server { routes: Some(true) } => {
+                "GPUStack's UI, API and scheduler do not work, and no model answers"
+            }
+            Self::Server { routes: Some(false) } => "GPUStack's UI, API and scheduler do not work",
+            Self::Gateway => "no request reaches a model",
+            Self::Controller => "new routes and new gateway pods wait",
+            Self::PluginServer => "new gateway pods wait",
+        }
+    }
+
     /// Returns the values key of the replica count in GPUStack's chart, or `None` if only one
     /// replica is supported.
     pub(crate) const fn replicas_key(self) -> Option<&'static str> {

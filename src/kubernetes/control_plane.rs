@@ -318,7 +318,7 @@ fn find_store_and_voters<'a>(
         }
         [] => {
             snapshot.endpoint_slices.in_namespace("default")?;
-            Datastore::Unknown("what was read shows no API server")
+            Datastore::Unknown("no kube-apiserver pod was found")
         }
         servers if servers.iter().all(|server| server.node.is_none()) => Datastore::Provider,
         _ if nodes.iter().any(runs_k3s) => Datastore::Other("SQLite or a database"),

@@ -125,7 +125,9 @@ pub(crate) fn risks(
     });
     let failures = BTreeMap::from_iter(document.failures.iter().map(|it| (it.nodes.first(), it)));
     let occasion = |problem: &Problem| {
-        Some(format!("if {} fails", failures.get(&problem.node.as_ref())?.name()))
+        let failure = failures.get(&problem.node.as_ref())?;
+        let unit = if failure.zone.is_some() { "zone " } else { "" };
+        Some(format!("if {unit}{} fails", failure.name()))
     };
     proposed::risks_of_table(context, &Vec::from_iter(problems), &occasion, kubectl)
 }

@@ -63,10 +63,12 @@ pub(crate) fn closed_or_unreachable_nodes(snapshot: &Snapshot) -> Vec<String> {
 
 /// Reports the pods left on each node from `closed_or_unreachable_nodes`, and why they cannot be
 /// evicted. The `attach_plans` callback adds remediation plans to the result of a stuck drain.
+/// If `selected` names nodes, it covers only those.
 pub(crate) fn assess(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     options: &ViewOptions,
+    selected: &[String],
     attach_plans: impl Fn(&mut DrainPreflight, &DrainRequest),
 ) -> StuckNodes {
     let mut nodes = Vec::new();
@@ -74,7 +76,8 @@ pub(crate) fn assess(
     let mut findings: Vec<Finding> = Vec::new();
     let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
     let mut provided: Vec<ConditionalResult> = Vec::new();
-    for node in snapshot.nodes.loaded() {
+    let is_selected = |name: &String| selected.is_empty() || selected.contains(name);
+    for node in snapshot.nodes.loaded().iter().filter(|node| is_selected(&node.metadata.name)) {
         let Some(hold) = drainers::current_hold(snapshot, node) else { continue };
         let request = request_for_node_drainer(snapshot, node, &hold, options);
         let mut drain = preflight::assess(snapshot, installations, &request);
@@ -116,7 +119,8 @@ pub(crate) fn assess(
         );
         nodes.push(held_node_row(snapshot, node, hold, state, drain));
     }
-    let failed_nodes = unreachable_nodes_with_pods(snapshot, &nodes, options);
+    let mut failed_nodes = unreachable_nodes_with_pods(snapshot, &nodes, options);
+    failed_nodes.retain(|failed| is_selected(&failed.node));
     for blocked in failed_nodes
         .iter()
         .filter_map(|failed| current::blocked_pods_finding(&failed.node, &failed.waiting))
@@ -125,8 +129,10 @@ pub(crate) fn assess(
             findings.push(blocked);
         }
     }
-    findings.extend(workloads_waiting_for_nodes(snapshot, options));
-    findings.extend(leftovers::findings(snapshot, &options.kubectl, |_| true));
+    if closed_or_unreachable_nodes(snapshot).iter().any(is_selected) {
+        findings.extend(workloads_waiting_for_nodes(snapshot, options));
+    }
+    findings.extend(leftovers::findings(snapshot, &options.kubectl, is_selected));
     findings.extend(leftovers::taint_finding(snapshot, &options.kubectl));
     let mut findings = Findings::new(findings, &options.accept);
     findings.dedup_by(Finding::eq);
@@ -143,6 +149,7 @@ pub(crate) fn assess(
 
         nodes,
         failed_nodes,
+        selected: selected.to_vec(),
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }

@@ -15,7 +15,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::capitalize_clause;
 use crate::document::plan::{self, Plan};
 use crate::document::preflight::DrainPreflight;
-use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
+use crate::document::risk::{Cure, CureKind, Risk, describe_fixes};
 use crate::fixes::{Fix, FixContext};
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::text::ONE_EVENT;
@@ -183,20 +183,7 @@ pub(super) fn risks(
     document: &DrainPreflight,
 ) -> Vec<Risk> {
     let problems = problems(context.snapshot, document);
-    let mut risks =
-        risks::advise(&problems, ONE_EVENT, &mut PlanParts { context, kubectl, document });
-
-    // GPUStack serves again only long after its pod is Ready, so the pod's outage would mislead.
-    for risk in &mut risks {
-        if let Some(lead) = risk.problems.first()
-            && let Some(stops) = document.what_stops_with(&lead.finding)
-        {
-            let cause =
-                if risk.cause == Cause::OneReplica { "has one replica" } else { "goes down" };
-            risk.text = format!("{}. {} {cause}", lead.finding.qualify(stops), lead.subject.name);
-        }
-    }
-    risks
+    risks::advise(&problems, ONE_EVENT, &mut PlanParts { context, kubectl, document })
 }
 
 impl PlanParts<'_> {
@@ -233,10 +220,15 @@ impl PlanParts<'_> {
                 steps::advised(hazards, self.kubectl)
             }
             _ => match stays_down() {
-                Some(name) => {
-                    Cure::in_words(format!("pick a window, as no command keeps {name} up"))
+                Some(_) if hazards.len() > 1 => Cure::in_words(
+                    "pick a maintenance window, because the plan cannot keep them up",
+                ),
+                Some(name) => Cure::in_words(format!(
+                    "pick a maintenance window, because no command keeps {name} up"
+                )),
+                None => {
+                    instead.map_or_else(|| steps::advised(hazards, self.kubectl), Cure::in_words)
                 }
-                None => whole,
             },
         }
     }

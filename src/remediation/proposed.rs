@@ -79,7 +79,7 @@ impl Prover for FirstCandidates<'_> {
                 steps::lasting(context, &hazards, kubectl)
             } else {
                 Cure {
-                    costs: vec!["`audit` simulates that, and has the commands".to_owned()],
+                    costs: vec!["`audit` prints the commands for that".to_owned()],
                     ..Cure::in_words(describe_fixes(&Vec::from_iter(&fixes)))
                 }
             };

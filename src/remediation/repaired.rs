@@ -181,8 +181,10 @@ impl Faults {
                 _ => {
                     problem.cause = Cause::AfterRepair;
                     problem.culprits.clear();
-                    problem.message.insert_str(0, "even after the repair, ");
-                    problem.finding.message.clone_from(&problem.message);
+                    problem
+                        .finding
+                        .edit_effect(|text| text.insert_str(0, "even after the repair, "));
+                    problem.message.clone_from(&problem.finding.message);
                 }
             }
         }

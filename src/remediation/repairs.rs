@@ -37,7 +37,7 @@ struct Repairs<'a> {
 impl Prover for Repairs<'_> {
     fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
         if group.iter().all(|hazard| hazard.cause == Cause::AfterRepair) {
-            let cure = Cure::in_words("check again after the repair, when a cure can be simulated");
+            let cure = Cure::in_words("check again after the repair, when a fix can be simulated");
             return vec![Part::new(group.iter().collect(), cure)];
         }
 

@@ -1,6 +1,7 @@
 //! Summarizes a plan's steps, and the workloads that it leaves with fewer replicas.
 
 use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
 use crate::document::phrasing::{self, pluralize};
 use crate::document::plan::FewerReplicas;
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
@@ -8,9 +9,6 @@ use crate::kubernetes::workloads;
 
 use super::change::Change;
 use super::problem::workloads_returning_to_node;
-
-/// The length of two names with which a to-do still fits in two lines of 80 columns.
-const MAX_LENGTH_OF_NAMES: usize = 50;
 
 /// Returns a short description of each step in execution order, ending with the drain.
 pub(super) fn describe_steps(
@@ -37,10 +35,7 @@ pub(super) fn describe_steps(
     match restarted.as_slice() {
         [] => {}
         [one] => steps.push(format!("restart {} on another node", one.name)),
-        [_, _] if names.len() <= MAX_LENGTH_OF_NAMES => {
-            steps.push(format!("restart {names} on other nodes"));
-        }
-        [first, _] => steps.push(format!("restart {} and 1 more on other nodes", first.name)),
+        [_, _] => steps.push(format!("restart {names} on other nodes")),
         several => steps.push(format!("restart {} workloads on other nodes", several.len())),
     }
     steps.extend(describe_scale_ups(changes, snapshot));
@@ -165,7 +160,14 @@ pub(super) fn degraded_workloads(
         let known = document.header.provided.is_none();
         let has = if known && loss.after.most <= least { "has" } else { "may have" };
         let pods = format!("{least} instead of {before} Ready pods");
-        let description = format!("{name} {has} {pods} {until} you uncordon the node{then}");
+        let crashes = document.findings.iter().any(|finding| {
+            finding.code == Code::HostPortCollision && loss.matches_finding(finding)
+        });
+        let description = if crashes {
+            format!("{name} {has} {pods} until you uncordon the node and delete the crashing pod")
+        } else {
+            format!("{name} {has} {pods} {until} you uncordon the node{then}")
+        };
         Some(FewerReplicas {
             workload: loss.key(),
             description,

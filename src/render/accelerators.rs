@@ -39,7 +39,7 @@ impl view::ViewContent for Accelerators {
                 "NODE",
                 "WORKLOAD",
                 "FITS ELSEWHERE",
-                "FREE",
+                "FREE ON ITS NODE",
                 "PODS",
                 "REQUESTS",
                 "IF THE NODE FAILS",
@@ -88,6 +88,7 @@ impl view::ViewContent for Accelerators {
                         Cell::new(&node.node),
                         Cell::new(match &workload.model {
                             Some(model) => format!("model {model} ({})", workload.namespace),
+                            None if !wide => format!("{}/{}", workload.namespace, workload.name),
                             None => format!(
                                 "{}/{} ({})",
                                 workload.kind.to_lowercase(),

@@ -61,7 +61,7 @@ impl<'a, D: Report> OutputDocument<'a, D> {
         let accepted = document.findings().map(|findings| accepted_findings(findings).collect());
         let page = document.page(false);
         let headline = page.headline().map(|headline| HeadlineJson {
-            text: headline.text.clone(),
+            text: headline.text(),
             todo: headline.to_do.as_ref().map(|to_do| match &headline.plan {
                 Some(plan) => format!("{} {plan}", to_do.text),
                 None => to_do.text.clone(),

@@ -1,25 +1,22 @@
 //! Renders the result of `audit`.
 
-use super::risks::{self, effect};
-use super::{cures, values_files};
+use super::risks::effect;
+use super::values_files;
 use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
-use crate::document::finding::ObjectRef;
 use crate::document::finding::{Finding, Severity, Verdict};
-use crate::document::phrasing::with_period;
-use crate::document::phrasing::{
-    abbreviated_sentence_list, capitalize_clause, pluralize, singular_or_plural,
-};
-use crate::document::risk::{Cause, CureKind, Risk};
-use crate::render::opening::{Answer, Lead};
+use crate::document::phrasing::{abbreviated_sentence_list, pluralize, singular_or_plural};
+use crate::document::risk::CureKind;
+use crate::render::answer::{Answer, Commands};
 use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
-use crate::render::pictures::risk_list::RiskList;
+use crate::render::page::{CURE_HEADING, RISKS_HEADING};
 use crate::render::prometheus::{self, Gauge};
+use crate::render::risk_block::RiskBlock;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::terminal::severity_tint;
 
-/// The headings of the sections that the picture of an HTML page replaces.
-pub(super) const PICTURED_SECTIONS: [&str; 3] = ["Risks", "Cures", "Workloads"];
+/// The heading of the table that the picture of an HTML page replaces.
+pub(super) const WORKLOADS_HEADING: &str = "Workloads";
 
 pub(super) fn cell(cell: &AuditCell) -> Cell {
     match (&cell.worst, cell.verdict()) {
@@ -34,45 +31,34 @@ pub(super) fn cell(cell: &AuditCell) -> Cell {
 
 impl Audit {
     fn answer(&self) -> Answer<'_> {
-        Answer {
-            header: &self.header,
-            verdict: self.findings.verdict(),
-            findings: &self.findings,
-            risks: &self.risks,
-        }
+        Answer::new(&self.header, &self.findings, &self.risks)
     }
 
     fn headline(&self, wide: bool) -> Headline {
         let answer = self.answer();
-        let (first, curable) = (answer.first_risk(), answer.first_curable());
-        let lead = match first {
-            None => Lead::plain(self.describe_safe()),
-            Some(risk) if risk.cure.kind == CureKind::ByDesign => {
-                let done = (curable.is_none() && self.for_verify.is_none())
-                    .then(|| "nothing is left to fix".to_owned());
-                Lead::of_risk(risk).starting_with("by design, ").after(done)
+        let mut headline = match answer.first_risk() {
+            None => answer.open_with(self.describe_safe(), wide),
+            Some(risk) if answer.first_fixable().is_none() && self.for_verify.is_none() => {
+                let summary =
+                    if answer.counted_risks().all(|risk| risk.cure.kind == CureKind::ByDesign) {
+                        "nothing is left to fix. The remaining risk is by design"
+                    } else {
+                        "no change removes the remaining risks"
+                    };
+                answer.open_with_summary(summary, Some(risk), wide)
             }
-            Some(risk) if curable.is_none() => {
-                Lead::of_risk(risk).after(["no change removes the remaining risks".to_owned()])
-            }
-            Some(risk) => Lead::of_risk(risk),
+            Some(risk) => answer.open_with_risk("", risk, wide),
         };
-        let mut headline = answer.opening(lead, wide);
         if let Some(upgrade) = self.values_files.as_deref().and_then(values_files::to_do) {
             headline = headline.with_to_do(upgrade);
-        } else if let Some(to_do) = &mut headline.to_do {
-            match (first, curable) {
-                (_, Some((index @ 1.., risk))) => {
-                    to_do.text = format!("for risk {}, {}", index + 1, risk.cure.sentence());
-                }
-                (Some(risk), None) if risk.cure.kind != CureKind::ByDesign => {
-                    to_do.text.push_str(" Then use the --accept below.");
-                }
-                _ => {}
-            }
+        } else if let Some(risk) = answer.first_risk()
+            && risk.cure.is_inevitable
+            && risk.cure.kind != CureKind::ByDesign
+        {
+            headline = headline
+                .with_to_do(format!("{} Then use the --accept below.", risk.cure.sentence()));
         }
-
-        let counts = self.describe_counts().filter(|_| wide).map(Prose::text);
+        let counts = self.describe_counts().map(Prose::text);
         let rollouts =
             self.describe_operator_rollouts().map(|text| Prose::labelled("Not simulated", text));
         Headline { is_skipped: self.workloads.is_empty(), ..headline }
@@ -132,73 +118,6 @@ impl Audit {
         self.workloads.iter().filter(|row| row.is_at_risk())
     }
 
-    fn risk_blocks(&self, wide: bool) -> Vec<Block> {
-        let mut table = Table::new(&["#", "SEVERITY", "RISK"], 2).wrapping().limited("risk", wide);
-        // The opening says all about a single risk.
-        let has_table = wide || self.risks.len() > 1 || self.answer().first_risk().is_none();
-        let has_namespaces =
-            self.workloads.windows(2).any(|rows| rows[0].namespace != rows[1].namespace);
-        for (index, risk) in self.risks.iter().enumerate().filter(|_| has_table) {
-            let mut text = with_period(&capitalize_clause(&risk.text));
-            let mut notes = vec![describe_cure(risk)];
-            if wide {
-                notes
-                    .extend(risk.workloads.iter().map(|workload| self.describe_workload(workload)));
-            } else if has_namespaces && let Some(namespaces) = risks::describe_namespaces(risk) {
-                text.push_str(&format!(" In {namespaces}."));
-            }
-            let cells = vec![
-                Cell::new((index + 1).to_string()),
-                Cell::new(risk.severity.as_str()).tinted(Some(severity_tint(risk.severity))),
-                Cell::new(text),
-            ];
-            table.push(cells, notes);
-            table.grade_last(risk.severity.verdict(), risk.severity == Severity::Unsafe);
-        }
-        let counts = self.describe_counts().filter(|_| !wide).map(|text| Prose::text(text).into());
-        std::iter::once(table.into()).chain(counts).collect()
-    }
-
-    /// Names a workload with its namespace and its Helm release.
-    fn describe_workload(&self, workload: &ObjectRef) -> String {
-        let namespace = workload.namespace.as_deref().unwrap_or_default();
-        let row = self.workloads.iter().find(|row| {
-            row.name == workload.name && row.namespace == namespace && row.kind == workload.kind
-        });
-        let release = row.and_then(|row| row.release.as_ref());
-        let release = release.map(|release| format!(", release {release}")).unwrap_or_default();
-        format!("- {}/{} in {namespace}{release}", workload.kind.to_lowercase(), workload.name)
-    }
-
-    /// Returns the commands of the first cure, or with `wide` every cure.
-    fn cure_blocks(&self, wide: bool) -> Vec<Block> {
-        let curable = self.answer().first_curable().map(|(index, _)| index);
-        let shown = self
-            .risks
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| wide || *index == 0 || Some(*index) == curable);
-        let blocks = shown.flat_map(|(index, risk)| {
-            // The headline has the text of the first cure, unless its risk is only an info.
-            let title = format!("Cure {}: {}", index + 1, risk.cure.sentence());
-            let title =
-                (wide || risk.severity == Severity::Info).then(|| Prose::text(title).into());
-            title.into_iter().chain(cures::blocks(&risk.cure, wide))
-        });
-        let accept = if wide || curable.is_none() { self.answer().accept_flags() } else { None };
-        let mut blocks: Vec<Block> = blocks.collect();
-        if let Some(cure) = &self.for_verify
-            && (wide || curable.is_none())
-        {
-            blocks.push(
-                Prose::text(format!("To keep GPUStack available, {}", cure.sentence())).into(),
-            );
-            blocks.extend(cures::blocks(cure, false));
-        }
-        blocks.extend(accept);
-        blocks
-    }
-
     fn workload_table(&self) -> Table {
         let mut table = Table::new(&["WORKLOAD", "DRAIN", "ROLLOUT", "NODE FAILS"], 4);
         let is_listed =
@@ -214,19 +133,6 @@ impl Audit {
     }
 }
 
-/// Returns the line below a risk. Without a cure, it names the command that has the emergency steps.
-fn describe_cure(risk: &Risk) -> String {
-    let cure = with_period(&risk.cure.text);
-    let node = risk.problems.first().and_then(|problem| problem.node.as_ref());
-    match node {
-        _ if !risk.cure.is_inevitable => format!("Cure: {cure}"),
-        Some(node) if risk.cause == Cause::NeedsFencing => {
-            format!("No cure. `node-failure {node}` has the emergency steps.")
-        }
-        _ => format!("No cure: {cure}"),
-    }
-}
-
 impl Report for Audit {
     fn page(&self, wide: bool) -> Page {
         let cluster = self.header.cluster.context.as_ref();
@@ -235,21 +141,39 @@ impl Report for Audit {
             |it| format!("Audit of {it}"),
         );
         let mut page = Page::new(title);
-        page.risks = RiskList::new(&self.risks, wide);
         page.picture = wide.then(|| super::pictures::audit::picture(self)).flatten();
         page.add_section("", [self.headline(wide).into()]);
-        let [risks, cures, workloads] = PICTURED_SECTIONS;
-        page.add_section(risks, self.risk_blocks(wide));
+        let answer = self.answer();
+        answer.add_risks(&mut page, Commands::PerRisk, wide);
+        for note in self.risks.iter().filter(|risk| !wide && risk.severity == Severity::Info) {
+            page.add_section(
+                RISKS_HEADING,
+                [Block::Risk(RiskBlock::of_risk(note, &note.cure.text))],
+            );
+        }
         let files = self.values_files.as_deref();
         if wide || files.and_then(values_files::to_do).is_none() {
-            page.add_section(cures, self.cure_blocks(wide));
+            if !wide {
+                answer.add_fixes(&mut page);
+            }
+            if let Some(cure) = &self.for_verify
+                && (wide || answer.first_fixable().is_none())
+            {
+                page.add_section(
+                    CURE_HEADING,
+                    [Prose::text(format!("To keep GPUStack available, {}", cure.sentence()))
+                        .into()],
+                );
+                super::answer::add_fix(&mut page, "", cure);
+            }
+            answer.add_accept_flags(&mut page);
         }
         if let Some(files) = files {
             page.add_section("Values files", values_files::blocks(files, wide));
             page.add_section("", values_files::notes(files, wide));
         }
-        page.add_section(workloads, wide.then(|| self.workload_table().into()));
-        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+        page.add_section(WORKLOADS_HEADING, wide.then(|| self.workload_table().into()));
+
         let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);
         page.add_not_assessed(&Vec::from_iter(decisive.cloned()), wide);
         page.add_assumptions(&self.header.assumed, wide);

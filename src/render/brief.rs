@@ -6,6 +6,7 @@ use crate::document::phrasing::with_period;
 use crate::render::findings::FindingItem;
 use crate::render::helm_values;
 use crate::render::page::{Block, Headline, Page, Prose, Section};
+use crate::render::risk_block::RiskBlock;
 use crate::render::style::Tint;
 use crate::render::table::{EMPTY_CELL, Row, Table};
 use crate::text::escape;
@@ -66,6 +67,7 @@ fn count_words(line: &str) -> usize {
 fn block_lines(block: &Block) -> Vec<String> {
     match block {
         Block::Headline(headline) => self::headline_lines(headline),
+        Block::Risk(risk) => risk_lines(risk),
         Block::Findings(items) => {
             let counts = |item: &&FindingItem| item.severity > Severity::Info && !item.accepted;
             items.iter().filter(counts).filter_map(format_finding).collect()
@@ -85,8 +87,19 @@ fn block_lines(block: &Block) -> Vec<String> {
 }
 
 fn headline_lines(headline: &Headline) -> Vec<String> {
-    let first = format!("{}: {}", headline.label(), headline.text);
-    std::iter::once(first).chain(headline.lines().map(format_prose)).collect()
+    headline
+        .blocks()
+        .iter()
+        .flat_map(risk_lines)
+        .chain(headline.notes.iter().map(format_prose))
+        .collect()
+}
+
+fn risk_lines(risk: &RiskBlock) -> Vec<String> {
+    let code = risk.code.map(|code| format!(" [{}]", code.as_str())).unwrap_or_default();
+    std::iter::once(format!("{}: {}{code}", risk.label, risk.effect))
+        .chain(risk.lines().map(format_prose))
+        .collect()
 }
 
 fn format_prose(prose: &Prose) -> String {

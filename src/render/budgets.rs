@@ -26,9 +26,6 @@ impl view::ViewContent for BudgetRows {
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
         let name = view::shared_name(doc.budgets.iter().map(|budget| &budget.name));
         let state = match (doc.budgets.len(), guarding.len()) {
-            _ if doc.unevaluated > 0 => {
-                format!("{} cannot be checked without the pods", pluralize(doc.unevaluated, "PDB"))
-            }
             (_, 0) if let Some(name) = name => format!("PDB {name} selects no pod"),
             (_, all) if let Some(name) = name => {
                 if open == all {
@@ -37,9 +34,7 @@ impl view::ViewContent for BudgetRows {
                     format!("PDB {name} allows no eviction until more pods are Ready")
                 }
             }
-            (0, _) if doc.header.provided.is_some() => {
-                "No PDB is among the objects that were read".to_owned()
-            }
+
             (0, _) => "No PDB blocks a drain".to_owned(),
             (_, 0) => "No PDB selects a pod".to_owned(),
             (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),
@@ -61,10 +56,6 @@ impl view::ViewContent for BudgetRows {
         )
     }
 
-    fn has_row(finding: &Finding) -> bool {
-        finding.code == Code::PdbMissing && !finding.affects_verdict()
-    }
-
     fn why_nothing_was_checked(doc: &BudgetView) -> Option<String> {
         let why = match doc.elsewhere {
             0 => "no PDB was found".to_owned(),
@@ -77,9 +68,21 @@ impl view::ViewContent for BudgetRows {
 
     fn add_tables(doc: &BudgetView, page: &mut Page, wide: bool) {
         page.add_section("PDBs", [budget_table(doc, wide).into()]);
-        page.add_section("Without a PDB", [unprotected_block(doc, wide)]);
+        if !doc.not_assessed.iter().any(|gap| gap.absent_kind == Some("PodDisruptionBudget")) {
+            page.add_section("Without a PDB", [unprotected_block(doc, wide)]);
+        }
         if wide {
             page.add_section("Pods", [pod_table(doc).into()]);
+        }
+        if doc.unevaluated > 0 {
+            page.add_section(
+                "",
+                [Prose::text(format!(
+                    "{} cannot be checked without the pods.",
+                    pluralize(doc.unevaluated, "PDB")
+                ))
+                .into()],
+            );
         }
         if doc.elsewhere > 0 {
             let text =
@@ -170,6 +173,7 @@ fn unprotected_block(doc: &BudgetView, wide: bool) -> Block {
         return Prose::labelled("Without a PDB", format!("{names}.")).into();
     }
     let mut table = Table::new(&["WITHOUT A PDB", "REPLICAS", "NAMESPACE"], 1);
+    table.is_secondary = true;
     for component in all {
         table.push(
             vec![

@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::document::changes::{FindingChange, ResultDiff};
 use crate::document::finding::{Finding, Severity};
 use crate::document::phrasing::{self, pluralize, with_period};
+use crate::render::page::Block;
 use crate::render::page::{Headline, Page, Prose, Report};
 use crate::render::prometheus::Gauge;
 
@@ -58,10 +59,17 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
         if let Some(now) = full_page.headline() {
             let notes = vec![
                 Prose::text(describe_baseline(self.changes)),
-                Prose::labelled("All in all", now.text.clone()),
+                Prose::labelled("All in all", now.text()),
             ];
             let stated = self.new_findings().filter(|_| new.len() == 1).map(Finding::key).collect();
-            let headline = Headline { text: summary, stated, to_do: None, notes, ..now.clone() };
+            let headline = Headline {
+                stated,
+                notes,
+                accepted: now.accepted,
+                is_skipped: now.is_skipped,
+                outage: now.outage.clone(),
+                ..Headline::new(now.verdict, &[], summary)
+            };
             page.add_section("", [headline.into()]);
         }
         let lines = |label: &str, texts: Vec<String>| {
@@ -78,6 +86,9 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
         page.add_findings(self.new_findings().chain(unchecked), wide);
         if wide {
             full_page.sections.retain(|section| section.heading != "Findings");
+            for section in &mut full_page.sections {
+                section.blocks.retain(|block| !matches!(block, Block::Findings(_)));
+            }
             page.sections.append(&mut full_page.sections);
         }
         page

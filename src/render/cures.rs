@@ -1,7 +1,7 @@
 //! Renders the cure of a risk.
 
-use crate::document::phrasing::{capitalize, pluralize, with_period};
-use crate::document::risk::{Cure, CureKind};
+use crate::document::phrasing::{capitalize, with_period};
+use crate::document::risk::Cure;
 use crate::document::script::Script;
 
 use super::helm_values::STOPGAP_LABEL;
@@ -16,7 +16,7 @@ pub(super) fn blocks(cure: &Cure, wide: bool) -> Vec<Block> {
     let Some(whole) = &cure.whole_release else { return own_blocks(cure, wide) };
     let mut blocks = if wide { own_blocks(cure, wide) } else { Vec::new() };
     blocks.push(
-        Prose::text("These values also cure other risks of the release, in one upgrade.").into(),
+        Prose::text("These values also fix other risks of the release, in one upgrade.").into(),
     );
     blocks.extend(own_blocks(whole, false));
     blocks
@@ -46,11 +46,7 @@ fn own_blocks(cure: &Cure, wide: bool) -> Vec<Block> {
             blocks.extend(steps.iter().map(|it| Prose::text(with_period(&capitalize(it))).into()))
         }
         _ if cure.is_inevitable => {}
-        steps => {
-            let text =
-                format!("-o wide has {} for the other workloads.", pluralize(steps.len(), "step"));
-            blocks.push(Prose::text(text).into());
-        }
+        _ => blocks.push(Prose::text("-o wide has the details for each workload.").into()),
     }
     blocks
 }
@@ -68,15 +64,4 @@ fn command_blocks(script: Option<&Script>, wide: bool) -> Vec<Block> {
         "Details".clone_into(label);
     }
     blocks
-}
-
-/// Names a cure in a few words, for a table. `condition` follows one that may not be supported.
-pub(super) fn label(cure: &Cure, condition: &str) -> String {
-    match (cure.kind, cure.label) {
-        (CureKind::ByDesign, _) => "none: by design".to_owned(),
-        (_, "") if cure.is_inevitable => "none".to_owned(),
-        (_, "") => "by hand".to_owned(),
-        (CureKind::IfSupported, label) => format!("{label}{condition}"),
-        (_, label) => label.to_owned(),
-    }
 }

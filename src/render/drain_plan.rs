@@ -2,19 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::downtime::sorted_by_harm;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Severity, Verdict};
+use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Verdict};
+use crate::document::outcome::BLOCKING_CODES;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_counts, pluralize,
     singular_or_plural, with_period,
 };
 use crate::document::plan::Plan;
-use crate::document::risk::Risk;
 use crate::render::accepted::verdict_label;
-use crate::render::opening::{Answer, Lead};
+use crate::render::answer::{Answer, Commands};
 use crate::render::page::{Block, Headline, Page, Prose, RESULT_LABEL, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
@@ -73,8 +74,15 @@ impl Report for DrainPlan {
         );
         let count = (!shows_conflicts).then(|| Prose::text(count).into());
         page.add_section("Not together", conflicts.chain(count));
-        let listed = |finding: &&Finding| wide || !concerns_blocked_node(self, finding);
-        page.add_findings_or_table(self.findings.iter().filter(listed), wide);
+        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
+            &mut page,
+            Commands::InPlan,
+            wide,
+        );
+        if !wide && self.verdict == Verdict::Safe {
+            page.add_findings(&self.findings, wide);
+        }
+
         // Each step already ends with an uncordon, so show the alternative instead.
         for item in page.finding_items_mut() {
             if item.remedy.timing == RemedyTiming::After
@@ -108,13 +116,6 @@ impl Report for DrainPlan {
     fn script(&self) -> Option<String> {
         Some(crate::render::plan_script::script(self))
     }
-}
-
-/// Returns whether a finding is about a blocked node, or about the object that blocks one.
-fn concerns_blocked_node(doc: &DrainPlan, finding: &Finding) -> bool {
-    doc.blocked.iter().any(|node| {
-        node.object.as_ref() == Some(&finding.object) || finding.node.as_ref() == Some(&node.node)
-    })
 }
 
 /// Returns the commands of a step: up to the drain, and after the work.
@@ -218,7 +219,7 @@ fn plan_blocks(node: &str, plan: &Plan) -> Vec<Block> {
     blocks.extend(plans::chain_commands(&plan.before, Some(&plan.drain_command)));
     blocks.extend(plans::cleanup_blocks(&plan.after));
     blocks.extend(plans::restart_note(plan));
-    blocks.extend(plans::permanent_values(plan));
+    blocks.extend(plans::permanent_values(&plan.lasting));
     blocks
 }
 
@@ -248,28 +249,38 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
         findings: &doc.findings,
         risks: &doc.risks,
     };
-    let lead = match (&doc.header.provided, answer.first_risk()) {
-        (Some(provided), _) => Lead::plain(format!("This holds {}", provided.describe())),
-        (None, Some(risk)) if blocked.is_empty() => Lead::of_risk(risk).starting_with("But "),
-        _ => Lead::default(),
+    let first_blocked = doc.blocked.first().map(|blocked| &blocked.node);
+    let is_first = |problem: &Problem| {
+        first_blocked.is_none()
+            || problem.node.as_ref() == first_blocked && BLOCKING_CODES.contains(&problem.code)
+    };
+    let risk = answer
+        .counted_risks()
+        .find(|risk| doc.header.provided.is_none() && risk.problems.iter().any(is_first));
+    // A blocked node has a simulated fix, which the page prints.
+    let own_fix = risk.filter(|_| blocked.is_empty());
+    let unsafe_steps = doc.steps.iter().filter(|step| step.verdict == Verdict::Unsafe).count();
+    let summary = match &doc.header.provided {
+        None if unsafe_steps > 0 => format!(
+            "{summary}, of which {unsafe_steps} {} unsafe",
+            singular_or_plural(unsafe_steps, "is", "are")
+        ),
+        Some(provided) => format!("{summary}. This holds {}", provided.describe()),
+        None => summary,
     };
     let result = doc.blocked.first().and_then(|node| node.ways.first()).map(plans::describe_result);
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
-    let todo = match doc.blocked.first() {
+    let next = match doc.blocked.first() {
         Some(node) => node.remedy.sentence_above_command(),
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
-            let worst = answer.counted_risks().find(|risk| risk.severity == Severity::Unsafe);
-            let remedy = worst.and_then(Risk::lead).map(|finding| &finding.remedy);
-            let remedy = remedy.filter(|remedy| remedy.timing != RemedyTiming::Never);
-            let fix = remedy.map(|it| it.alternative.as_deref().unwrap_or(&it.text));
-            let fix = fix.filter(|it| !it.is_empty()).unwrap_or("fix the unsafe steps first");
-            format!("{fix}. The script from -o sh stops before an unsafe step")
+            "fix the unsafe risks first. The script from -o sh stops before an unsafe step"
+                .to_owned()
         }
         None if doc.verdict == Verdict::Unknown => unread.map_or_else(
             || "see what was not checked".to_owned(),
             |finding| finding.remedy.sentence_above_command(),
         ),
-        None => "follow the steps below, and wait after each until the evicted pods are Ready. \
+        None => "follow the steps below, and after each, uncordon the node and wait until the pods are Ready. \
             -o sh prints a script that does that"
             .to_owned(),
     };
@@ -287,10 +298,11 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
         .collect();
     Headline {
         plan: result.map(|result| format!("{RESULT_LABEL}: {result}")),
-        ..answer.opening(lead.after([summary]), wide)
+        ..answer.open_with_summary(&summary, risk, wide)
     }
     .with_notes(notes)
-    .with_to_do(with_period(&todo))
+    .with_notes(own_fix.map(|_| Prose::labelled("Next", with_period(&next))))
+    .with_to_do(with_period(own_fix.map_or(&next, |risk| &risk.cure.text)))
 }
 
 /// Returns the note with the plan's estimated duration.
@@ -316,10 +328,11 @@ fn step_duration(step: &PlanStep) -> String {
 
 fn step_table(doc: &DrainPlan, wide: bool) -> Table {
     let mut table = Table::new(
-        &["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS", "TIME", "DOWN"],
+        &["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS", "DRAIN TIME", "DOWN"],
         3,
     );
-    let optional: &[&str] = if wide { &[] } else { &["LEADERS", "EVICTED", "PENDING", "TIME"] };
+    let optional: &[&str] =
+        if wide { &[] } else { &["LEADERS", "EVICTED", "PENDING", "DRAIN TIME"] };
     table = table.optional(optional).limited("step", wide);
     let worst = doc.steps.iter().rev().max_by_key(|step| step.verdict).map(|step| step.number);
     for step in &doc.steps {
@@ -420,6 +433,7 @@ fn describe_waits(step: &PlanStep, max_names: usize) -> Option<String> {
         .iter()
         .map(|wait| format!("{} ({} Ready)", wait.object.name, wait.ready))
         .collect();
-    (!workloads.is_empty())
-        .then(|| format!("then wait for {}", abbreviated_list(&workloads, max_names)))
+    (!workloads.is_empty()).then(|| {
+        format!("after the uncordon, wait for {}", abbreviated_list(&workloads, max_names))
+    })
 }

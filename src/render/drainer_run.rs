@@ -2,6 +2,7 @@
 
 use crate::document::codes::Code;
 use crate::document::drainer_run::{DrainerRun, OtherDrainer, RunStep};
+use crate::document::finding::Verdict;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
@@ -9,8 +10,9 @@ use crate::document::phrasing::{
     with_period,
 };
 use crate::document::preflight::CountRange;
+use crate::document::statement::Statement;
 use crate::render::accepted::accepted_reminder;
-use crate::render::opening::{Answer, Lead};
+use crate::render::answer::{Answer, Commands};
 use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, RESULT_LABEL, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::style::Tint;
@@ -27,13 +29,13 @@ impl Report for DrainerRun {
         ));
         page.add_section("", [headline.into()]);
         page.add_section("Nodes", [step_table(self, wide).into()]);
-        if !wide {
-            page.add_findings_or_table(&self.findings, wide);
-        }
-        if !wide && (!self.ways.is_empty() || data_loss_finding(self).is_some()) {
-            // The plan replaces the findings' own remedies. If data would be lost, they are dropped
-            // too, because a PDB that protects those replicas must not be loosened.
-            page.hide_remedies(|item| item.code != Code::LocalData);
+        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
+            &mut page,
+            Commands::InPlan,
+            wide,
+        );
+        if !wide && self.findings.verdict() == Verdict::Safe {
+            page.add_findings(&self.findings, wide);
         }
         if !wide && let Some(remedy) = remedy_without_plan(self) {
             page.add_fix(remedy);
@@ -44,9 +46,7 @@ impl Report for DrainerRun {
         page.add_section(CURE_HEADING, plan_blocks(self, wide));
         page.add_section("Settings", setting_blocks(self));
         page.add_section("Afterwards", note_blocks(self));
-        if wide {
-            page.add_findings(&self.findings, wide);
-        }
+
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed, wide);
         page.add_section("", [Prose::text(describe_drainer(self)).into()]);
@@ -64,28 +64,32 @@ impl Report for DrainerRun {
 }
 
 fn headline(doc: &DrainerRun, wide: bool) -> Headline {
-    let answer = Answer {
-        header: &doc.header,
-        verdict: doc.findings.verdict(),
-        findings: &doc.findings,
-        risks: &doc.risks,
-    };
+    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
     let only_harms = doc.drain.outcome == DrainOutcome::Finishes
         && doc.drain.certainty == Certainty::Certain
         && doc.header.provided.is_none()
         && doc.forced.is_empty()
         && !doc.steps.is_empty();
-    let mut lead = match answer.first_risk() {
-        Some(risk) if only_harms => {
-            let outcome = format!("{} {}", doc.by.subject, doc.finishes());
-            Lead::of_risk(risk).starting_with("But ").after([outcome])
-        }
-        _ => {
-            let stated = doc.drain.reason(&doc.findings).into_iter().collect();
-            Lead { stated, ..Lead::plain(doc.summary()) }
-        }
+    let reason = doc.drain.reason(&doc.findings);
+    let blocking = doc.risks.iter().find(|risk| {
+        doc.header.provided.is_none() && reason.is_some_and(|reason| risk.contains(reason))
+    });
+    let mut headline = match (answer.first_risk(), blocking) {
+        (Some(risk), _) if only_harms => answer.open_with_summary(
+            &format!("{} {}", doc.by.subject, doc.finishes()),
+            Some(risk),
+            wide,
+        ),
+        (_, Some(risk)) => Headline {
+            statement: Statement {
+                others: risk.text.others.clone(),
+                ..Statement::new(doc.summary())
+            },
+            ..answer.open_with_risk("", risk, wide)
+        },
+        _ => answer.open_with(doc.summary(), wide),
     };
-
+    let mut notes = Vec::new();
     let all = doc.nodes.len();
     let stops = matches!(doc.drain.outcome, DrainOutcome::Fails | DrainOutcome::Hangs);
     if stops && doc.header.provided.is_none() && all > 1 && doc.by.end != "skips" {
@@ -95,14 +99,19 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
             _ => ("nodes", "done"),
         };
         let is = if done == "1" { "is" } else { "are" };
-        lead.clauses.push(format!("{done} of the {all} {old} {is} {done_with} by then"));
+        headline.statement.effect = with_period(&headline.statement.effect);
+        headline
+            .statement
+            .effect
+            .push_str(&format!(" {done} of the {all} {old} {is} {done_with} by then"));
     }
     if data_loss_finding(doc)
-        .is_some_and(|lost| doc.lost_data.len() > 1 || !lead.stated.contains(&lost))
+        .is_some_and(|lost| doc.lost_data.len() > 1 || !headline.stated.contains(&lost.key()))
     {
         let claims = pluralize(doc.lost_data.len(), "claim");
-        lead.clauses
-            .push(format!("In all, the old disks hold the data of {claims}, which is lost"));
+        notes.push(Prose::text(format!(
+            "In all, the old disks hold the data of {claims}, which is lost."
+        )));
     }
     let plan = doc.ways.first().filter(|_| accepted_reminder(&doc.findings).is_none());
     let to_do = match plan {
@@ -122,7 +131,6 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
                 .map(Remedy::sentence_above_command)
         }),
     };
-    let mut notes = Vec::new();
     if let Some((all, selector)) = &doc.whole_pool {
         let text = format!(
             "It replaces {all} nodes, and each can stop or delay it. To check them all, use -l \
@@ -132,7 +140,7 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
     }
     Headline {
         plan: plan.map(|it| format!("{RESULT_LABEL}: {}", plans::describe_result(it))),
-        ..answer.opening(lead, wide)
+        ..headline
     }
     .with_notes(notes)
     .with_to_do(to_do)

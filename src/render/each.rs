@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
 use crate::document::downtime::{Downtime, OutageKind, OutageLength, sorted_by_harm};
@@ -9,14 +10,16 @@ use crate::document::drainer_run::OtherDrainer;
 use crate::document::each::{NodePreflight, PerNodePreflights};
 use crate::document::finding::{Certainty, Finding, Verdict};
 use crate::document::harm::HarmClass;
+use crate::document::outcome::BLOCKING_CODES;
 use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::join_sentences;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, pluralize, singular_or_plural,
     with_period,
 };
 use crate::document::seconds::DurationRange;
 use crate::render::accepted::{accepted_reminder, verdict_label};
-use crate::render::opening::{Answer, Lead};
+use crate::render::answer::{Answer, Commands};
 use crate::render::page::{Block, Headline, Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::risks;
@@ -29,15 +32,23 @@ impl Report for PerNodePreflights {
         page.picture = wide.then(|| super::pictures::tiles::picture(self)).flatten();
         page.add_section("", [headline(self, wide).into()]);
         page.add_section("Nodes", node_blocks(self, wide));
+        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
+            &mut page,
+            Commands::InPlan,
+            wide,
+        );
         match (unread_data_finding(self), worst_node(self)) {
             (Some(unread), _) if !wide => page.add_fix(&unread.remedy),
             (None, Some(worst)) => {
                 let by = self.by.iter().flat_map(|it| ["--by", it.name]);
-                page.add_follow_up("", ["drain-preflight", &worst.node].into_iter().chain(by));
+                page.add_follow_up(
+                    &format!("To get the commands for {}", worst.node),
+                    ["drain-preflight", &worst.node].into_iter().chain(by),
+                );
             }
             _ => {}
         }
-        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed, wide);
         page.add_wide_hint();
@@ -72,13 +83,26 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
     }
     notes.extend(OtherDrainer::notes(&doc.other_drainers));
     let worst = worst_node(doc).filter(|_| doc.nodes.len() > 1 || doc.verdict != Verdict::Unknown);
-    let lead = match (worst, risks::predicted(&doc.risks).next()) {
-        (Some(row), _) if row.verdict == Verdict::Unknown => Lead::default(),
-        (Some(row), _) if is_not_certain_to_finish(row) => {
-            Lead::plain(format!("On {}, {}", row.node, row.why))
+    let mut clauses = count_outcomes(doc);
+    let risk = match worst {
+        Some(row) if row.verdict == Verdict::Unknown => None,
+        Some(row) if is_not_certain_to_finish(row) => {
+            let blocks = |problem: &Problem| {
+                BLOCKING_CODES.contains(&problem.code) && problem.node.as_ref() == Some(&row.node)
+            };
+            let risk = doc.risks.iter().find(|risk| risk.problems.iter().any(blocks));
+            clauses.extend(risk.is_none().then(|| format!("On {}, {}", row.node, row.why)));
+            risk
         }
-        (Some(_), Some(risk)) => Lead::of_risk(risk),
-        _ => Lead::default(),
+        Some(_) => risks::predicted(&doc.risks).next(),
+        None => None,
+    };
+    let to_do = match risk {
+        Some(risk) => {
+            notes.extend(suggest_first_node(doc).map(Prose::text));
+            Some(with_period(&risk.cure.text))
+        }
+        None => accepted_reminder(&doc.findings).or_else(|| to_do_text(doc)),
     };
     let answer = Answer {
         header: &doc.header,
@@ -87,9 +111,9 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
         risks: &doc.risks,
     };
     let accepted = doc.nodes.iter().any(|row| row.accepted);
-    Headline { accepted, ..answer.opening(lead.after(count_outcomes(doc)), wide) }
+    Headline { accepted, ..answer.open_with_summary(&join_sentences(&clauses), risk, wide) }
         .with_notes(notes)
-        .with_to_do(accepted_reminder(&doc.findings).or_else(|| to_do_text(doc)))
+        .with_to_do(to_do)
 }
 
 /// Returns the node to fix first: one whose drain does not finish, or else that of the worst risk.
@@ -188,10 +212,14 @@ fn to_do_text(doc: &PerNodePreflights) -> Option<String> {
         let text = "drain one node at a time. `drain-plan` finds the best order.";
         return doc.nodes.first().map(|_| text.to_owned());
     };
-    // Nodes are sorted worst first, so the least disruptive one is last.
-    let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe);
-    let safe = safe.map(|row| format!(" You can start with {}.", row.node)).unwrap_or_default();
+    let safe = suggest_first_node(doc).map(|text| format!(" {text}")).unwrap_or_default();
     Some(format!("get the fix for {} (command below).{safe}", worst.node))
+}
+
+fn suggest_first_node(doc: &PerNodePreflights) -> Option<String> {
+    // Nodes are sorted worst first, so the least disruptive one is last.
+    let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe)?;
+    Some(format!("The drain of {} is safe now.", safe.node))
 }
 
 fn is_not_certain_to_finish(row: &NodePreflight) -> bool {
@@ -246,10 +274,10 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         table.push(cells, Vec::from_iter(new.map(|new| cause_with_nodes(doc, new))));
         table.grade_last(row.verdict, worst == Some(&row.node));
     }
-    let causes = risks::list_causes(&doc.risks, str::to_owned).filter(|_| !wide);
+
     let caveat = "Each row assumes that you drain only this node, in the cluster as it is now.";
     let caveat = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(caveat));
-    std::iter::once(table.into()).chain(causes.into_iter().chain(caveat).map(Block::from)).collect()
+    std::iter::once(table.into()).chain(caveat.map(Block::from)).collect()
 }
 
 /// Returns why a node's verdict is not `safe`.
@@ -281,7 +309,9 @@ pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
     });
     let names = Vec::from_iter(outages.map(|down| name_with_duration(down, all)));
     match names.as_slice() {
-        [worst, others @ ..] if !wide && !others.is_empty() => format!("{worst} +{}", others.len()),
+        [worst, others @ ..] if !wide && !others.is_empty() => {
+            format!("{worst} and {} more", others.len())
+        }
         _ => names.join(", "),
     }
 }
@@ -290,6 +320,9 @@ fn name_with_duration(down: &Downtime, all: &[Downtime]) -> String {
     let name = down.subject.name_among(all);
     let length = match down.length {
         _ if down.harm.class == HarmClass::NeedsAction => Some("until you act".to_owned()),
+        OutageLength::UntilReplaced if down.harm.class == HarmClass::Platform => {
+            Some("minutes".to_owned())
+        }
         OutageLength::UntilReplaced => down.harm.downtime.map(DurationRange::format_short),
         OutageLength::UntilUncordoned | OutageLength::Permanent => None,
     };

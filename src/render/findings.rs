@@ -1,6 +1,5 @@
-//! Prepares findings for a page: as items with their evidence, or as a table.
+//! Prepares findings for a page: as items with their evidence.
 
-use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::document::codes::Code;
@@ -12,8 +11,6 @@ use crate::document::phrasing::{
     with_period,
 };
 use crate::render::helm_values::STOPGAP_LABEL;
-use crate::render::table::{Cell, Table};
-use crate::render::terminal::severity_tint;
 
 /// Maximum number of findings with the same code and severity that are shown in full.
 const MAX_FULL_FINDINGS: usize = 3;
@@ -40,6 +37,8 @@ pub struct FindingItem {
     pub correction: Option<String>,
     /// Whether the command of the fix only imitates its Helm values.
     pub is_stopgap: bool,
+    /// Whether the block of its risk, or an earlier item, has the fix.
+    pub repeats_fix: bool,
     pub why: String,
     /// The evidence, one statement per entry.
     pub facts: Vec<String>,
@@ -63,6 +62,7 @@ impl FindingItem {
             message: String::new(),
             sentence: with_period(&finding.message),
             remedy: Remedy::default(),
+            repeats_fix: false,
             is_stopgap: finding.lasting_fix().is_some(),
             why: String::new(),
             facts: Vec::new(),
@@ -119,33 +119,6 @@ fn group<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Vec<Vec<&'a Fin
         }
     }
     groups
-}
-
-/// Builds a table with a row for each code, worst first. Returns `None` for a single finding.
-pub(super) fn table(findings: &[&Finding]) -> Option<Table> {
-    let mut groups = group(findings.iter().copied());
-    groups.sort_by_key(|group| Reverse(group[0].severity));
-    let mut table = Table::new(&["FINDING", "SEVERITY", "AFFECTS"], 2).limited("finding", false);
-    for group in groups {
-        let Finding { code, severity, .. } = group[0];
-        let cells = vec![
-            Cell::new(code.as_str()),
-            Cell::new(severity.as_str()).tinted(Some(severity_tint(*severity))),
-            Cell::new(first_and_count(group.iter().map(|it| it.object.name.as_str()))),
-        ];
-        table.push(cells, Vec::new());
-        table.grade_last(severity.verdict(), false);
-    }
-    (findings.len() > 1).then_some(table)
-}
-
-/// Names the first of several names for a table cell, and counts the distinct others: `web +2`.
-pub(super) fn first_and_count<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    let names = Vec::from_iter(names);
-    match (names.first(), BTreeSet::from_iter(&names).len()) {
-        (Some(first), count @ 2..) => format!("{first} +{}", count - 1),
-        (first, _) => first.copied().unwrap_or_default().to_owned(),
-    }
 }
 
 /// Builds the items for findings, grouped by code and severity. Only the first few of a large group

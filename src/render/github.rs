@@ -10,7 +10,9 @@ use crate::document::finding::Severity;
 use crate::document::outcome::BLOCKING_CODES;
 use crate::render::findings::FindingItem;
 use crate::render::helm_values;
+use crate::render::page::TO_DO_LABEL;
 use crate::render::page::{Block, Gate, Page};
+use crate::render::risk_block::RiskBlock;
 use crate::text::escape;
 
 /// Writes an annotation for each unaccepted finding that is more severe than `info`.
@@ -20,23 +22,37 @@ use crate::text::escape;
 pub(crate) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     // Without it, a job that passes despite its verdict would show nothing.
     if let Some(headline) = page.headline().filter(|headline| headline.is_passed) {
-        writeln!(out, "::notice title=passed::{}", escape_data(&headline.text))?;
+        writeln!(out, "::notice title=passed::{}", escape_data(&headline.text()))?;
     }
     if let Some(outage) = page.headline().and_then(|headline| headline.outage.as_ref()) {
         writeln!(out, "::notice title=broken now::{}", escape_data(&outage.text))?;
     }
-    for block in page.sections.iter().flat_map(|section| &section.blocks) {
-        if let Block::Findings(items) = block {
-            items
-                .iter()
-                .filter(|item| item.severity > Severity::Info && !item.accepted)
-                .try_for_each(|item| write_annotation(item, page.gate, out))?;
+    for section in &page.sections {
+        // A block describes the first finding below it.
+        let mut risk = None;
+        for block in &section.blocks {
+            match block {
+                Block::Risk(block) => risk = Some(block),
+                Block::Findings(items) => {
+                    for item in
+                        items.iter().filter(|item| item.severity > Severity::Info && !item.accepted)
+                    {
+                        write_annotation(item, risk.take(), page.gate, out)?;
+                    }
+                }
+                _ => {}
+            }
         }
     }
     Ok(())
 }
 
-fn write_annotation(item: &FindingItem, gate: Gate, out: &mut dyn Write) -> io::Result<()> {
+fn write_annotation(
+    item: &FindingItem,
+    risk: Option<&RiskBlock>,
+    gate: Gate,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let blocks = BLOCKING_CODES.contains(&item.code)
         || matches!(item.code, Code::RolloutStalls | Code::RolloutRejected);
     let level = match (gate, item.severity) {
@@ -61,13 +77,22 @@ fn write_annotation(item: &FindingItem, gate: Gate, out: &mut dyn Write) -> io::
         [format!("{label}:")].into_iter().chain(lines)
     });
     // An annotation with a location does not need to repeat the subject.
+    let effect = risk.map_or(&item.sentence, |risk| &risk.effect);
     let message = match &item.location {
-        Some(_) => item.sentence.clone(),
-        None => format!("{}: {}", item.subject, item.sentence),
+        Some(_) => effect.clone(),
+        None => format!("{}: {effect}", item.subject),
     };
+    let reasons = match risk {
+        Some(risk) => {
+            risk.reasons.iter().map(|line| format!("{}: {}", line.label, line.text)).collect()
+        }
+        None => vec![item.why.clone()],
+    };
+    let to_do = (!remedy.text.is_empty())
+        .then(|| format!("{TO_DO_LABEL}: {}", remedy.text_before_command()));
     let command = remedy.command.as_deref().map(str::to_owned);
     let undo = remedy.undo.as_ref().map(|undo| format!("Afterwards: {undo}"));
-    let lines = [message, item.why.clone(), remedy.text_before_command()].into_iter();
+    let lines = std::iter::once(message).chain(reasons).chain(to_do);
     let lines = lines.chain(settings).chain(command).chain(undo);
     let lines: Vec<String> =
         lines.filter(|line| !line.is_empty()).map(|line| escape_data(&line)).collect();

@@ -1,34 +1,23 @@
 //! Builds the headline of `drain-preflight`: what happens, why, and what to do.
 
-use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
-use crate::document::harm::HarmClass;
 use crate::document::models::ServedModel;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{self, join_sentences, singular_or_plural};
 use crate::document::plan;
+use crate::document::preflight::WorkloadKey;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome, WorkloadLoss};
-use crate::document::risk::{Cause, Risk};
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::document::risk::Risk;
 use crate::render::accepted::accepted_reminder;
-use crate::render::opening::{Answer, Lead};
+use crate::render::answer::Answer;
 use crate::render::page::{Headline, Prose};
 use crate::render::{evictions, next_node, plans};
 
 pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
-    let (clauses, stated) = opening(doc);
-    // A conditional result has its own reason.
-    let risks = if doc.header.provided.is_some() { &[] } else { &doc.risks[..] };
-    let answer = Answer {
-        header: &doc.header,
-        verdict: doc.findings.verdict(),
-        findings: &doc.findings,
-        risks,
-    };
-    let headline = answer.opening(Lead { clauses, stated: stated.clone() }, wide);
+    let headline = opening(doc, wide);
     let plan = doc.ways.first();
     let changed = plan.filter(|plan| !plan.is_unchanged_drain);
     let mut notes: Vec<Prose> = doc.avoided_traps.iter().map(Prose::text).collect();
@@ -37,7 +26,7 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let is_in_result =
         doc.reboot.findings.verdict() != Verdict::Unsafe && only_models && changed.is_some();
     notes.extend(doc.reboot.warning().filter(|_| !is_in_result));
-    notes.extend(also_note(doc, &stated).filter(|_| changed.is_none()));
+    notes.extend(also_note(doc).filter(|_| changed.is_none()));
     if !doc.moving.is_empty() && !wide && doc.models.iter().any(ServedModel::is_only_replica) {
         notes.push(Prose::text("To interrupt no model, move it first: -o wide has the commands."));
     }
@@ -53,71 +42,45 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
         .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc, wide)))
 }
 
-/// Returns the clauses of the first lines, and the findings that they state.
-fn opening(doc: &DrainPreflight) -> (Vec<String>, Vec<&Finding>) {
+fn opening(doc: &DrainPreflight, wide: bool) -> Headline {
+    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
     if let Some(provided) = &doc.header.provided {
         let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
         let start = describe_outcome(&doc.nodes, outcome, provided.certainty);
-        return (vec![format!("{start}, {}", provided.describe())], Vec::new());
+        return answer.open_with(format!("{start}, {}", provided.describe()), wide);
     }
+
     let start = describe_outcome(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
     let finishes =
         doc.drain.outcome == DrainOutcome::Finishes && doc.drain.certainty == Certainty::Certain;
-    let worst = doc.risks.first().and_then(|risk| Some((risk, risk.problems.first()?)));
-    let why = &doc.drain.why;
-    match worst {
-        Some((risk, problem)) if finishes => {
-            let mut clauses = describe_risk(doc, risk, problem);
-            clauses[0] = format!("{start}, but {}", clauses[0]);
-            (clauses, vec![&*problem.finding])
+    let Some(risk) = answer.first_risk() else {
+        let mut clauses = vec![format!("{start}: {}", doc.drain.why)];
+        if finishes
+            && !doc.losses.iter().any(WorkloadLoss::is_down)
+            && doc.removed_pods().count() > 0
+        {
+            clauses.push("no workload loses its last Ready pod".to_owned());
         }
-        Some((risk, problem)) => {
-            let reason = doc.drain.reason(&doc.findings);
-            let why = reason.unwrap_or(&problem.finding).qualify(why);
-            let mut clauses = vec![format!("{start}: {why}")];
-            let mut stated: Vec<&Finding> = reason.into_iter().collect();
-            if reason.is_some_and(|reason| !risk.contains(reason)) {
-                clauses.push(format!("Worse, {}", problem.message));
-                stated.push(&problem.finding);
-            }
-            (clauses, stated)
+        return answer.open_with(join_sentences(&clauses), wide);
+    };
+    if finishes {
+        return answer.open_with_risk(&format!("{start}, but "), risk, wide);
+    }
+
+    match doc.drain.reason(&doc.findings).filter(|reason| risk.contains(reason)) {
+        Some(reason) => {
+            let mut headline = answer.open_with_risk("", risk, wide);
+            headline.statement.why = Some(reason.qualify(&doc.drain.why));
+            // The first sentence has to say that the drain does not finish.
+            headline.counts = headline.counts.map(|counts| format!("{start}. {counts}"));
+            headline.statement.effect = start;
+            Headline { code: Some(reason.code), stated: vec![reason.key()], ..headline }
         }
         None => {
-            let mut clauses = vec![format!("{start}: {why}")];
-            let stays_up = !doc.losses.iter().any(WorkloadLoss::is_down);
-            if finishes && stays_up && doc.removed_pods().count() > 0 {
-                clauses.push("no workload loses its last Ready pod".to_owned());
-            }
-            (clauses, Vec::new())
+            let risk = Some(risk).filter(|risk| risk.code() != Some(Code::NotAssessed));
+            answer.open_with_summary(&format!("{start}: {}", doc.drain.why), risk, wide)
         }
     }
-}
-
-/// Describes the worst problem of a risk: its effect, its cause, and how many others go down.
-fn describe_risk(doc: &DrainPreflight, risk: &Risk, problem: &Problem) -> Vec<String> {
-    let finding = &*problem.finding;
-    let is_deadlock = risk.cause == Cause::WebhookDeadlock && risk.workloads.len() > 1;
-    if is_deadlock || doc.what_stops_with(finding).is_some() {
-        return vec![risk.text.clone()];
-    }
-
-    let loss = doc.losses.iter().find(|it| it.is_down() && it.matches_finding(finding));
-    let has_a_length = |it: &&WorkloadLoss| {
-        finding.code == Code::SingleReplica
-            && (it.downtime_seconds.is_some() || it.impact.ready_precondition.is_some())
-    };
-    let effect = match loss.filter(has_a_length) {
-        Some(loss) => {
-            phrasing::join_clauses(&downtime::describe_grouped_outages([&Downtime::from_loss(
-                loss,
-            )]))
-        }
-        None => finding.message.clone(),
-    };
-    // The message about a webhook or an API names its own cause.
-    let reason = problem.reason().filter(|_| problem.object == problem.subject);
-    let is_qualified = finding.condition.is_some() || finding.effect.is_some();
-    [finding.qualify(&effect)].into_iter().chain(reason.filter(|_| !is_qualified)).collect()
 }
 
 fn describe_outcome(nodes: &[String], outcome: DrainOutcome, certainty: Certainty) -> String {
@@ -165,7 +128,7 @@ fn to_do_text(doc: &DrainPreflight, wide: bool) -> String {
 }
 
 /// Returns the "Also" note: effects of the unchanged drain that are not risks, and have no row.
-fn also_note(doc: &DrainPreflight, stated: &[&Finding]) -> Option<Prose> {
+fn also_note(doc: &DrainPreflight) -> Option<Prose> {
     // If some data could not be read, the numbers are only a worst case.
     if doc.findings.verdict() == Verdict::Unknown || doc.drain.outcome == DrainOutcome::Unknown {
         return None;
@@ -191,7 +154,8 @@ fn also_note(doc: &DrainPreflight, stated: &[&Finding]) -> Option<Prose> {
     }
     let crowded = doc.findings.iter().filter(|finding| finding.code == Code::ReplicasShareNode);
     clauses.extend(crowded.map(|finding| finding.message.clone()));
-    let is_stated = stated.iter().any(|it| it.harm.class == HarmClass::Platform);
+    let is_stated =
+        doc.risks.iter().flat_map(|risk| &risk.problems).any(|problem| problem.platform.is_some());
     clauses.extend(plan::describe_what_stops(doc).filter(|_| !is_stated).map(str::to_owned));
     clauses.extend(plan::describe_interrupted_jobs(doc));
     (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))

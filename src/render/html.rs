@@ -13,6 +13,7 @@ use crate::render::helm_values;
 use crate::render::markup::{Markup, css_class};
 use crate::render::page::{self, Block, Headline, Page, Prose, Section};
 use crate::render::pictures::Picture;
+use crate::render::risk_block::RiskBlock;
 use crate::render::style::Style;
 use crate::render::table::{EMPTY_CELL, Table};
 use crate::render::terminal::{headline_tint, severity_tint};
@@ -44,19 +45,13 @@ pub(crate) fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Resu
             'unsafe-inline'\">\n<meta name=\"viewport\" content=\"width=device-width, \
             initial-scale=1\">\n<title>{title}</title>\n<style>\n{CSS}</style>\n</head>\n<body>\n<h1>{title}</h1>\n"
     )?;
-    let has_risks = !page.risks.is_empty();
+    let has_risks = page.sections.iter().any(|section| section.heading == page::RISKS_HEADING);
     let mut sections =
-        if has_risks { commands_first(&page.sections) } else { findings_first(&page.sections) };
-    // The list of risks and the audit's picture replace these.
+        if has_risks { risks_first(&page.sections) } else { findings_first(&page.sections) };
+    // The audit's picture replaces that table.
     if matches!(page.picture, Some(Picture::Audit(_))) {
-        sections.retain(|section| !audit::PICTURED_SECTIONS.contains(&section.heading));
+        sections.retain(|section| section.heading != audit::WORKLOADS_HEADING);
     }
-    let before_picture = if has_risks {
-        sections.iter().skip(1).take_while(|section| has_commands(section)).count()
-    } else {
-        0
-    };
-
     let ordered = Page { sections, ..Page::default() };
     for (index, (section, heading)) in ordered.sections_with_headings().enumerate() {
         writeln!(html.out, "<section>")?;
@@ -64,37 +59,29 @@ pub(crate) fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Resu
             writeln!(html.out, "<h2>{heading}</h2>")?;
         }
         match section.blocks.as_slice() {
-            [Block::Findings(items)] if has_risks => html.write_folded_findings(items)?,
+            [Block::Risk(risk), rest @ ..] => html.write_risk(risk, rest)?,
             blocks => html.write_blocks(blocks)?,
         }
         writeln!(html.out, "</section>")?;
-        if index == 0 && has_risks {
-            writeln!(html.out, "<section class=\"risks\">\n{}</section>", page.risks.html(markup))?;
-        }
-        if let Some(picture) = page.picture.as_ref().filter(|_| index == before_picture) {
+
+        if let Some(picture) = page.picture.as_ref().filter(|_| index == 0) {
             writeln!(html.out, "<section class=\"picture\">\n{}</section>", picture.html(markup))?;
         }
     }
     writeln!(html.out, "</body>\n</html>")
 }
 
-/// Returns blocks as HTML, for a picture that contains some.
-pub(super) fn blocks_to_html(markup: Markup, blocks: &[Block]) -> String {
-    let mut bytes = Vec::new();
-    // Writing to a vector cannot fail.
-    let _ = HtmlWriter { markup, headers: true, out: &mut bytes }.write_blocks(blocks);
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
 fn has_commands(section: &Section) -> bool {
     [page::CURE_HEADING, page::EMERGENCY_HEADING].contains(&section.heading)
 }
 
-/// Orders a page that lists its risks: the headline, the commands, and then the rest.
-fn commands_first(sections: &[Section]) -> Vec<Section> {
+/// Orders a page that lists its risks: the headline, the risks, the commands, and then the rest.
+fn risks_first(sections: &[Section]) -> Vec<Section> {
     let mut sections = sections.to_vec();
     if let Some(rest) = sections.get_mut(1..) {
-        rest.sort_by_key(|section| !has_commands(section));
+        rest.sort_by_key(|section| {
+            (section.heading != page::RISKS_HEADING, !has_commands(section))
+        });
     }
     sections
 }
@@ -136,6 +123,7 @@ impl HtmlWriter<'_> {
         let Some(block) = paragraph.first() else { return Ok(()) };
         match block {
             Block::Headline(headline) => self.write_headline(headline),
+            Block::Risk(risk) => self.write_risk(risk, &[]),
             Block::Findings(items) => self.write_findings(items),
             Block::Table(table) => self.write_table(table),
             Block::Prose(prose) => self.write_prose(prose),
@@ -179,14 +167,35 @@ impl HtmlWriter<'_> {
     fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
         writeln!(
             self.out,
-            "<div class=\"headline {}\">\n<span class=\"verdict\">{}</span>\n<div>\n<p \
-                class=\"reason\">{}</p>",
+            "<div class=\"headline {}\">\n<span class=\"verdict\">{}</span>\n<div>",
             css_class(headline_tint(headline)),
-            headline.label(),
-            self.markup.prose(&headline.text)
+            headline.label()
         )?;
-        headline.lines().try_for_each(|note| self.write_prose(note))?;
+        for block in headline.blocks() {
+            writeln!(self.out, "<p class=\"reason\">{}</p>", self.markup.prose(&block.effect))?;
+            block.lines().try_for_each(|line| self.write_prose(line))?;
+        }
+        headline.notes.iter().try_for_each(|note| self.write_prose(note))?;
         writeln!(self.out, "</div>\n</div>")
+    }
+
+    /// Writes a risk. Its commands and its evidence start collapsed.
+    fn write_risk(&mut self, risk: &RiskBlock, details: &[Block]) -> io::Result<()> {
+        writeln!(
+            self.out,
+            "<details class=\"finding {}\" open>\n<summary>{} <span>{}</span> <code>{}</code></summary>",
+            css_class(risk.tint),
+            self.markup.status(&risk.label, Some(risk.tint)),
+            self.markup.prose(&risk.effect),
+            risk.code.map_or("", |code| code.as_str())
+        )?;
+        risk.lines().try_for_each(|line| self.write_prose(line))?;
+        if !details.is_empty() {
+            writeln!(self.out, "<details class=\"more\"><summary>Commands and evidence</summary>")?;
+            self.write_blocks(details)?;
+            writeln!(self.out, "</details>")?;
+        }
+        writeln!(self.out, "</details>")
     }
 
     fn write_prose(&mut self, prose: &Prose) -> io::Result<()> {
@@ -247,15 +256,6 @@ impl HtmlWriter<'_> {
         Ok(())
     }
 
-    fn write_folded_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
-        writeln!(
-            self.out,
-            "<details class=\"more\"><summary>The evidence for each risk</summary>"
-        )?;
-        self.write_findings(items)?;
-        writeln!(self.out, "</details>")
-    }
-
     /// Writes a finding. An `info` finding without a location starts collapsed.
     fn write_item(&mut self, item: &FindingItem) -> io::Result<()> {
         let is_info = item.severity == Severity::Info;
@@ -276,10 +276,10 @@ impl HtmlWriter<'_> {
             writeln!(self.out, "<pre>{}\n{}</pre>", self.escape(&line), self.escape(&mark))?;
         }
         self.write_labelled_paragraph("", &item.message)?;
-        if !(is_info && item.remedy.timing == RemedyTiming::Never) {
+        if !(item.repeats_fix || is_info && item.remedy.timing == RemedyTiming::Never) {
             self.write_remedy(item)?;
         }
-        self.write_labelled_paragraph("Why", &item.why)?;
+        self.write_labelled_paragraph("Impact", &item.why)?;
         if !item.facts.is_empty() {
             writeln!(self.out, "<ul>")?;
             for fact in &item.facts {

@@ -2,12 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::codes::Code;
-use crate::document::finding::Finding;
 use crate::document::leases::{LeaseRow, LeaseRows, LeaseStatus};
 use crate::document::phrasing::singular_or_plural;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, format_duration};
-use crate::document::risk::Risk;
 use crate::render::page::{Block, Page, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
@@ -49,27 +46,21 @@ impl view::ViewContent for LeaseRows {
         }
     }
 
-    fn summary(doc: &LeaseStatus) -> Option<String> {
-        let (alone, leaders) = count_leaders(doc);
-        let leads = doc
-            .risks
-            .first()
-            .and_then(Risk::lead)
-            .is_some_and(|lead| Self::has_row(lead) && !lead.is_present());
-        leads.then(|| describe_standbys(alone, leaders))
-    }
-
-    fn has_row(finding: &Finding) -> bool {
-        finding.code == Code::LeaderWithoutStandby
-    }
-
     fn why_nothing_was_checked(doc: &LeaseStatus) -> Option<String> {
         (doc.leases.is_empty() && doc.missing.is_empty())
             .then(|| "no leader election was found".to_owned())
     }
 
     fn add_tables(doc: &LeaseStatus, page: &mut Page, wide: bool) {
-        page.add_section("Leases", [lease_table(doc, wide).into()]);
+        page.add_section(
+            "Leases",
+            [if wide {
+                lease_table(doc)
+            } else {
+                holder_table(doc, false).or_if_narrow(holder_table(doc, true))
+            }
+            .into()],
+        );
         let scope =
             doc.is_gpustack_only.then(|| Prose::text("GPUStack only. -A shows all leases.").into());
         page.add_section("", disabled_election_notes(doc).into_iter().chain(scope));
@@ -105,106 +96,145 @@ fn disabled_election_notes(doc: &LeaseStatus) -> Option<Block> {
         .then(|| Prose::text(format!("Leader election is off in: {all}.")).into())
 }
 
-fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
-    let mut headers = vec![
-        "LEASE",
-        "NODE",
-        "AGE",
-        "TRANSITIONS",
-        "CANDIDATES",
-        "GAP IF EVICTED",
-        "GAP IF LOST",
-        "HOLDER",
-    ];
-    if wide {
-        headers.extend(["LASTS", "LEADS", "NAMESPACE", "SUCCESSORS", "IDENTITY"]);
+fn age_cell(lease: &LeaseRow) -> Cell {
+    match (lease.age_seconds, lease.stale) {
+        (None, _) => Cell::new("?"),
+        (Some(age), Some(true)) => {
+            Cell::new(format!("{} (stale)", format_duration(age))).tinted(Some(Tint::Bad))
+        }
+        (Some(age), _) => Cell::new(format!("{} ago", format_duration(age))),
     }
-    let mut table = Table::new(&headers, 3);
-    if !wide {
-        let is_fresh =
-            doc.missing.is_empty() && doc.leases.iter().all(|lease| lease.stale != Some(true));
-        table = table.optional(if is_fresh {
-            &["TRANSITIONS", "AGE", "GAP IF EVICTED", "GAP IF LOST"]
+}
+
+fn standby_cell(lease: &LeaseRow, limit: usize) -> Cell {
+    let nodes: BTreeSet<String> = lease.successor_nodes.iter().cloned().collect();
+    match &lease.component {
+        Some(_) if nodes.is_empty() => Cell::new("none").tinted(Some(Tint::Risk)),
+        Some(_) => Cell::new(abbreviated_list(&Vec::from_iter(nodes), limit)),
+        None => Cell::new("not known"),
+    }
+}
+
+fn row_notes(lease: &LeaseRow, wide: bool) -> Vec<String> {
+    let others = lease.others.iter().filter(|_| wide || lease.successors.is_empty());
+    lease
+        .holder_unknown
+        .iter()
+        .cloned()
+        .chain(others.map(|other| format!("{} could not take over: {}", other.pod, other.why)))
+        .collect()
+}
+
+/// Returns the pod that holds a lease, unless the lease has a problem and so has to be named.
+fn healthy_holder(lease: &LeaseRow) -> Option<(&String, &String)> {
+    let pod = lease.holder.as_ref()?.pod.as_ref()?;
+    (lease.stale != Some(true)).then_some((&lease.namespace, pod))
+}
+
+/// Builds the default table. With `by_holder`, the leases of one pod share a row, and are only counted.
+fn holder_table(doc: &LeaseStatus, by_holder: bool) -> Table {
+    let mut groups: Vec<Vec<&LeaseRow>> = Vec::new();
+    for lease in &doc.leases {
+        let holder = healthy_holder(lease).filter(|_| by_holder);
+        match groups.iter_mut().find(|group| holder.is_some() && healthy_holder(group[0]) == holder)
+        {
+            Some(group) => group.push(lease),
+            None => groups.push(vec![lease]),
+        }
+    }
+
+    let mut table = if by_holder {
+        Table::new(&["HOLDER", "NODE", "STANDBYS", "LEASES", "RENEWED"], 3).optional(&["LEASES"])
+    } else {
+        Table::new(&["LEASE", "HOLDER", "NODE", "STANDBYS", "RENEWED"], 3)
+    };
+    for group in groups {
+        let Some(oldest) = group.iter().max_by_key(|lease| lease.age_seconds) else { continue };
+        let (holder, node, tint) = holder_cells(oldest);
+        let mut cells = vec![
+            Cell::new(holder).tinted(tint),
+            Cell::new(node),
+            standby_cell(oldest, MAX_LISTED_NAMES),
+        ];
+        let mut notes = row_notes(oldest, false);
+        if by_holder {
+            cells.push(Cell::new(group.len().to_string()));
+            if healthy_holder(oldest).is_none() {
+                notes.insert(0, format!("lease {}", oldest.name));
+            }
         } else {
-            &["TRANSITIONS", "GAP IF EVICTED", "GAP IF LOST"]
-        });
+            cells.insert(0, Cell::new(&oldest.name));
+        }
+        cells.push(age_cell(oldest));
+        table.push(cells, notes);
     }
+    add_missing_leases(&mut table, doc, !by_holder);
+    table
+}
+
+fn lease_table(doc: &LeaseStatus) -> Table {
+    let mut table = Table::new(
+        &[
+            "LEASE",
+            "HOLDER",
+            "NODE",
+            "STANDBYS",
+            "RENEWED",
+            "TRANSITIONS",
+            "GAP IF EVICTED",
+            "GAP IF LOST",
+            "LASTS",
+            "LEADS",
+            "NAMESPACE",
+            "SUCCESSORS",
+            "IDENTITY",
+        ],
+        3,
+    );
     for lease in &doc.leases {
         let (holder, node, tint) = holder_cells(lease);
-        let age = match (lease.age_seconds, lease.stale) {
-            (None, _) => Cell::new("?"),
-            (Some(age), Some(true)) => {
-                Cell::new(format!("{} (stale)", format_duration(age))).tinted(Some(Tint::Bad))
-            }
-            (Some(age), _) => Cell::new(format_duration(age)),
+        let leads = match (&lease.component, &lease.of) {
+            (Some(component), Some(of)) => format!("{of} of {component}"),
+            (component, _) => component.clone().unwrap_or_default(),
         };
-        let nodes: BTreeSet<String> = lease.successor_nodes.iter().cloned().collect();
-        let nodes = Vec::from_iter(nodes);
-        let standbys = match &lease.component {
-            Some(_) if nodes.is_empty() => Cell::new("none").tinted(Some(Tint::Risk)),
-            None => Cell::new("not known"),
-            Some(_) if wide => Cell::new(nodes.join(" ")),
-            Some(_) => Cell::new(abbreviated_list(&nodes, MAX_LISTED_NAMES)),
-        };
-        let mut cells = vec![
+        let cells = vec![
             Cell::new(&lease.name),
+            Cell::new(holder).tinted(tint),
             Cell::new(node),
-            age,
+            standby_cell(lease, lease.successor_nodes.len()),
+            age_cell(lease),
             Cell::new(lease.transitions.to_string()),
-            standbys,
             gap_cell(lease.gap_after_exit),
             gap_cell(lease.gap_after_loss),
-            Cell {
-                short: if wide { None } else { name_suffix(&holder) },
-                ..Cell::new(holder).tinted(tint)
-            },
+            Cell::new(format!("{}s", lease.duration_seconds)),
+            Cell::new(leads),
+            Cell::new(&lease.namespace),
+            Cell::new(lease.successors.join(" ")),
+            Cell::new(&lease.holder_identity),
         ];
-        if wide {
-            let leads = match (&lease.component, &lease.of) {
-                (Some(component), Some(of)) => format!("{of} of {component}"),
-                (component, _) => component.clone().unwrap_or_default(),
-            };
-            cells.extend([
-                Cell::new(format!("{}s", lease.duration_seconds)),
-                Cell::new(leads),
-                Cell::new(&lease.namespace),
-                Cell::new(lease.successors.join(" ")),
-                Cell::new(&lease.holder_identity),
-            ]);
-        }
-        let mut below: Vec<String> = lease.holder_unknown.iter().cloned().collect();
-        if wide || lease.successors.is_empty() {
-            below.extend(
-                lease
-                    .others
-                    .iter()
-                    .map(|other| format!("{} could not take over: {}", other.pod, other.why)),
-            );
-        }
-        table.push(cells, below);
+        table.push(cells, row_notes(lease, true));
     }
+    add_missing_leases(&mut table, doc, true);
+    table
+}
+
+fn add_missing_leases(table: &mut Table, doc: &LeaseStatus, has_name_column: bool) {
     for lease in &doc.missing {
-        let (state, below) = match lease.lock {
+        let (state, note) = match lease.lock {
             "Lease" => (
                 Cell::new("does not exist").tinted(Some(Tint::Bad)),
-                format!("should be held by a replica of {}", lease.component),
+                format!("lease {} should be held by a replica of {}", lease.name, lease.component),
             ),
             lock => (
                 Cell::new("no lease").tinted(Some(Tint::Unknown)),
                 format!("{} elects by {lock}: who leads is not known", lease.component),
             ),
         };
-        let mut cells = vec![Cell::new(&lease.name), Cell::new("-"), state];
-        cells.extend((cells.len()..headers.len()).map(|_| Cell::new("-")));
-        table.push(cells, vec![below]);
+        let mut cells: Vec<Cell> =
+            has_name_column.then(|| Cell::new(&lease.name)).into_iter().chain([state]).collect();
+        cells.resize(table.headers().len(), Cell::new("-"));
+        table.push(cells, vec![note]);
     }
-    table
-}
-
-/// Returns the random end of a pod's name, which tells it from its peers.
-fn name_suffix(pod: &str) -> Option<String> {
-    let (_, suffix) = pod.rsplit_once('-')?;
-    (suffix.len() == 5).then(|| format!("...{suffix}"))
 }
 
 /// Formats the range of seconds without a leader.

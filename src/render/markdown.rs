@@ -8,6 +8,7 @@ use crate::render::findings::FindingItem;
 use crate::render::helm_values;
 use crate::render::page::{self, Block, Headline, Page, Prose};
 use crate::render::pictures::grid::{Grid, TextGrid};
+use crate::render::risk_block::RiskBlock;
 use crate::render::spans::{TextSpan, split_spans};
 use crate::render::table::{Cell, Table};
 use crate::text::{escape, shell};
@@ -53,6 +54,7 @@ impl MarkdownWriter {
             let Some(block) = paragraph.first() else { continue };
             match block {
                 Block::Headline(headline) => self.push_headline(headline),
+                Block::Risk(risk) => self.push_risk(risk),
                 Block::Findings(items) => items.iter().for_each(|item| self.push_item(item)),
                 Block::Table(table) => self.push_table(table),
                 Block::Grid { grid, list } => match grid.for_markdown(self.ascii) {
@@ -109,9 +111,15 @@ impl MarkdownWriter {
     }
 
     fn push_headline(&mut self, headline: &Headline) {
-        self.push_block(format!("**{}** {}", headline.label(), self.escape(&headline.text)));
-        for note in headline.lines() {
-            self.push_block(format!("- {}", self.format_labelled(&note.label, &note.text)));
+        headline.blocks().iter().for_each(|block| self.push_risk(block));
+        headline.notes.iter().for_each(|note| self.push_prose(note));
+    }
+
+    fn push_risk(&mut self, risk: &RiskBlock) {
+        let code = risk.code.map(|code| format!(" `{}`", code.as_str())).unwrap_or_default();
+        self.push_block(format!("**{}** {}{code}", risk.label, self.escape(&risk.effect)));
+        for line in risk.lines() {
+            self.push_block(format!("- {}", self.format_labelled(&line.label, &line.text)));
         }
     }
 
@@ -157,7 +165,7 @@ impl MarkdownWriter {
             blocks.extend(fenced_block([undo.to_string()].iter(), self.ascii));
         }
         if !item.why.is_empty() {
-            blocks.push(self.format_labelled("Why", &item.why));
+            blocks.push(self.format_labelled("Impact", &item.why));
         }
         blocks.extend(item.facts.iter().map(|fact| format!("- {}", self.escape(fact))));
         if let Some(meaning) = item.meaning {

@@ -4,7 +4,7 @@
 //! format-independent `Page` of headlines, tables, findings and commands. These implementations are
 //! in modules named after the result, such as `preflight`, `drain_plan` and `stuck`. `view` is the
 //! shared implementation for the status commands, and `risks` has what the pages of all predictions
-//! share. `headline`, `outages`, `evictions`, `models`, `next_node` and `plans` build parts of the
+//! share. `headline`, `drained_workloads`, `evictions`, `models`, `next_node` and `plans` build parts of the
 //! preflight page.
 //!
 //! Second, one module per format lays the page out: `terminal`, `markdown`, `html`, `github` and
@@ -14,6 +14,7 @@
 
 pub(crate) mod accelerators;
 pub(crate) mod accepted;
+mod answer;
 mod audit;
 pub(crate) mod brief;
 pub(crate) mod budgets;
@@ -23,6 +24,7 @@ pub(crate) mod control_plane;
 mod cures;
 pub(crate) mod drain_plan;
 pub(crate) mod drain_report;
+mod drained_workloads;
 pub(crate) mod drainer_run;
 pub(crate) mod drill_report;
 pub(crate) mod each;
@@ -31,7 +33,7 @@ pub(crate) mod explanation;
 pub mod findings;
 pub(crate) mod github;
 mod headline;
-mod helm_values;
+pub(crate) mod helm_values;
 pub(crate) mod html;
 pub(crate) mod leases;
 pub(crate) mod markdown;
@@ -40,8 +42,7 @@ pub(crate) mod models;
 pub(crate) mod names;
 mod next_node;
 pub(crate) mod node_failure;
-mod opening;
-mod outages;
+
 pub mod page;
 pub(crate) mod pictures;
 pub(crate) mod placement;
@@ -51,6 +52,7 @@ pub(crate) mod preflight;
 mod preflight_script;
 pub(crate) mod prometheus;
 mod requests;
+pub mod risk_block;
 mod risks;
 mod rollout;
 mod spans;

@@ -1,7 +1,6 @@
 //! Renders the results of `node-failure`.
 
-use super::cures;
-use super::risks::{self, Affected};
+use super::risks::{self};
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
@@ -13,13 +12,13 @@ use crate::document::phrasing::{
 };
 use crate::document::risk::{Cause, Risk};
 use crate::document::seconds::DurationRange;
-use crate::render::opening::{Answer, Lead};
+use crate::render::answer::{Answer, Commands};
 use crate::render::page::{Block, EMERGENCY_HEADING, Headline, Page, Prose, Report};
-use crate::render::pictures::risk_list::RiskList;
 use crate::render::plans;
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
+use std::collections::BTreeMap;
 
 /// Codes whose findings say the same as a row of the table.
 const CODES_SHOWN_IN_TABLE: [Code; 5] = [
@@ -34,19 +33,23 @@ impl Report for NodeFailure {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)));
         page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
-        page.risks = RiskList::new(&self.risks, wide);
         page.add_section("", [headline(self, wide).into()]);
-        page.add_section("Workloads", [workload_table(self, wide).into()]);
-        let has_row = |object: &ObjectRef| {
-            let mut rows = self.workloads.iter().filter(|row| is_listed(row));
-            rows.any(|row| is_row_of(row, object))
-        };
+        page.add_section(
+            "Workloads",
+            std::iter::once(workload_table(self, wide).into()).chain(
+                usual_delay(self).filter(|_| !wide).map(|why| {
+                    Prose::labelled("Where no reason is given", with_period(why)).into()
+                }),
+            ),
+        );
+        let answer = Answer::new(&self.header, &self.findings, &self.risks);
+        answer.add_risks(&mut page, Commands::PerRisk, wide);
         let is_about_requests =
             |it: &&Finding| it.code == Code::FailureCallsTimeOut && it.object.kind == "Node";
         let notes = self.findings.iter().filter(|it| !is_about_requests(it));
         let notes = notes.filter(|it| it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code));
-        if !wide {
-            risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        if !wide && answer.first_risk().is_none() {
+            page.add_findings(notes, wide);
         }
         let requests = self.findings.iter().find(is_about_requests).filter(|_| !wide);
         let requests =
@@ -56,13 +59,17 @@ impl Report for NodeFailure {
             && !wide
             && !is_emergency_step(first)
         {
-            page.add_section("To do now", cures::blocks(&first.cure, wide));
+            answer.add_fixes(&mut page);
         }
         page.add_section(
             EMERGENCY_HEADING,
-            emergency_blocks("If it happens", &self.emergency_steps, &self.after_repair),
+            emergency_blocks(
+                &format!("If you lose {}", phrasing::describe_nodes(&self.nodes)),
+                &self.emergency_steps,
+                &self.after_repair,
+            ),
         );
-        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_section(
             "Assumed",
@@ -89,38 +96,31 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
     let start = format!("If {} {fails}, ", phrasing::describe_nodes(&doc.nodes));
     let already = doc.findings.iter().find(|finding| finding.code == Code::NodeNotResponding);
     let worst = risks::predicted(&doc.risks).find(|it| it.severity != Severity::Unknown);
-    let answer = Answer {
-        header: &doc.header,
-        verdict: doc.findings.verdict(),
-        findings: &doc.findings,
-        risks: &doc.risks,
-    };
-    let lead = match (already, &doc.header.provided, worst) {
-        (Some(finding), ..) => Lead { stated: vec![finding], ..Lead::plain(&finding.message) },
-        (_, Some(provided), _) => {
-            let best = provided.why.as_deref().unwrap_or("no workload goes down");
-            Lead::plain(format!("{start}{best}, provided that {}", provided.describe_conditions()))
+    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
+    let mut headline = match (already, &doc.header.provided, worst) {
+        (Some(finding), ..) => {
+            Headline { stated: vec![finding.key()], ..answer.open_with(&finding.message, wide) }
         }
-        (.., Some(risk)) => Lead::of_risk(risk).starting_with(&start),
-        _ => Lead::plain(phrasing::join_sentences(&describe_effects(doc))).starting_with(&start),
+        (_, Some(provided), None) => answer.open_with(
+            format!(
+                "{start}no workload goes down, provided that {}",
+                provided.describe_conditions()
+            ),
+            wide,
+        ),
+        _ if let Some(gap) = answer.first_risk()
+            && gap.severity == Severity::Unknown =>
+        {
+            answer.open_with_risk("", gap, wide)
+        }
+        (.., Some(risk)) => answer.open_with_risk(&start, risk, wide),
+        _ => answer.open_with(
+            format!("{start}{}", phrasing::join_sentences(&describe_effects(doc))),
+            wide,
+        ),
     };
-    let mut headline = answer.opening(lead, wide);
-    if let Some(risk) = doc.risks.first() {
-        headline.to_do = Some(Prose::labelled("To do now", risk.cure.sentence()));
-    }
-    if !doc.emergency_steps.is_empty() && !doc.risks.first().is_some_and(is_emergency_step) {
-        let (is, them) = (
-            singular_or_plural(doc.nodes.len(), "is", "are"),
-            singular_or_plural(doc.nodes.len(), "it", "them"),
-        );
-        let nodes = phrasing::describe_nodes(&doc.nodes);
-        let text =
-            format!("make sure that {nodes} {is} off, then taint {them} out-of-service (below).");
-        headline.notes.insert(0, Prose::labelled("If it happens", text));
-    }
     if doc.risks.iter().any(|risk| risk.cause == Cause::WebhookDeadlock) {
-        let text = "set the failurePolicy of those webhooks to Ignore until their pods are Ready. \
-            Until then, new pods skip their checks.";
+        let text = "set the failurePolicy of those webhooks to Ignore, which lets new pods bypass them. Restore it once the webhooks are Ready.";
         headline.notes.insert(0, Prose::labelled("To end a deadlock", text));
     }
     headline
@@ -203,22 +203,28 @@ fn is_row_of(row: &WorkloadRecovery, object: &ObjectRef) -> bool {
 
 fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
     let affected = risks::affected(&doc.risks);
-    let headers = ["WORKLOAD", "READY", "BACK AFTER", "EFFECT", "WHY"];
+    let headers = ["WORKLOAD", "READY", "BACK AFTER", "WHY"];
     let mut table = Table::new(&headers, 3).limited("workload", wide);
-    for row in doc.workloads.iter().filter(|row| wide || is_listed(row)) {
+    let usual = usual_delay(doc);
+    let mut rows: Vec<_> = doc.workloads.iter().filter(|row| wide || is_listed(row)).collect();
+    rows.sort_by_cached_key(|row| {
+        affected.iter().position(|own| is_row_of(row, own.subject)).unwrap_or(usize::MAX)
+    });
+    for row in rows {
         let own = affected.iter().find(|it| is_row_of(row, it.subject));
         let tint =
             if row.stays_down() { Some(Tint::Bad) } else { row.goes_down().then_some(Tint::Risk) };
         let role = row.role.as_ref().map(|role| format!(" ({role})")).unwrap_or_default();
         let cells = vec![
             Cell::namespaced(&row.namespace, &format!("{}{role}", row.name), wide),
-            Cell::new(format!("{}/{}", row.lowest, row.before)).tinted(tint),
+            Cell::new(format!("{} -> {}", row.before, row.lowest)).tinted(tint),
             Cell::new(describe_recovery(row, &doc.nodes)),
-            Cell::new(own.map_or_else(|| "-".to_owned(), Affected::effect)),
-            Cell::new(&row.why),
+            Cell::new(if wide || Some(&row.why) != usual { &row.why } else { "-" }),
         ];
         table.push(cells, Vec::new());
-        let verdict = own.map_or(Verdict::Safe, |it| it.severity.verdict());
+        let verdict = own
+            .map(|own| own.severity.verdict())
+            .or((doc.findings.verdict() != Verdict::Unknown).then_some(Verdict::Safe));
         table.grade_last(verdict, own.is_some_and(|it| it.leads_a_risk));
     }
     table
@@ -228,7 +234,7 @@ fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
 pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> String {
     let when = match (row.recovery_seconds, row.recovery, nodes) {
         (Some(seconds), ..) => seconds.format_short(),
-        (None, Recovery::Manual, _) => "you act".to_owned(),
+        (None, Recovery::Manual, _) => "a manual step".to_owned(),
         _ if row.cause.is_permanent() => "never".to_owned(),
         _ if row.new_node.is_some() => "a new node".to_owned(),
         _ if row.cause == RecoveryCause::Operator => return "unknown".to_owned(),
@@ -238,7 +244,7 @@ pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> Str
     };
     match row.certainty {
         Certainty::Certain => when,
-        Certainty::Possible => format!("{when} (possible)"),
+        Certainty::Possible => format!("{when}, at worst"),
     }
 }
 
@@ -271,7 +277,7 @@ pub(crate) fn emergency_blocks(
 
 fn describe_assumptions(doc: &NodeFailure) -> String {
     let mut text = match doc.timers.read {
-        true => "the timers of the control plane's static pods",
+        true => "the node timeouts that the control plane's flags set",
         false => "Kubernetes' default timers",
     }
     .to_owned();
@@ -287,7 +293,7 @@ fn describe_assumptions(doc: &NodeFailure) -> String {
     if !names.is_empty() {
         let names = phrasing::abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
         text.push_str(&format!(
-            " The times leave out the start-up of {names}, which no pod shows."
+            " The times do not include the start-up of {names}, whose length is unknown."
         ));
     }
     text
@@ -313,9 +319,12 @@ impl Report for NodeFailures {
             table.push(summary_cells(row, harm), Vec::new());
             table.grade_last(row.verdict, worst.is_some_and(|it| it.nodes == row.nodes));
         }
-        let row_of = |node: &str| failure_of(self, node).map_or(node, |it| it.name()).to_owned();
-        let causes = risks::list_causes(&self.risks, row_of).filter(|_| !wide);
-        page.add_section("Failures", std::iter::once(table.into()).chain(causes.map(Block::from)));
+        page.add_section("Failures", [table.into()]);
+        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
+            &mut page,
+            Commands::InPlan,
+            wide,
+        );
         match worst {
             Some(FailureSummary { zone: Some(zone), nodes, .. })
                 if nodes.len() > MAX_LISTED_NAMES && !zone.contains('/') =>
@@ -329,7 +338,7 @@ impl Report for NodeFailures {
             }
             None => {}
         }
-        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed, wide);
         page.add_wide_hint();
@@ -369,23 +378,25 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
     let all = pluralize(doc.failures.len(), noun);
     let which = format!("{} of {all}", names.len());
     let risk = risks::predicted(&doc.risks).next().filter(|_| doc.verdict != Verdict::Unknown);
-    let mut notes = Vec::new();
-    let mut lead = match risk {
-        Some(risk) => {
-            let grade = if doc.verdict == Verdict::Unsafe { "unsafe" } else { "a risk" };
-            notes.push(Prose::text(format!("A failure is {grade} for {which}.")));
-            Lead::of_risk(risk)
+    let mut clauses = vec![match risk {
+        Some(_) if doc.verdict == Verdict::Unsafe => {
+            format!("{which} cannot fail without an unsafe effect")
         }
+        Some(_) => format!("{which} cannot fail without putting a workload at risk"),
         None if doc.verdict == Verdict::Safe => {
-            Lead::plain(format!("the cluster survives the failure of any one of {all}"))
+            format!("the cluster survives the failure of any one of {all}")
         }
-        None => {
-            let names = abbreviated_list(&names, MAX_LISTED_NAMES);
-            Lead::plain(format!("the effect of a failure is unknown for {which}: {names}"))
-        }
-    };
-    let conditions = doc.header.provided.as_ref().map(|provided| provided.describe_conditions());
-    lead.clauses.extend(conditions.map(|conditions| format!("it depends on whether {conditions}")));
+        None => format!(
+            "the effect of a failure is unknown for {which}: {}",
+            abbreviated_list(&names, MAX_LISTED_NAMES)
+        ),
+    }];
+    clauses.extend(
+        doc.header
+            .provided
+            .iter()
+            .map(|provided| format!("it depends on whether {}", provided.describe_conditions())),
+    );
     let to_do = worst_failure(doc).map(|worst| match risk {
         Some(risk) => with_period(&risk.cure.text),
         None => format!("see the details for {} (command below).", worst.name()),
@@ -396,7 +407,7 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
         findings: &doc.findings,
         risks: &doc.risks,
     };
-    answer.opening(lead, wide).with_notes(notes).with_to_do(to_do)
+    answer.open_with_summary(&phrasing::join_sentences(&clauses), risk, wide).with_to_do(to_do)
 }
 
 fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {
@@ -424,4 +435,15 @@ fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {
 /// Returns whether the cure of a risk is only what the emergency steps say.
 fn is_emergency_step(risk: &Risk) -> bool {
     risk.cause == Cause::NeedsFencing && risk.cure.is_inevitable
+}
+
+/// Returns the reason that most rows share, which then stands once below the table.
+fn usual_delay(doc: &NodeFailure) -> Option<&String> {
+    let mut counts: BTreeMap<&String, usize> = BTreeMap::new();
+    for row in
+        doc.workloads.iter().filter(|row| is_listed(row) && row.cause == RecoveryCause::Toleration)
+    {
+        *counts.entry(&row.why).or_default() += 1;
+    }
+    counts.into_iter().max_by_key(|(_, count)| *count).map(|(why, _)| why)
 }

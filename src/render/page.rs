@@ -4,27 +4,33 @@
 //! plain, untrusted text, which each renderer escapes for its own format. This module does not deal
 //! with widths, colors or markup.
 //!
-//! Without `-o wide`, an answer has four parts: the headline with its to-do, a table, the commands of
-//! the to-do, and what was not checked. It shows evidence only if there is one risk.
+//! An answer has five parts: the first risk, a table, the other risks, the commands, and what was not
+//! checked. Evidence is for `-o wide`.
 
+use super::helm_values::GeneratedValues;
+use super::risk_block::RiskBlock;
+use super::terminal::headline_tint;
 use serde::Serialize;
 
 use crate::document::accepted::accepted_findings;
+use crate::document::codes::Code;
+use crate::document::finding::Severity;
+use crate::document::finding::describe_absent_kinds;
 use crate::document::finding::{
     Finding, FindingKey, MissingPermission, NotAssessed, Remedy, Verdict,
 };
 use crate::document::header::AssumptionBasis;
 use crate::document::header::{Assumption, Header};
 use crate::document::helm_values::ReleaseValues;
+use crate::document::phrasing::capitalize;
+use crate::document::phrasing::capitalize_clause;
+use crate::document::phrasing::pluralize;
 use crate::document::phrasing::with_period;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
-use crate::document::risk::Risk;
+use crate::document::statement::Statement;
 use crate::render::accepted;
-use crate::render::cures;
 use crate::render::findings::{self, FindingItem};
 use crate::render::pictures::Picture;
 use crate::render::pictures::grid::Grid;
-use crate::render::pictures::risk_list::RiskList;
 use crate::render::prometheus::Gauge;
 use crate::render::table::Table;
 use crate::text::shell::shell_quote;
@@ -62,6 +68,9 @@ pub trait Report: Serialize {
 /// Heading of the sections with the commands of the to-do.
 pub(crate) const CURE_HEADING: &str = "What to do";
 
+/// Heading of the sections that each have one risk.
+pub(crate) const RISKS_HEADING: &str = "Risks";
+
 /// Heading of the section with the steps for when a node has failed.
 pub(crate) const EMERGENCY_HEADING: &str = "If it happens";
 
@@ -73,9 +82,9 @@ pub(crate) const UNDO_LABEL: &str = "Afterwards";
 pub struct Page {
     /// The title, such as `Drain of cp-1`.
     pub title: String,
-    /// The risks, which follow the headline in formats that can fold them.
-    pub risks: RiskList,
-    /// The picture that follows those, in formats that can draw it.
+    /// Values on the page that `values generate` writes, too.
+    pub(crate) generated: Option<GeneratedValues>,
+    /// The picture that follows the headline, in formats that can draw it.
     pub picture: Option<Picture>,
     /// The sections, none of which is empty.
     pub sections: Vec<Section>,
@@ -109,7 +118,8 @@ pub struct Section {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Block {
     /// The verdict and its summary.
-    Headline(Headline),
+    Headline(Box<Headline>),
+    Risk(RiskBlock),
     /// Findings in display order.
     Findings(Vec<FindingItem>),
     Table(Table),
@@ -175,12 +185,23 @@ pub struct Headline {
     pub is_skipped: bool,
     /// Whether a gate passes, although the verdict is not `safe`.
     pub is_passed: bool,
-    /// The worst risk with its cause, and the reason for the verdict if that is another one.
-    pub text: String,
-    /// The findings whose messages `text` states, so that the page does not repeat them.
+    /// The first risk, or else what was checked.
+    pub statement: Statement,
+    /// The position of that risk in its document.
+    pub risk: Option<usize>,
+    pub code: Option<Code>,
+    /// The severity of that risk.
+    pub severity: Severity,
+    /// A sentence about the whole answer, which stands above the risk.
+    pub summary: Option<String>,
+    /// The number of risks, which stands there if the first one is milder than the verdict.
+    pub counts: Option<String>,
+    /// The findings whose messages it states, so that the page does not repeat them.
     pub stated: Vec<FindingKey>,
     /// The cure of the worst risk.
     pub to_do: Option<Prose>,
+    /// Names broken applications that have a later block.
+    pub broken: Option<Prose>,
     /// A present outage that the verdict does not grade.
     pub outage: Option<Prose>,
     /// The steps and the result of a plan, for formats that have the headline but not the page.
@@ -202,7 +223,13 @@ impl Headline {
             accepted,
             is_skipped,
             is_passed,
-            text,
+            statement: Statement::new(text),
+            risk: None,
+            code: None,
+            severity: Severity::Info,
+            summary: None,
+            counts: None,
+            broken: None,
             stated,
             to_do,
             outage: None,
@@ -227,9 +254,31 @@ impl Headline {
         self
     }
 
-    /// Returns the lines below the text.
-    pub(crate) fn lines(&self) -> impl Iterator<Item = &Prose> {
-        self.to_do.iter().chain(&self.outage).chain(&self.notes)
+    /// Returns the summary and the first risk as one text.
+    pub fn text(&self) -> String {
+        let own = with_period(&capitalize_clause(&self.statement.to_string()));
+        match &self.summary {
+            Some(summary) => format!("{summary} {own}"),
+            None => own,
+        }
+    }
+
+    /// Returns the block with the verdict, and that of the first risk if a summary comes before it.
+    pub(crate) fn blocks(&self) -> Vec<RiskBlock> {
+        let advice = self.to_do.iter().chain(&self.outage).cloned().collect();
+        let mut blocks = vec![RiskBlock {
+            code: self.code,
+            advice,
+            ..RiskBlock::new(self.severity, &self.statement)
+        }];
+        let above: Vec<&str> =
+            self.summary.iter().chain(&self.counts).map(String::as_str).collect();
+        if !above.is_empty() {
+            blocks.insert(0, RiskBlock::new(self.severity, &Statement::new(above.join(" "))));
+        }
+        (blocks[0].label, blocks[0].tint) = (self.label(), headline_tint(self));
+        blocks[0].reasons.splice(0..0, self.broken.clone());
+        blocks
     }
 
     /// Returns whether the verdict is `safe` only because there was nothing to check.
@@ -290,7 +339,7 @@ impl From<Table> for Block {
 
 impl From<Headline> for Block {
     fn from(headline: Headline) -> Self {
-        Self::Headline(headline)
+        Self::Headline(Box::new(headline))
     }
 }
 
@@ -355,11 +404,24 @@ impl Page {
         }
     }
 
+    /// Returns the table with the objects that the user asked for.
+    pub(crate) fn main_table(&self) -> Option<&Table> {
+        let blocks = self.sections.iter().flat_map(|section| &section.blocks);
+        let mut blocks = blocks.flat_map(|block| match block {
+            Block::Grid { list, .. } => list.as_slice(),
+            _ => std::slice::from_ref(block),
+        });
+        blocks.find_map(|block| match block {
+            Block::Table(table) if !table.is_secondary => Some(table),
+            _ => None,
+        })
+    }
+
     /// Returns the headline, if the page has one.
     pub fn headline(&self) -> Option<&Headline> {
         let mut blocks = self.sections.iter().flat_map(|section| &section.blocks);
         blocks.find_map(|block| match block {
-            Block::Headline(headline) => Some(headline),
+            Block::Headline(headline) => Some(&**headline),
             _ => None,
         })
     }
@@ -407,26 +469,6 @@ impl Page {
         self.add_items(findings::items(findings.into_iter().collect(), self.stated(), wide));
     }
 
-    /// Like [`Self::add_findings`], but without `wide`, several findings get a table instead of their
-    /// evidence.
-    pub(crate) fn add_findings_or_table<'a>(
-        &mut self,
-        all: impl IntoIterator<Item = &'a Finding>,
-        wide: bool,
-    ) {
-        let all = Vec::from_iter(all);
-        let counting: Vec<&Finding> =
-            all.iter().copied().filter(|finding| finding.affects_verdict()).collect();
-        let is_safe = self.headline().is_none_or(|headline| headline.verdict == Verdict::Safe);
-        if wide || is_safe && counting.is_empty() {
-            return self.add_findings(all, wide);
-        }
-        match findings::table(&counting) {
-            Some(table) => self.add_section("Findings", [table.into()]),
-            None => self.add_findings(counting, wide),
-        }
-    }
-
     /// Returns the findings whose messages the headline states.
     pub(crate) fn stated(&self) -> &[FindingKey] {
         self.headline().map_or(&[], |it| &it.stated)
@@ -437,14 +479,6 @@ impl Page {
         if !items.is_empty() {
             self.add_section("Findings", [Block::Findings(items)]);
         }
-    }
-
-    /// Adds the commands or the values of the to-do, and removes that fix from the findings above.
-    pub(crate) fn add_cure(&mut self, risk: &Risk, findings: &[Finding]) {
-        for finding in findings.iter().filter(|finding| risk.contains(finding)) {
-            self.hide_remedies(|item| findings::same_fix(&item.remedy, &finding.remedy));
-        }
-        self.add_section(CURE_HEADING, cures::blocks(&risk.cure, false));
     }
 
     /// Returns the findings that the page lists so far.
@@ -466,7 +500,7 @@ impl Page {
     /// Adds the commands of the to-do, and removes that fix from the findings above.
     pub(crate) fn add_fix(&mut self, remedy: &Remedy) {
         self.hide_remedies(|item| findings::same_fix(&item.remedy, remedy));
-        let label = if remedy.is_read_only() { "Details" } else { "" }.to_owned();
+        let label = if remedy.is_read_only() { "Details" } else { "To fix it" }.to_owned();
 
         let command =
             remedy.command.as_ref().map(|it| Block::Command { label, command: it.to_string() });
@@ -494,8 +528,25 @@ impl Page {
                 continue;
             }
             let mut blocks = vec![Prose::text(title).into()];
+            // Several lists are usually missing together, and one new capture has all of them.
+            let (absent, others): (Vec<_>, Vec<_>) =
+                gaps.iter().partition(|gap| gap.absent_kind.is_some());
+            let gaps = match describe_absent_kinds(&absent) {
+                Some(text) if !wide && absent.len() > 1 => {
+                    blocks.push(
+                        Prose::text(format!(
+                            "{}. -o wide lists the checks that need them.",
+                            capitalize(&text)
+                        ))
+                        .indented(1)
+                        .into(),
+                    );
+                    others
+                }
+                _ => gaps,
+            };
             for gap in merge_by_reason(gaps, wide) {
-                let text = format!("{}: {}", gap.what, with_period(&gap.why));
+                let text = format!("Could not check {}: {}", gap.what, with_period(&gap.why));
                 blocks.push(Prose::text(text).indented(1).into());
                 if let Some(permission) = &gap.missing_right {
                     blocks.push(
@@ -538,13 +589,23 @@ impl Page {
             }
         }
         let label = if unread.iter().all(|it| it.is_about_unread_objects()) {
-            "Not read, so assumed"
+            "Assumed, because some objects were not read"
         } else {
             "Assumed"
         };
-        let what: Vec<&str> = unread.iter().map(|assumed| assumed.what.as_str()).collect();
-        if !what.is_empty() {
-            self.add_section("Assumed", [Prose::labelled(label, what.join(", and ")).into()]);
+        match unread.as_slice() {
+            [] => {}
+            [only] => self
+                .add_section("Assumed", [Prose::labelled(label, with_period(&only.what)).into()]),
+            all => {
+                let lines = all
+                    .iter()
+                    .map(|assumed| Prose::text(with_period(&assumed.what)).indented(1).into());
+                self.add_section(
+                    "Assumed",
+                    std::iter::once(Prose::text(format!("{label}:")).into()).chain(lines),
+                );
+            }
         }
     }
 }
@@ -559,7 +620,10 @@ fn merge_by_reason(gaps: Vec<&NotAssessed>, wide: bool) -> Vec<NotAssessed> {
         }
     }
     let merge = |(first, subjects): (&NotAssessed, Vec<String>)| NotAssessed {
-        what: abbreviated_list(&subjects, MAX_LISTED_NAMES - 1),
+        what: match subjects.len() - 1 {
+            0 => first.what.clone(),
+            others => format!("{} (and {})", first.what, pluralize(others, "related check")),
+        },
         ..first.clone()
     };
     groups.into_iter().map(merge).collect()
@@ -627,10 +691,11 @@ mod tests {
             why: why.to_owned(),
             affects_verdict: true,
             missing_right: None,
+            absent_kind: None,
         };
         let gaps = [gap("a", "no PDBs"), gap("b", "no nodes"), gap("c", "no PDBs")];
         let merged = merge_by_reason(gaps.iter().collect(), false);
-        assert_eq!(merged, [gap("a, c", "no PDBs"), gap("b", "no nodes")]);
+        assert_eq!(merged, [gap("a (and 1 related check)", "no PDBs"), gap("b", "no nodes")]);
         assert_eq!(merge_by_reason(gaps.iter().collect(), true), gaps);
     }
 }

@@ -4,8 +4,6 @@ use std::collections::BTreeMap;
 
 use std::cmp::Reverse;
 
-use crate::document::codes::Code;
-use crate::document::finding::Finding;
 use crate::document::finding::Verdict;
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::document::phrasing::pluralize;
@@ -65,10 +63,6 @@ impl view::ViewContent for PlacementRows {
             let names = abbreviated_sentence_list(&on_one_node, MAX_LISTED_NAMES);
             format!("any one node may fail. That stops only {names}, which nothing waits for")
         }
-    }
-
-    fn has_row(finding: &Finding) -> bool {
-        matches!(finding.code, Code::FailureOutage | Code::FailureStaysDown)
     }
 
     fn why_nothing_was_checked(doc: &PlacementStatus) -> Option<String> {
@@ -305,34 +299,24 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
         return ("switched off".to_owned(), Some(Tint::Faint));
     }
     if component.ready == 0 {
-        let services = list_service_kinds(&component.unserved);
-        let services =
-            if services.is_empty() { String::new() } else { format!(", so {services} is down") };
-        return (format!("no replica is Ready now{services}"), Some(Tint::Bad));
+        return ("down now".to_owned(), Some(Tint::Bad));
     }
     let outages: Vec<&LossOfNode> = component
         .loss_of_node
         .iter()
         .filter(|loss| loss.left == 0 || !loss.unserved.is_empty())
         .collect();
-    let standby = component
-        .replicas
-        .iter()
-        .find(|replica| replica.state == ReplicaState::CrashLoops)
-        .and_then(|replica| replica.reason.as_ref());
+
     if let Some(first) = outages.first() {
-        let nodes: Vec<&str> = outages.iter().map(|loss| loss.node.as_str()).collect();
-        let nodes = nodes.join(" or ");
         let services = list_service_kinds(&first.unserved);
-        let length = first.outage.map(|it| format!(", {}", it.describe())).unwrap_or_default();
-        let mut text = match (first.left, services.is_empty()) {
-            (0, true) => format!("down if {nodes} fails{length}"),
-            (0, false) => format!("down if {nodes} fails, with {services}{length}"),
-            (left, _) => format!("{services} down if {nodes} fails, {left} left"),
+        let text = match (first.left, first.outage) {
+            (0, Some(outage)) => match outage.downtime_seconds {
+                Some(seconds) => format!("down for {}", seconds.format_short()),
+                None => format!("down {}", outage.describe()),
+            },
+            (0, None) => "down".to_owned(),
+            (left, _) => format!("{left} left, but {services} down"),
         };
-        if let Some(why) = standby {
-            text.push_str(&format!("; another replica cannot start: {why}"));
-        }
         let lasts = first.outage.is_some_and(|outage| outage.may_stay_down());
         return (text, Some(if services.is_empty() && !lasts { Tint::Risk } else { Tint::Bad }));
     }
@@ -345,7 +329,9 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
         text.push_str(&format!(", all in zone {}", loss.zone));
     }
     let (change, lasts) = describe_failover(component);
-    text.push_str(&change);
+    if single_zone.is_none() || lasts {
+        text.push_str(&change);
+    }
     (text, (single_zone.is_some() || lasts).then_some(Tint::Risk))
 }
 
@@ -364,9 +350,8 @@ fn describe_failover(component: &ComponentPlacement) -> (String, bool) {
     match held.collect::<Option<Vec<_>>>() {
         None => (", no new leader".to_owned(), true),
         Some(gaps) => {
-            let shortest = gaps.iter().map(|gap| gap[0]).min().unwrap_or_default();
             let longest = gaps.iter().map(|gap| gap[1]).max().unwrap_or_default();
-            (format!(", failover in {shortest}-{longest}s"), false)
+            (format!(", failover {longest}s"), false)
         }
     }
 }
@@ -375,7 +360,7 @@ fn describe_failover(component: &ComponentPlacement) -> (String, bool) {
 fn list_service_kinds(unserved: &[String]) -> String {
     let has = |prefix: &str| unserved.iter().any(|name| name.starts_with(prefix));
     let words: Vec<&str> =
-        [("webhook/", "webhook"), ("conversion/", "conversion"), ("apiservice/", "API")]
+        [("webhook/", "webhook"), ("conversion/", "conversion webhook"), ("apiservice/", "API")]
             .into_iter()
             .filter(|(prefix, _)| has(prefix))
             .map(|(_, word)| word)
@@ -479,7 +464,7 @@ fn loss_table(doc: &PlacementStatus) -> Table {
 /// Builds the node table. Without `wide`, omits nodes that are Ready and not cordoned.
 fn node_table(doc: &PlacementStatus, wide: bool) -> Table {
     let mut table =
-        Table::new(&["NODE", "STATE", "HOLDS", "ZONE", "TAINTS"], 2).limited("node", wide);
+        Table::new(&["NODE", "STATE", "HAS PODS OF", "ZONE", "TAINTS"], 2).limited("node", wide);
     for node in &doc.nodes {
         let state = match (node.ready, node.cordoned) {
             (None, _) => "not read",

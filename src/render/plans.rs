@@ -1,10 +1,8 @@
 //! Renders remediation plans as text.
 
-use std::collections::BTreeSet;
-
+use crate::document::action::PlanAction;
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
-use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, RemedyTiming};
 use crate::document::helm_values::ReleaseValues;
 use crate::document::no_fix_reason::NoFixReason;
@@ -93,25 +91,6 @@ pub(super) fn summarize(doc: &DrainPreflight, plan: &Plan) -> String {
     format!("{}{RESULT_LABEL}: {}", steps.unwrap_or_default(), describe_result(plan))
 }
 
-/// Like [`describe_result`], but counts the outages that the table of workloads already lists.
-fn describe_result_below_table(doc: &DrainPreflight, plan: &Plan) -> String {
-    let listed = doc.losses.iter().filter(|it| it.is_down()).map(Downtime::from_loss);
-    let listed = BTreeSet::from_iter(listed.map(|it| it.subject));
-    let (known, new): (Vec<&Downtime>, Vec<&Downtime>) =
-        plan.downtime.iter().partition(|it| listed.contains(&it.subject));
-    if known.len() < 2 {
-        return describe_result(plan);
-    }
-    let mut clauses =
-        vec![format!("it finishes, but {} of these workloads still go down", known.len())];
-    let new = new.into_iter().filter(|it| !it.follows_from_workload_outage());
-    clauses.extend(downtime::describe_grouped_outages(new));
-    clauses.extend(describe_fewer_replicas(plan.fewer_replicas.iter()));
-    clauses.extend(plan.side_effects.iter().cloned());
-    clauses.extend(describe_uncertainty(plan));
-    phrasing::join_sentences(&clauses)
-}
-
 fn describe_uncertainty(plan: &Plan) -> Option<String> {
     let text = "This is not certain: check again right before you drain";
     (plan.certainty == Certainty::Possible && !plan.dry_run).then(|| text.to_owned())
@@ -136,7 +115,7 @@ pub(crate) fn describe_result(plan: &Plan) -> String {
         };
         clauses.push(clause.to_owned());
     } else if plan.certainty == Certainty::Certain {
-        clauses[0].insert_str(0, "it finishes, but ");
+        clauses[0].insert_str(0, "the drain finishes, but ");
     }
     clauses.extend(describe_fewer_replicas(plan.fewer_replicas.iter()));
     clauses.extend(plan.side_effects.iter().chain(&plan.failed_requests).cloned());
@@ -162,14 +141,10 @@ pub(crate) fn describe_fewer_replicas<'a>(
     }
 }
 
-/// Introduces the best plan: its steps, unless the to-do has them, and its result. `has_table` says
-/// whether the page has the table of workloads.
-pub(super) fn introduction(doc: &DrainPreflight, has_table: bool) -> Option<Prose> {
+/// Introduces the best plan: its steps, unless the to-do has them, and its result.
+pub(super) fn introduction(doc: &DrainPreflight) -> Option<Prose> {
     let plan = doc.ways.first().filter(|plan| !plan.is_unchanged_drain)?;
-    let result = match has_table {
-        true => describe_result_below_table(doc, plan),
-        false => describe_result(plan),
-    };
+    let result = describe_result(plan);
     Some(match risk_with_own_cure(doc) {
         Some(_) => Prose::labelled(
             PLAN_LABEL,
@@ -195,8 +170,8 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
             blocks.push(Prose::text(text).into());
         }
         blocks.extend(restart_note(plan));
-        if wide || doc.risks.len() < 2 {
-            blocks.extend(permanent_values(plan));
+        if plan.after.iter().any(|command| matches!(command.action, PlanAction::Cordon(_))) {
+            blocks.push(Prose::text("The last cordon restores what the plan uncordoned. Skip it if that node is done.").into());
         }
     }
     blocks
@@ -205,6 +180,9 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
 /// Renders a plan's commands for pasting: those up to the drain, then those after the maintenance.
 pub(crate) fn command_blocks(plan: &Plan) -> Vec<Block> {
     let mut blocks = chain_commands(&plan.before, Some(plan.interactive_drain_command()));
+    if let Some(Block::Command { label, .. }) = blocks.first_mut() {
+        "To drain now".clone_into(label);
+    }
     blocks.extend(cleanup_blocks(&plan.after));
     blocks
 }
@@ -221,15 +199,12 @@ pub(crate) fn chain_commands(commands: &[PlanCommand], drain: Option<&String>) -
 }
 
 /// Lists the commands for after the maintenance.
-///
-/// The label shares a line with the first command. If it is pasted by accident together with the
-/// drain, the shell fails on the label, and `&&` skips the rest.
 pub(crate) fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
     let (manual, commands): (Vec<PlanCommand>, Vec<PlanCommand>) =
         commands.iter().cloned().partition(PlanCommand::is_manual);
     let mut blocks = chain_commands(&[commands, manual].concat(), None);
     if let Some(Block::Command { label, .. }) = blocks.first_mut() {
-        "After the work".clone_into(label);
+        "When the work is done".clone_into(label);
     }
     blocks
 }
@@ -238,7 +213,7 @@ pub(crate) fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
 pub(crate) fn restart_note(plan: &Plan) -> Option<Block> {
     let names = phrasing::abbreviated_sentence_list(&plan.restarted, phrasing::MAX_LISTED_NAMES);
     let text = format!(
-        "Two pods of {names} overlap briefly, as in an upgrade. If a restart stalls, run `kubectl rollout undo` on it, unless it was upgraded since."
+        "A restart briefly runs an old and a new pod of {names}. If it stalls, cancel it immediately with `kubectl rollout undo`."
     );
     (!plan.restarted.is_empty()).then(|| Prose::text(text).into())
 }
@@ -268,9 +243,9 @@ pub(crate) fn explain_no_plan(reasons: &[NoFixReason], no_plan: bool, wide: bool
 }
 
 /// Suggests the Helm values that make a plan's changes permanent.
-pub(crate) fn permanent_values(plan: &Plan) -> Vec<Block> {
+pub(crate) fn permanent_values(changes: &[LastingChange]) -> Vec<Block> {
     let (mut settings, mut in_words) = (Vec::new(), Vec::new());
-    for change in &plan.lasting {
+    for change in changes {
         match change {
             LastingChange::Setting(setting) => settings.push(setting),
             LastingChange::InWords(text) => in_words.push(text.clone()),
@@ -284,7 +259,7 @@ pub(crate) fn permanent_values(plan: &Plan) -> Vec<Block> {
         blocks.push(Prose::text(text).into());
     }
     if !settings.is_empty() {
-        blocks.push(Prose::text("These values prepare for the next drain.").into());
+        blocks.push(Prose::text("New Helm values prepare the cluster for later drains.").into());
         blocks.extend(ReleaseValues::merge(settings).into_iter().map(Block::Values));
     }
     blocks

@@ -4,15 +4,16 @@ use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
 use crate::document::plan;
-use crate::document::preflight::ReplacementOutcome;
+use crate::document::plan::LastingChange;
 use crate::document::preflight::{
     DrainPreflight, LeaderRow, OutageEnd, ServedKind, UnservedRow, WorkloadLoss,
 };
-use crate::render::page::{Block, CURE_HEADING, Page, Prose, Report};
-use crate::render::pictures::risk_list::RiskList;
+use crate::render::answer::{Answer, Commands};
+use crate::render::helm_values::GeneratedValues;
+use crate::render::page::{Block, CURE_HEADING, Page, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::{evictions, headline, models, next_node, outages, plans, risks};
+use crate::render::{evictions, headline, models, next_node, plans, risks};
 
 impl Report for DrainPreflight {
     fn page(&self, wide: bool) -> Page {
@@ -40,26 +41,20 @@ impl Report for DrainPreflight {
 fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
     let mut page = Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)));
     page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
-    page.risks = RiskList::of_drain(&doc.risks, wide);
     page.add_section("", [headline::headline(doc, wide).into()]);
-    let workloads = outages::table(doc, wide);
-    let has_table = workloads.is_some();
-    page.add_section("Workloads", workloads.map(Block::from));
     page.add_section("Nodes", [node_table(doc, wide).into()]);
+    page.add_section("Workloads", super::drained_workloads::blocks(doc, wide));
+
     page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
+    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
     if !wide {
-        let finishes = doc.drain.outcome == DrainOutcome::Finishes
-            && doc.drain.certainty == Certainty::Certain;
-        let replaces_pods =
-            doc.removed_pods().any(|row| row.replacement.outcome != ReplacementOutcome::None);
-        if !has_table && finishes && replaces_pods {
-            page.add_section("Workloads", evictions::workload_blocks(doc));
-        } else if !has_table {
-            page.add_section("Pods", evictions::blocks(doc, wide));
-        }
-        let has_row = |it: &ObjectRef| has_table && it.namespace.is_some();
-        let notes = doc.findings.iter().filter(|it| is_worth_a_note(doc, it, has_table));
-        risks::add_evidence(&mut page, &doc.risks, has_row, notes);
+        answer.add_risks(&mut page, Commands::InPlan, wide);
+        page.add_findings(
+            doc.findings
+                .iter()
+                .filter(|finding| doc.risks.is_empty() && is_worth_a_note(doc, finding)),
+            wide,
+        );
         let is_down = |object: &ObjectRef| {
             let mut down = doc.losses.iter().filter(|it| it.is_down());
             down.any(|it| {
@@ -69,15 +64,13 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
         // The result of a plan says which requests fail with it.
         if doc.ways.first().is_none_or(|plan| plan.is_unchanged_drain) {
             page.add_section("", super::requests::note(&doc.findings, is_down));
-        } else if has_table {
-            page.add_section("", pending_note(doc));
         }
     }
     let go_ahead = doc.deciding_finding().is_none() && doc.header.provided.is_none();
     if go_ahead {
         page.add_section(CURE_HEADING, plans::command_blocks(&plan::unchanged_drain_plan(doc)));
     }
-    page.add_section(CURE_HEADING, plans::introduction(doc, has_table).map(Block::from));
+    page.add_section(CURE_HEADING, plans::introduction(doc).map(Block::from));
     page.add_section(CURE_HEADING, plans::blocks(doc, wide));
     let fix = doc.remedy_without_plan();
     if let Some(fix) = fix.filter(|_| !wide) {
@@ -88,9 +81,10 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
         let reasons = plans::explain_no_plan(&doc.no_way_out, doc.ways.is_empty(), wide);
         page.add_section(CURE_HEADING, reasons);
     }
+    add_lasting_values(&mut page, doc);
     if wide {
-        page.add_findings(&doc.findings, wide);
-        page.add_section("Pods", evictions::blocks(doc, wide));
+        answer.add_risks(&mut page, Commands::InPlan, wide);
+        page.add_section("Pods", [evictions::table(doc).into()]);
         page.add_section("No endpoints", [unserved_table(doc).into()]);
         page.add_section("Leaders", [leader_table(doc).into()]);
         page.add_section("Afterwards", next_node::blocks(doc));
@@ -114,26 +108,26 @@ fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
     page
 }
 
-/// Names the workloads that keep a Ready pod, but whose replacements stay Pending.
-fn pending_note(doc: &DrainPreflight) -> Option<Block> {
-    let reduced = doc.losses.iter().filter(|loss| !loss.is_down() && loss.after.most < loss.before);
-    let names: Vec<String> = reduced.map(|loss| loss.name.clone()).collect();
-    if names.is_empty() || doc.after.pending.is_empty() {
-        return None;
-    }
-    let run = phrasing::singular_or_plural(names.len(), "runs", "run");
-    let text = format!(
-        "{} until the uncordon, so {} {run} fewer replicas.",
-        evictions::describe_pending(doc)?,
-        phrasing::abbreviated_sentence_list(&names, phrasing::MAX_LISTED_NAMES)
-    );
-    Some(Prose::labelled("Also", text).into())
+/// Adds the Helm values that remove the risks of the drain permanently.
+fn add_lasting_values(page: &mut Page, doc: &DrainPreflight) {
+    let cures = || doc.risks.iter().map(|risk| &risk.cure);
+    let of_plan = doc.ways.first().map_or(&[][..], |plan| &plan.lasting);
+    // Without a plan, the values of the first risk are on the page already.
+    let shown = doc.remedy_without_plan().is_some_and(|remedy| remedy.values_key.is_some());
+    let own = cures()
+        .skip(usize::from(shown))
+        .flat_map(|cure| &cure.values)
+        .cloned()
+        .map(LastingChange::Setting);
+    let changes: Vec<LastingChange> = of_plan.iter().cloned().chain(own).collect();
+    page.add_section(CURE_HEADING, plans::permanent_values(&changes));
+    page.generated = cures().find_map(GeneratedValues::of);
 }
 
 /// Returns whether a drain without a risk shows an accepted finding, because nothing else on its page does.
-fn is_worth_a_note(doc: &DrainPreflight, finding: &Finding, has_table: bool) -> bool {
+fn is_worth_a_note(doc: &DrainPreflight, finding: &Finding) -> bool {
     let has_outage = |it: &WorkloadLoss| it.is_down() && it.matches_finding(finding);
-    finding.severity > Severity::Info && !(has_table && doc.losses.iter().any(has_outage))
+    finding.severity > Severity::Info && !doc.losses.iter().any(has_outage)
 }
 
 /// Builds the table of per-node outcomes for a drain of several nodes.
@@ -245,7 +239,7 @@ mod tests {
     use super::super::terminal;
 
     use super::*;
-    use crate::document::finding::{Severity, Verdict};
+    use crate::document::finding::Severity;
     use crate::text::width;
 
     fn render(doc: &DrainPreflight, columns: usize, wide: bool) -> String {
@@ -273,7 +267,7 @@ mod tests {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
                         let single_argument = !line.trim().trim_end_matches(" \\").contains(' ')
-                            && (columns < 60 || line.contains('\''));
+                            && (columns < 60 || line.contains('\'') || line.contains("--accept="));
                         assert!(
                             single_argument || width(line) <= columns,
                             "{name} at {columns}: {line}"
@@ -359,11 +353,11 @@ mod tests {
         }
         let text = render(&doc, 100, false);
         assert!(
-            text.contains("202 pods are evicted. 4 DaemonSet pods and 3 static pods stay."),
+            text.contains("The drain evicts 202 pods. 4 DaemonSet pods and 3 static pods stay."),
             "{text}"
         );
-        assert!(text.contains("blocked") && text.lines().count() <= 44, "{text}");
-        assert_eq!(render(&doc, 200, true).matches("web-39-").count(), 5);
+        assert!(text.contains("blocks the drain") && text.contains(" more workloads"), "{text}");
+        assert_eq!(render(&doc, 200, true).matches("web-39-").count(), 10);
     }
 
     #[test]
@@ -373,10 +367,9 @@ mod tests {
         for severity in [Severity::Unsafe, Severity::AtRisk, Severity::AtRisk, Severity::Info] {
             doc.findings.extend([Finding { severity, ..first.clone() }]);
         }
-        for wide in [false, true] {
-            let text = render(&doc, 100, wide);
-            assert_eq!(text.matches("explain host-port-collision").count(), 1, "{text}");
-        }
+        assert_eq!(render(&doc, 100, false).matches("[host-port-collision]").count(), 1);
+        let text = render(&doc, 100, true);
+        assert_eq!(text.matches("explain host-port-collision").count(), 1, "{text}");
     }
 
     #[test]

@@ -1,18 +1,13 @@
-//! The parts of a page that follow from its risks: the effects in a table's rows, and the
-//! evidence.
+//! What the rows of a table say about the risks of an answer.
 
 use std::collections::BTreeMap;
 
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::outcome::BLOCKING_CODES;
-use crate::document::phrasing::singular_or_plural;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::document::risk::{Cause, Risk};
-use crate::render::findings::{self, FindingItem};
-use crate::render::page::{Page, Prose};
 
 /// What the risks of an answer do to one workload or other object.
 pub(super) struct Affected<'a> {
@@ -22,6 +17,8 @@ pub(super) struct Affected<'a> {
     effects: Vec<&'static str>,
     /// Whether it is the worst subject of a risk. Its row is then never omitted.
     pub leads_a_risk: bool,
+    /// Whether it is GPUStack's server or gateway, which serves again only long after its pod is Ready.
+    pub is_platform: bool,
 }
 
 impl Affected<'_> {
@@ -52,11 +49,18 @@ pub(super) fn affected(risks: &[Risk]) -> Vec<Affected<'_>> {
             let subject = &own[0].subject;
             let position = *positions.entry(subject).or_insert_with(|| {
                 let (severity, effects) = (Severity::Info, Vec::new());
-                all.push(Affected { subject, severity, effects, leads_a_risk: false });
+                all.push(Affected {
+                    subject,
+                    severity,
+                    effects,
+                    leads_a_risk: false,
+                    is_platform: false,
+                });
                 all.len() - 1
             });
             let row = &mut all[position];
             row.severity = own.iter().map(|it| it.finding.severity).fold(row.severity, Ord::max);
+            row.is_platform |= own.iter().any(|problem| problem.platform.is_some());
             row.leads_a_risk |= index == 0;
             let effect = own.iter().find_map(side_effect).filter(|it| !row.effects.contains(it));
             row.effects.extend(effect);
@@ -114,6 +118,9 @@ pub(super) fn effect(finding: &Finding) -> String {
         (_, class, _) if class.is_data_loss() => ("loses data", "may lose data"),
         (_, HarmClass::NeedsAction | HarmClass::Cascade, _) => ("stays down", "may stay down"),
         (_, HarmClass::Degraded, _) => ("loses replicas", "may lose replicas"),
+        (Code::SingleReplica, HarmClass::Platform, _) => {
+            ("down for minutes", "may be down for minutes")
+        }
         (.., Some(time)) => return format!("down {}", time.format_short()),
         _ => ("goes down", "may go down"),
     };
@@ -129,6 +136,7 @@ pub(super) fn describe_worst(problems: &[&Problem]) -> Option<String> {
             let is_certain = worst.finding.certainty == Certainty::Certain;
             (if is_certain { "webhooks deadlock" } else { "webhooks may deadlock" }).to_owned()
         }
+        _ if worst.subject.kind == "Node" => Cause::Other(worst.code).title().to_owned(),
         // For a workload that goes down, the outage says more than its Pending pod.
         Some(effect) if worst.cause != Cause::NoRoom => format!("{name}: {effect}"),
         _ => format!("{name}: {}", effect(&worst.finding)),
@@ -142,78 +150,4 @@ pub(super) fn by_node(risks: &[Risk]) -> BTreeMap<&str, Vec<&Problem>> {
         all.entry(problem.node.as_deref().unwrap_or_default()).or_default().push(problem);
     }
     all
-}
-
-/// Lists the causes of the risks of several events, each with the rows that it occurs in.
-/// `row_of` names the row of a node.
-pub(super) fn list_causes(risks: &[Risk], row_of: impl Fn(&str) -> String) -> Option<Prose> {
-    let mut causes: Vec<(&str, Vec<&str>)> = Vec::new();
-    for risk in predicted(risks) {
-        let nodes = risk.problems.iter().filter_map(|it| it.node.as_deref());
-        match causes.iter_mut().find(|(title, _)| *title == risk.cause.title()) {
-            Some((_, known)) => known.extend(nodes),
-            None => causes.push((risk.cause.title(), nodes.collect())),
-        }
-    }
-    let parts = causes.into_iter().map(|(title, mut nodes)| {
-        nodes.sort_unstable();
-        nodes.dedup();
-        let rows = Vec::from_iter(nodes.into_iter().map(&row_of));
-        format!("{title} ({})", abbreviated_list(&rows, MAX_LISTED_NAMES - 1))
-    });
-    let parts = Vec::from_iter(parts);
-    (parts.len() > 1).then(|| Prose::labelled("Risks", format!("{}.", parts.join(", "))))
-}
-
-/// Adds the findings that a page shows without `-o wide`.
-///
-/// With one risk, that is the evidence of its worst finding. With more, it is a line for each finding
-/// whose subject has no row in the table. Without a risk, it is whatever `notes` has.
-pub(super) fn add_evidence<'a>(
-    page: &mut Page,
-    risks: &'a [Risk],
-    has_row: impl Fn(&ObjectRef) -> bool,
-    notes: impl IntoIterator<Item = &'a Finding>,
-) {
-    let problems = Vec::from_iter(predicted(risks).flat_map(|it| &it.problems));
-    let Some(lead) = problems.first() else {
-        page.add_findings(notes.into_iter().filter(|it| it.code != Code::NotAssessed), false);
-        return;
-    };
-    // The opening and the row say all about a single replica.
-    let is_plain = lead.cause == Cause::OneReplica
-        && match lead.code {
-            Code::SingleReplica => has_row(&lead.subject),
-            Code::WebhookUnserved => lead.event == EventKind::Drain,
-            _ => false,
-        };
-    let is_only_risk = !is_plain && predicted(risks).nth(1).is_none();
-    let others = problems.iter().skip(usize::from(is_only_risk));
-    // A cell is too short to say which provider fails, and why.
-    let others = others.filter(|it| it.code == Code::DependencyOutage || !has_row(&it.subject));
-    let others = others.map(|it| &*it.finding).filter(|it| !page.stated().contains(&it.key()));
-    let mut items = match is_only_risk {
-        true => findings::items(vec![&*lead.finding], page.stated(), false),
-        false => Vec::new(),
-    };
-    items.extend(findings::items(others.collect(), &[], false).into_iter().map(without_evidence));
-    // The to-do and its commands have the fix.
-    items.iter_mut().for_each(|item| item.remedy = Remedy::default());
-    page.add_items(items);
-}
-
-fn without_evidence(item: FindingItem) -> FindingItem {
-    FindingItem { why: String::new(), facts: Vec::new(), explain: None, ..item }
-}
-
-/// Returns the namespaces of a risk's workloads, as in `namespace ai`.
-pub(super) fn describe_namespaces(risk: &Risk) -> Option<String> {
-    let mut names: Vec<String> = Vec::new();
-    for namespace in risk.workloads.iter().filter_map(|workload| workload.namespace.as_ref()) {
-        if !names.contains(namespace) {
-            names.push(namespace.clone());
-        }
-    }
-    let noun = singular_or_plural(names.len(), "namespace", "namespaces");
-    (!names.is_empty()).then(|| format!("{noun} {}", abbreviated_list(&names, 2)))
 }

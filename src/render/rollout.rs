@@ -1,11 +1,10 @@
 //! Renders the result of `rollout-preflight`.
 
+use super::requests;
 use super::risks::{self, Affected};
 use super::terminal::severity_tint;
-use super::{cures, requests};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
-use crate::document::phrasing::join_clauses;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
 };
@@ -13,9 +12,8 @@ use crate::document::risk::Risk;
 use crate::document::rollout::{
     ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
 };
-use crate::render::opening::{Answer, Lead};
-use crate::render::page::{Block, CURE_HEADING, Headline, NOTHING_CHECKED, Page, Prose, Report};
-use crate::render::pictures::risk_list::RiskList;
+use crate::render::answer::{Answer, Commands};
+use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
@@ -84,43 +82,45 @@ impl RolloutPreflight {
         }
     }
 
+    /// Returns the start of the first sentence, which says that the rollouts finish despite a risk.
+    fn introduce(&self, risk: &Risk) -> String {
+        if self.unfinished() > 0
+            || risk.severity == Severity::Unknown
+            || risk.lead().is_some_and(is_about_outcome)
+        {
+            return String::new();
+        }
+        match self.automatic().len() {
+            0 if risk.code() == Some(Code::ReplicasLowered) => String::new(),
+            1 if self.rollouts.len() == 1 => "the rollout finishes, but ".to_owned(),
+            _ => format!("{}, but ", self.describe_all_finished()),
+        }
+    }
+
     fn headline(&self, wide: bool) -> Headline {
-        let worst = self.risks.first().and_then(Risk::lead);
-        let risk = self.risks.iter().find(|it| it.severity != Severity::Unknown);
-        let known = risk.and_then(Risk::lead);
-        let mut text = match risk.and_then(|it| it.problems.first()) {
-            Some(problem) => {
-                let reason = problem.reason();
-                let clauses = Vec::from_iter([problem.message.clone()].into_iter().chain(reason));
-                let effect = join_clauses(&clauses);
-                match self.automatic().len() {
-                    _ if self.unfinished() > 0 || is_about_outcome(&problem.finding) => effect,
-                    0 if problem.code == Code::ReplicasLowered => effect,
-                    1 if self.rollouts.len() == 1 => format!("the rollout finishes, but {effect}"),
-                    _ => format!("{}, but {effect}", self.describe_all_finished()),
-                }
-            }
-            None => self.healthy_summary(),
-        };
+        let answer = Answer::new(&self.header, &self.findings, &self.risks);
         // A change that restarts nothing was checked, but a restart that replaces no pod was not.
-        let is_skipped = self.change.is_none() && self.automatic().is_empty() && worst.is_none();
-        if is_skipped {
-            let why = self.describe_on_delete().unwrap_or_else(|| "no pod is replaced".to_owned());
-            text = format!("{NOTHING_CHECKED}: {why}");
-        }
-        if let Some(finding) = known {
-            text = finding.qualify(&text);
-        }
-        if let Some(unknown) = worst.filter(|it| it.severity == Severity::Unknown) {
-            text = match known.is_none() && self.rollouts.is_empty() {
-                true => unknown.message.clone(),
-                false => format!("{}. As far as is known, {text}", unknown.message),
-            };
-        }
+        let is_skipped =
+            self.change.is_none() && self.automatic().is_empty() && self.risks.is_empty();
+        let headline = match answer.first_risk() {
+            Some(risk) => answer.open_with_risk(&self.introduce(risk), risk, wide),
+            None if is_skipped => {
+                let why =
+                    self.describe_on_delete().unwrap_or_else(|| "no pod is replaced".to_owned());
+                answer.open_with(format!("{NOTHING_CHECKED}: {why}"), wide)
+            }
+            None => answer.open_with(self.healthy_summary(), wide),
+        };
+
         let mut notes = Vec::new();
+        let has_only_gaps = answer.verdict == Verdict::Unknown
+            && self.risks.iter().all(|risk| risk.severity == Severity::Unknown);
+        if has_only_gaps && !self.rollouts.is_empty() {
+            notes.push(Prose::text(format!("As far as is known, {}.", self.healthy_summary())));
+        }
         if self.unfinished() > 1 {
             let count = format!(
-                "{} of {} rollouts do not or may not finish.",
+                "{} of {} rollouts are at risk of not finishing.",
                 self.unfinished(),
                 self.rollouts.len()
             );
@@ -141,38 +141,25 @@ impl RolloutPreflight {
                 .flat_map(|change| describe_change(change, is_rejected, wide))
                 .map(Prose::text),
         );
-        let stated = worst.into_iter().chain(known).collect();
-        let mut clauses = vec![text];
+
         let dropped = self.change.as_ref().map_or(&[][..], |change| &change.dropped_values);
         if !dropped.is_empty() {
             let keys =
                 abbreviated_list(dropped, if wide { dropped.len() } else { MAX_LISTED_NAMES });
             let drops = format!("The upgrade drops the release's values for {keys}");
             let keep = "To keep them, add its values file or --reset-then-reuse-values.";
-            if known.is_some() {
-                clauses.push(drops);
-                notes.insert(0, Prose::text(keep));
-            } else {
-                notes.insert(0, Prose::text(format!("{drops}. {keep}")));
-            }
+            notes.insert(0, Prose::text(format!("{drops}. {keep}")));
         }
-        let answer = Answer {
-            header: &self.header,
-            verdict: self.findings.verdict(),
-            findings: &self.findings,
-            risks: &self.risks,
-        };
-        let headline = answer.opening(Lead { clauses, stated }, wide);
         Headline { is_skipped, ..headline }.with_notes(notes)
     }
 
     fn table(&self, wide: bool) -> Vec<Block> {
         let headers =
-            ["WORKLOAD", "OUTCOME", "LOWEST", "DOWN FOR", "STRATEGY", "AFTERWARDS", "EFFECT"];
+            ["WORKLOAD", "OUTCOME", "MIN READY", "DOWN FOR", "STRATEGY", "AFTERWARDS", "EFFECT"];
         let optional: &[&str] = match self.unfinished() {
             _ if wide => &[],
-            0 => &["AFTERWARDS", "STRATEGY", "OUTCOME", "LOWEST"],
-            _ => &["AFTERWARDS", "STRATEGY", "LOWEST"],
+            0 => &["AFTERWARDS", "STRATEGY", "OUTCOME", "MIN READY"],
+            _ => &["AFTERWARDS", "STRATEGY", "MIN READY"],
         };
         let mut table = Table::new(&headers, 3).optional(optional).limited("rollout", wide);
         let affected = risks::affected(&self.risks);
@@ -193,7 +180,7 @@ impl RolloutPreflight {
                 name.tinted(own.map(|it| severity_tint(it.severity))),
                 outcome(row),
                 Cell::new(format!("{}/{}", row.lowest, row.replicas)),
-                Cell::new(downtime_text(row)),
+                Cell::new(downtime_text(row, own)),
                 Cell::new(&row.strategy),
                 Cell::new(final_state_text(row)),
                 Cell::new(own.map_or_else(|| "-".to_owned(), Affected::effect)),
@@ -208,7 +195,10 @@ impl RolloutPreflight {
         let mut rest = Vec::new();
         if let without_pods @ 1.. = self.rollouts.len() - rows.len() {
             let verb = singular_or_plural(without_pods, "has", "have");
-            rest.push(format!("{} {verb} no pods.", pluralize(without_pods, "workload")));
+            rest.push(format!(
+                "{} {verb} no pods to replace.",
+                pluralize(without_pods, "workload")
+            ));
         }
         if !self.unchanged.is_empty() {
             let verb = singular_or_plural(self.unchanged.len(), "does", "do");
@@ -299,12 +289,13 @@ fn outcome(row: &RolloutRow) -> Cell {
     Cell::new(text).tinted(tint)
 }
 
-fn downtime_text(row: &RolloutRow) -> String {
+fn downtime_text(row: &RolloutRow, affected: Option<&Affected<'_>>) -> String {
     match row.downtime_seconds {
         _ if row.lowest > 0 || row.before == 0 || row.replicas == 0 => "-".to_owned(),
         _ if row.after.least == 0 => "until you act".to_owned(),
+        _ if affected.is_some_and(|own| own.is_platform) => "minutes".to_owned(),
         Some(seconds) => seconds.format_short(),
-        None => "a pod's start".to_owned(),
+        None => "until Ready".to_owned(),
     }
 }
 
@@ -328,21 +319,17 @@ impl Report for RolloutPreflight {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Rollout preflight");
         page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
-        page.risks = RiskList::new(&self.risks, wide);
         page.add_section("", [self.headline(wide).into()]);
         page.add_section("Rollouts", self.table(wide));
-        let has_row = |it: &ObjectRef| {
-            self.rollouts.iter().filter(|row| has_pods(row)).any(|row| {
-                (&row.name, &row.kind, Some(&row.namespace))
-                    == (&it.name, &it.kind, it.namespace.as_ref())
-            })
-        };
+        let answer = Answer::new(&self.header, &self.findings, &self.risks);
+        answer.add_risks(&mut page, Commands::PerRisk, wide);
+
         // The headline's notes have the lowered replicas.
         let notes = self.findings.iter().filter(|it| {
             (it.code != Code::ReplicasLowered || it.accepted) && !requests::covers(it)
         });
-        if !wide {
-            risks::add_evidence(&mut page, &self.risks, has_row, notes);
+        if !wide && risks::predicted(&self.risks).next().is_none() {
+            page.add_findings(notes.filter(|finding| finding.code != Code::NotAssessed), wide);
         }
         let is_down = |object: &ObjectRef| {
             let mut down = self.rollouts.iter().filter(|row| row.lowest == 0);
@@ -351,9 +338,10 @@ impl Report for RolloutPreflight {
             })
         };
         page.add_section("", requests::note(&self.findings, is_down).filter(|_| !wide));
-        let first = self.risks.first().filter(|_| !wide);
-        page.add_section(CURE_HEADING, first.iter().flat_map(|it| cures::blocks(&it.cure, wide)));
-        page.add_findings(self.findings.iter().filter(|_| wide), wide);
+        if !wide {
+            answer.add_fixes(&mut page);
+        }
+
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed, wide);
         page.add_wide_hint();

@@ -11,8 +11,8 @@ use crate::document::script::Script;
 use crate::document::stuck::RemainingPod;
 use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
 use crate::render::accepted::accepted_reminder;
+use crate::render::answer::Answer;
 use crate::render::node_failure::emergency_blocks;
-use crate::render::opening::{Answer, Lead};
 use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::prometheus::{self, Gauge};
@@ -143,6 +143,16 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         let others = Vec::from_iter(down.map(|finding| finding.object.name.clone()));
         push_node_sentence(&mut sentences, &others, "is down, too", "are down, too");
     }
+    if sentences.is_empty() && doc.nodes.is_empty() {
+        push_node_sentence(
+            &mut sentences,
+            &doc.selected,
+            "is not being drained",
+            "are not being drained",
+        );
+    } else if sentences.is_empty() {
+        push_node_sentence(&mut sentences, &doc.selected, "is not stuck", "are not stuck");
+    }
     if sentences.is_empty() {
         sentences.push(match doc.nodes.len() {
             0 => "No node is cordoned, or being drained or deleted".to_owned(),
@@ -152,14 +162,9 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
     }
 
     // Its subjects are nodes, in the order of their states, so it has no risks.
-    let answer = Answer {
-        header: &doc.header,
-        verdict: doc.findings.verdict(),
-        findings: &doc.findings,
-        risks: &[],
-    };
+    let answer = Answer::new(&doc.header, &doc.findings, &[]);
     answer
-        .opening(Lead::plain(sentences.join(". ")), wide)
+        .open_with(sentences.join(". "), wide)
         .with_to_do(accepted_reminder(&doc.findings).or(to_do_text(doc)))
 }
 

@@ -5,7 +5,7 @@
 //! columns move below the row as prose, starting from the right. A name is truncated only if it is
 //! wider than the terminal on its own.
 //!
-//! A table with a row limit shows its first rows, and ends with a line that counts the others.
+//! A table with a row limit shows its worst rows, and ends with a line that counts the others.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -84,6 +84,10 @@ pub struct Table {
     rows: Vec<Row>,
     /// The number of rows to show, and the noun by which the others are counted.
     limit: Option<(usize, &'static str)>,
+    /// The table to write instead if this one does not fit.
+    narrow: Option<Box<Self>>,
+    /// Whether it lists other objects than those that the user asked for.
+    pub(crate) is_secondary: bool,
 }
 
 /// The column layout for a given terminal width.
@@ -102,12 +106,32 @@ impl Table {
             wraps: false,
             rows: Vec::new(),
             limit: None,
+            narrow: None,
+            is_secondary: false,
         }
     }
 
     /// Names the columns that a narrow terminal drops, least important first.
     pub fn optional(self, optional: &'static [&'static str]) -> Self {
         Self { optional, ..self }
+    }
+
+    pub(crate) fn or_if_narrow(self, mut narrow: Self) -> Self {
+        narrow.drop_empty_columns();
+        Self { narrow: Some(Box::new(narrow)), ..self }
+    }
+
+    /// Writes one line for each row and nothing else, as `--no-headers` does in kubectl.
+    pub(crate) fn write_rows(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+        let table = Self {
+            rows: self.rows.iter().map(|row| row.escaped(style.ascii)).collect(),
+            ..self.clone()
+        };
+        let layout = Layout { widths: table.widths() };
+        table
+            .rows
+            .iter()
+            .try_for_each(|row| layout.write_row(&Vec::from_iter(&row.cells), style, out))
     }
 
     /// Lets the last column wrap. The notes of a row continue in that column.
@@ -141,11 +165,21 @@ impl Table {
         Self { limit: (!wide).then_some((MIN_ROWS, noun)), ..self }
     }
 
+    /// Returns the positions of the rows beyond the limit, which are the safest ones.
+    fn omitted_rows(&self) -> BTreeSet<usize> {
+        let Some((limit, _)) = self.limit else { return BTreeSet::new() };
+        let mut rows: Vec<(usize, &Row)> = self.rows.iter().enumerate().collect();
+        rows.sort_by_key(|(_, row)| std::cmp::Reverse(row.verdict));
+        let omitted = rows
+            .into_iter()
+            .skip(limit)
+            .filter(|(_, row)| !row.is_pinned || row.verdict == Some(Verdict::Safe));
+        omitted.map(|(index, _)| index).collect()
+    }
+
     /// Returns whether the limit omits a row. A single row takes no more space than its count.
     pub(crate) fn omits_rows(&self) -> bool {
-        self.limit.is_some_and(|(limit, _)| {
-            self.rows.iter().skip(limit).filter(|row| !row.is_pinned).nth(1).is_some()
-        })
+        self.omitted_rows().len() > 1
     }
 
     /// Raises the limit by one row. Returns false if all rows are already shown.
@@ -157,17 +191,19 @@ impl Table {
 
     /// Returns the rows within the limit, and the line that counts and grades the others.
     pub(crate) fn apply_limit(&self) -> (Self, Option<String>) {
-        let Some((limit, noun)) = self.limit.filter(|_| self.omits_rows()) else {
+        let Some((_, noun)) = self.limit.filter(|_| self.omits_rows()) else {
             return (self.clone(), None);
         };
+        let beyond = self.omitted_rows();
         let (mut rows, mut omitted) = (Vec::new(), BTreeMap::new());
         for (index, row) in self.rows.iter().enumerate() {
-            match index < limit || row.is_pinned {
+            match !beyond.contains(&index) {
                 true => rows.push(Row { shares_notes_with_next: false, ..row.clone() }),
                 false => *omitted.entry(row.verdict).or_default() += 1,
             }
         }
-        let mut table = Self { headers: self.headers.clone(), rows, limit: None, ..*self };
+        let mut table =
+            Self { headers: self.headers.clone(), rows, narrow: None, limit: None, ..*self };
         table.drop_empty_columns();
         (table, Some(count_omitted(&omitted, noun)))
     }
@@ -207,6 +243,11 @@ impl Table {
     /// # Errors
     /// Fails if writing to `out` fails.
     pub fn write(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+        if let Some(narrow) = &self.narrow
+            && total_width(&self.widths()) > style.width
+        {
+            return narrow.write(style, out);
+        }
         let (mut table, omitted) = self.apply_limit();
         table.rows = table.rows.iter().map(|row| row.escaped(style.ascii)).collect();
         if total_width(&table.widths()) > style.width {
@@ -292,7 +333,7 @@ impl Table {
             let Some((row, (_, moved))) = group.last() else { continue };
             let scope = match group.len() {
                 1 => String::new(),
-                count => format!(" (these {count})"),
+                count => format!(" (the {count} rows above)"),
             };
             let moved = moved
                 .iter()
@@ -471,7 +512,7 @@ mod tests {
             table.push(vec![Cell::new(pod), Cell::new(why)], Vec::new());
         }
         let text = render(&table, 30, false).split_whitespace().collect::<Vec<_>>().join(" ");
-        assert_eq!(text, format!("a b why (these 2): {common} c why: {other}"));
+        assert_eq!(text, format!("a b why (the 2 rows above): {common} c why: {other}"));
     }
 
     fn nodes(count: usize, pinned: usize) -> Table {
@@ -485,13 +526,20 @@ mod tests {
     }
 
     #[test]
+    fn safe_rows_are_cut_first() {
+        let mut table = nodes(20, 0);
+        table.rows.reverse();
+        assert!(render(&table, 80, false).ends_with("n0\n7 more nodes: 1 unsafe, 6 safe\n"));
+    }
+
+    #[test]
     fn rows_beyond_the_limit_are_counted_by_verdict() {
         assert!(render(&nodes(13, 0), 80, false).ends_with("n11\nn12\n"));
         assert!(render(&nodes(14, 0), 80, false).ends_with("n11\n2 more nodes, all unsafe\n"));
         let mut table = nodes(20, 17);
-        assert!(render(&table, 80, false).ends_with("n11\nn17\n7 more nodes: 2 unsafe, 5 safe\n"));
+        assert!(render(&table, 80, false).ends_with("n11\n8 more nodes: 2 unsafe, 6 safe\n"));
         assert!(table.show_another_row() && table.show_another_row());
-        assert!(render(&table, 80, false).ends_with("n13\nn17\n5 more nodes, all safe\n"));
+        assert!(render(&table, 80, false).ends_with("n13\n6 more nodes, all safe\n"));
     }
 
     #[test]

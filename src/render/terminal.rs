@@ -8,12 +8,11 @@ use crate::document::helm_values::ReleaseValues;
 use crate::render::findings::FindingItem;
 use crate::render::helm_values;
 use crate::render::page::{Block, Headline, Page, Prose};
+use crate::render::risk_block::RiskBlock;
 use crate::render::style::{Style, Tint};
 use crate::text::markdown::{MarkdownBlock, parse_blocks};
 use crate::text::{escape, shell, width, wrap, wrap_command};
 
-/// Number of lines beyond which the notes of a headline become a paragraph of their own.
-const MAX_OPENING_LINES: usize = 5;
 /// Indentation of a finding's body, which is also the width of the severity column.
 const BODY_INDENT: usize = 9;
 /// Width of one indentation level.
@@ -50,7 +49,7 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
 }
 
 /// Writes the page for a terminal of `height` lines. Its table grows while there is space. If the
-/// page is higher than the terminal, its last lines repeat the opening.
+/// page is higher than the terminal, its last lines repeat the verdict.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
@@ -76,7 +75,9 @@ pub(crate) fn write_to_screen(
     out.write_all(&text)?;
     let Some(headline) = page.headline().filter(|_| !fits(&text)) else { return Ok(()) };
     writeln!(out)?;
-    TerminalWriter { style, out }.write_opening(headline)
+    let verdict =
+        RiskBlock { reasons: Vec::new(), advice: Vec::new(), ..headline.blocks().swap_remove(0) };
+    TerminalWriter { style, out }.write_risk(&verdict)
 }
 
 fn count_lines(text: &[u8]) -> usize {
@@ -92,11 +93,13 @@ fn needs_blank_line(blocks: &[Block], position: usize) -> bool {
     match &blocks[position] {
         _ if matches!(blocks[above], Block::Values(_)) => true,
         Block::Values(_) => !matches!(&blocks[above], Block::Prose(prose) if prose.depth == 0),
-        Block::Command { .. } => listed(&blocks[above]),
+        Block::Command { label, .. } => {
+            listed(&blocks[above]) || !label.is_empty() && command(&blocks[above])
+        }
         Block::Prose(prose) if prose.depth == 0 => {
             let is_introduced =
                 |next| command(next) || listed(next) || matches!(next, Block::Values(_));
-            blocks.get(position + 1).is_some_and(is_introduced)
+            command(&blocks[above]) || blocks.get(position + 1).is_some_and(is_introduced)
         }
         _ => false,
     }
@@ -128,6 +131,7 @@ impl TerminalWriter<'_> {
     fn write_block(&mut self, block: &Block) -> io::Result<()> {
         match block {
             Block::Headline(headline) => self.write_headline(headline),
+            Block::Risk(risk) => self.write_risk(risk),
             Block::Findings(items) => self.write_findings(items),
             Block::Table(table) => table.write(self.style, self.out),
             Block::Prose(prose) => self.write_prose(0, prose),
@@ -138,10 +142,12 @@ impl TerminalWriter<'_> {
                 }
                 list.iter().try_for_each(|block| self.write_block(block))
             }
-            Block::Command { label, command } if label.is_empty() => {
+            Block::Command { label, command } => {
+                if !label.is_empty() {
+                    self.write_wrapped("", None, &format!("{label}:"))?;
+                }
                 self.write_command(COMMAND_INDENT, command)
             }
-            Block::Command { label, command } => self.write_command(&with_colon(label), command),
             Block::Values(values) => self.write_values("", values),
             Block::Markdown(text) => self.write_markdown(text),
             Block::Task(_) | Block::TicketOnly(_) => Ok(()),
@@ -171,28 +177,43 @@ impl TerminalWriter<'_> {
         Ok(())
     }
 
-    /// Writes the verdict, its reason, the to-do and a present outage.
-    fn write_opening(&mut self, headline: &Headline) -> io::Result<()> {
-        let label = format!("{:<BODY_INDENT$}", headline.label());
-        self.write_wrapped(&label, Some(headline_tint(headline)), &headline.text)?;
-        headline
-            .to_do
-            .iter()
-            .chain(&headline.outage)
-            .try_for_each(|line| self.write_prose(BODY_INDENT, line))
+    fn write_risk(&mut self, risk: &RiskBlock) -> io::Result<()> {
+        let indent = BODY_INDENT;
+        let room = self.style.width.min(Style::MAX_PROSE_WIDTH).saturating_sub(indent);
+        let mut lines = wrap(&escape(&risk.effect, self.style.ascii), room);
+        if let Some(code) = risk.code {
+            let code = format!("[{}]", code.as_str());
+            let painted = self.style.paint(&code, Some(Tint::Faint));
+            match lines.last_mut() {
+                Some(last) if width(last) + 2 + code.len() <= room => {
+                    last.push_str(&format!("  {painted}"))
+                }
+                _ if code.len() > room => lines.extend(wrap(&code, room)),
+                _ => lines.push(painted),
+            }
+        }
+        let mut start = self.style.paint(&format!("{:<indent$}", risk.label), Some(risk.tint));
+        for line in lines {
+            writeln!(self.out, "{start}{line}")?;
+            start = " ".repeat(indent);
+        }
+        risk.lines().try_for_each(|line| self.write_prose(indent, line))
     }
 
     fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
-        let mut joined = Vec::new();
-        let mut writer = TerminalWriter { style: self.style, out: &mut joined };
-        writer.write_opening(headline)?;
-        headline.notes.iter().try_for_each(|note| writer.write_prose(BODY_INDENT, note))?;
-        if headline.notes.is_empty() || count_lines(&joined) <= MAX_OPENING_LINES {
-            return self.out.write_all(&joined);
+        for (index, block) in headline.blocks().iter().enumerate() {
+            if index > 0 {
+                writeln!(self.out)?;
+            }
+            self.write_risk(block)?;
         }
-        self.write_opening(headline)?;
-        writeln!(self.out)?;
-        headline.notes.iter().try_for_each(|note| self.write_prose(0, note))
+        // The notes are about the whole answer, so they must not read as a part of its first risk.
+        let stands_apart = headline.risk.is_some() && !headline.notes.is_empty();
+        if stands_apart {
+            writeln!(self.out)?;
+        }
+        let indent = if stands_apart { 0 } else { BODY_INDENT };
+        headline.notes.iter().try_for_each(|note| self.write_prose(indent, note))
     }
 
     fn write_prose(&mut self, indent: usize, prose: &Prose) -> io::Result<()> {
@@ -277,9 +298,11 @@ impl TerminalWriter<'_> {
                 }
             }
             self.write_wrapped(&" ".repeat(BODY_INDENT), None, &item.message)?;
-            self.write_remedy(item)?;
+            if !item.repeats_fix {
+                self.write_remedy(item)?;
+            }
             if !item.why.is_empty() {
-                self.write_wrapped(&format!("{:BODY_INDENT$}why: ", ""), None, &item.why)?;
+                self.write_wrapped(&format!("{:BODY_INDENT$}impact: ", ""), None, &item.why)?;
             }
             for fact in &item.facts {
                 self.write_wrapped(&format!("{:BODY_INDENT$}- ", ""), None, fact)?;

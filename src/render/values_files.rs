@@ -36,7 +36,7 @@ pub(super) fn notes(files: &[ValuesFile], wide: bool) -> Vec<Block> {
 
     let mut notes = Vec::new();
     if files.is_empty() {
-        notes.push("No file was written, because no cure is for a Helm release.".to_owned());
+        notes.push("No file was written, because no fix is for a Helm release.".to_owned());
     }
     if known.iter().any(|file| !file.is_searched && file.upgrade.is_some()) {
         notes.push(
@@ -49,7 +49,7 @@ pub(super) fn notes(files: &[ValuesFile], wide: bool) -> Vec<Block> {
         let names: Vec<String> = unknown.iter().map(|file| file.release.name.clone()).collect();
         let names =
             abbreviated_sentence_list(&names, if wide { names.len() } else { MAX_LISTED_NAMES });
-        notes.push(format!("No key is known for the cures of {names}."));
+        notes.push(format!("No key is known for the fixes of {names}."));
     }
     if files
         .iter()
@@ -67,13 +67,13 @@ fn file_blocks(file: &ValuesFile, wide: bool) -> Vec<Block> {
         (None, _) => format!("Release {} gets no file", file.release.name),
         (Some(path), 0) if count(KeyStatus::Set) == 0 => format!("{path} gets no new key"),
         (Some(path), _) if count(KeyStatus::Set) == 0 => {
-            format!("{path} has {} only in its comments", pluralize(conditional, "cure"))
+            format!("{path} has {} only in its comments", pluralize(conditional, "change"))
         }
-        (Some(path), 0) => format!("{path} has {}", pluralize(count(KeyStatus::Set), "cure")),
+        (Some(path), 0) => format!("{path} has {}", pluralize(count(KeyStatus::Set), "change")),
         (Some(path), _) => {
             format!(
                 "{path} has {}, and {conditional} more in its comments",
-                pluralize(count(KeyStatus::Set), "cure")
+                pluralize(count(KeyStatus::Set), "change")
             )
         }
     }];

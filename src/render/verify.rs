@@ -2,32 +2,42 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
-use crate::document::phrasing::pluralize;
+use crate::document::phrasing::singular_or_plural;
 use crate::document::verify::{Verification, VerifyCheck};
-use crate::render::opening::Answer;
+use crate::render::answer::Answer;
+use crate::render::answer::Commands;
+use crate::render::page::Prose;
 use crate::render::page::{Page, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{placement, view};
 
-impl Verification {
-    /// Returns the number of passed checks per component.
-    fn passed_per_component(&self) -> Vec<(&str, usize)> {
-        let mut passed: Vec<(&str, usize)> = Vec::new();
-        for check in self.checks.iter().filter(|check| check.passed()) {
-            match passed.iter_mut().find(|(component, _)| *component == check.component) {
-                Some((_, count)) => *count += 1,
-                None => passed.push((&check.component, 1)),
-            }
-        }
-        passed
+/// Counts the checks by their result, such as `10 failed, 2 notes, 29 passed.`
+fn count_checks(checks: &[VerifyCheck]) -> String {
+    let count =
+        |state: &str| checks.iter().filter(|check| check.state == state && !check.passed()).count();
+    let passed = checks.iter().filter(|check| check.passed()).count();
+    let counts = [
+        (count("fail"), "failed"),
+        (count("unknown"), "unknown"),
+        (count("ok"), singular_or_plural(count("ok"), "note", "notes")),
+        (passed, "passed"),
+    ];
+    let parts: Vec<String> = counts
+        .iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, word)| format!("{count} {word}"))
+        .collect();
+    if parts.is_empty() {
+        return "none could be made.".to_owned();
     }
+    format!("{}.", parts.join(", "))
 }
 
 /// Says what is wrong, because the name of a check reads as if it had passed.
 fn describe_unmet(check: &VerifyCheck) -> String {
-    let Some(code) = check.code else { return format!("not known whether {}", check.what) };
+    let Some(code) = check.code else { return format!("not checked: {}", check.what) };
     let problem = match code {
         Code::ReplicasNotReady => "not all replicas are Ready",
         Code::WorkloadDown => "is down",
@@ -36,7 +46,7 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::NodeNotReady => "is NotReady",
         Code::PdbHoldsPods => "its PDB holds drains",
         Code::StuckTerminating => "stays Terminating",
-        Code::BelowHaReplicas => "has too few replicas",
+        Code::BelowHaReplicas => "has one replica",
         Code::ReplicasShareNode => "replicas share a node",
         Code::TooFewNodes => "has too few nodes",
         Code::SpreadWithoutSelector | Code::SpreadNotEnforced => "replicas may share a node",
@@ -57,6 +67,8 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::FailureStaysDown => "stays down if a node fails",
         Code::DependencyOutage => "hangs if a node fails",
         Code::QuorumLost => "may lose its quorum with a node",
+        Code::EtcdSingleMember => "etcd has one member",
+        Code::EtcdQuorumAtEdge => "etcd cannot lose another member",
         Code::ToleratesEverything => "tolerates every taint",
         Code::TaintNotTolerated => "does not tolerate a taint",
         _ => return format!("not met: {}", check.what),
@@ -66,20 +78,13 @@ fn describe_unmet(check: &VerifyCheck) -> String {
 
 impl Report for Verification {
     fn page(&self, wide: bool) -> Page {
-        let good = if self.header.provided.is_some() {
-            "nothing that was read fails".to_owned()
-        } else if self.single_node {
+        let good = if self.single_node {
             format!("the cluster has one node, so no layout survives its loss. {}", self.survives)
         } else {
             self.survives.clone()
         };
-        let answer = Answer {
-            header: &self.header,
-            verdict: self.findings.verdict(),
-            findings: &self.findings,
-            risks: &self.risks,
-        };
-        let headline = view::headline(answer, None, &good, wide);
+        let answer = Answer::new(&self.header, &self.findings, &self.risks);
+        let headline = view::headline(answer, &good, wide);
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
         page.add_section("", [headline.into()]);
@@ -114,40 +119,17 @@ impl Report for Verification {
             ];
             cells.extend(wide.then(|| Cell::new(&check.evidence)));
             table.push(cells, vec![]);
-            table.grade_last(None, check.passed());
         }
-        if !show_all {
-            let mut passed = self.passed_per_component();
-            if passed.len() > 1 {
-                passed = vec![("all", passed.iter().map(|(_, count)| count).sum())];
-            }
-            for (component, passed) in passed {
-                let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
-                let passed = Cell::new(format!("{} passed", pluralize(passed, "check")));
-                table.push(vec![mark, Cell::new(component), passed], vec![]);
-                table.grade_last(None, true);
-            }
+        page.add_section(
+            "Checks",
+            [table.into(), Prose::labelled("Checks", count_checks(&self.checks)).into()],
+        );
+        answer.add_risks(&mut page, Commands::PerRisk, wide);
+        if !wide {
+            page.add_findings(self.findings.iter().filter(|finding| finding.accepted), wide);
+            answer.add_fixes(&mut page);
         }
-        page.add_section("Checks", [table.into()]);
-        // The table has a row for each finding that counts.
-        let counting: Vec<&Finding> = self
-            .findings
-            .iter()
-            .filter(|finding| finding.affects_verdict() && !finding.repeats_outage())
-            .collect();
-        match counting.as_slice() {
-            [_, _, ..] if !wide => {}
-            [only] if !wide => page.add_findings([*only], wide),
-            // Its rows also have the notes.
-            _ => page.add_findings(
-                self.findings.iter().filter(|finding| wide || finding.accepted),
-                wide,
-            ),
-        }
-        if let Some(risk) = self.risks.first().filter(|_| !wide) {
-            page.add_cure(risk, &self.findings);
-        }
-        page.add_section("", answer.accept_flags().filter(|_| answer.first_curable().is_none()));
+        answer.add_accept_flags(&mut page);
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_wide_hint();
         page

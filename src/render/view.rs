@@ -2,18 +2,14 @@
 
 use serde::Serialize;
 
-use super::table::{Cell, Table};
-use super::terminal::severity_tint;
 use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::finding::{Finding, Verdict};
-use crate::document::phrasing::capitalize_clause;
 use crate::document::phrasing::with_period;
 use crate::document::risk::Cause;
-use crate::document::risk::Risk;
 use crate::document::view::View;
-use crate::render::opening::{Answer, Lead};
+use crate::render::answer::{Answer, Commands};
 use crate::render::page::Prose;
 use crate::render::page::{Headline, NOTHING_CHECKED, Page, Report};
 
@@ -26,16 +22,6 @@ pub trait ViewContent: Serialize + Sized {
 
     /// Returns why the view has no row to show, as a clause.
     fn why_nothing_was_checked(doc: &View<Self>) -> Option<String>;
-
-    /// Returns the sentence that comes before the first risk.
-    fn summary(_doc: &View<Self>) -> Option<String> {
-        None
-    }
-
-    /// Returns whether a row of its tables says what a finding says.
-    fn has_row(_finding: &Finding) -> bool {
-        false
-    }
 
     /// Whether `info` findings are only for `-o wide`.
     const IS_BRIEF: bool = false;
@@ -54,33 +40,27 @@ impl<T: ViewContent> Report for View<T> {
         let is_skipped = skipped.is_some();
         let good = skipped
             .map_or_else(|| T::healthy_headline(self), |why| format!("{NOTHING_CHECKED}: {why}"));
-        let answer = Answer {
-            header: &self.header,
-            verdict: self.findings.verdict(),
-            findings: &self.findings,
-            risks: &self.risks,
-        };
-        let headline = Headline { is_skipped, ..headline(answer, T::summary(self), &good, wide) };
+        let answer = Answer::new(&self.header, &self.findings, &self.risks);
+        let headline = Headline { is_skipped, ..headline(answer, &good, wide) };
 
         let mut page = Page::new(T::TITLE);
         page.add_section("", [headline.into()]);
-        T::add_tables(self, &mut page, wide);
-        let findings = self.findings.iter().filter(|finding| {
-            wide || !finding.repeats_outage() && (finding.accepted || !T::has_row(finding))
-        });
-        if wide || !T::IS_BRIEF {
-            page.add_findings_or_table(findings, wide);
-        } else {
-            let mut shown: Vec<&Finding> =
-                findings.filter(|finding| finding.severity > Severity::Info).collect();
-            if shown.iter().filter(|finding| !finding.accepted).count() > 1 {
-                page.add_section("Risks", [other_risks::<T>(answer).into()]);
-                shown.retain(|finding| finding.accepted);
-            }
-            page.add_findings(shown, wide);
+        if self.is_filtered && answer.verdict == Verdict::Safe {
+            page.add_note(Prose::text("This covers only what you selected."));
         }
-        if let Some(risk) = self.risks.first().filter(|_| !wide) {
-            page.add_cure(risk, &self.findings);
+        T::add_tables(self, &mut page, wide);
+        answer.add_risks(&mut page, Commands::PerRisk, wide);
+        if !wide {
+            let shows_notes = !T::IS_BRIEF && answer.verdict == Verdict::Safe;
+            page.add_findings(
+                self.findings.iter().filter(|finding| {
+                    !finding.repeats_outage()
+                        && (shows_notes || finding.accepted && finding.severity > Severity::Info)
+                }),
+                wide,
+            );
+            answer.add_fixes(&mut page);
+            answer.add_accept_flags(&mut page);
         }
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_assumptions(&self.header.assumed, wide);
@@ -105,52 +85,20 @@ pub(super) fn shared_name<'a>(names: impl IntoIterator<Item = &'a String>) -> Op
     names.all(|name| name == first).then_some(first)
 }
 
-/// Lists the risks that neither the opening nor a row of the view states.
-fn other_risks<T: ViewContent>(answer: Answer<'_>) -> Table {
-    let mut table = Table::new(&["SEVERITY", "OTHER RISKS"], 1).wrapping().limited("risk", false);
-    let stated = if answer.header.provided.is_some() { first_known_risk(answer) } else { None };
-    for risk in answer.counted_risks().skip(1).filter(|risk| Some(*risk) != stated) {
-        if risk.severity == Severity::Unsafe || !risk.lead().is_some_and(T::has_row) {
-            let severity =
-                Cell::new(risk.severity.as_str()).tinted(Some(severity_tint(risk.severity)));
-            table.push(
-                vec![severity, Cell::new(with_period(&capitalize_clause(&risk.text)))],
-                Vec::new(),
-            );
-            table.grade_last(risk.severity.verdict(), risk.severity == Severity::Unsafe);
-        }
-    }
-    table
-}
-
-/// Returns the risk that opens a conditional answer.
-fn first_known_risk(answer: Answer<'_>) -> Option<&Risk> {
-    answer.counted_risks().find(|risk| risk.severity != Severity::Unknown)
-}
-
-/// Builds a view's opening. `summary` comes before its first risk, and `good` stands in without one.
-pub(super) fn headline(
-    answer: Answer<'_>,
-    summary: Option<String>,
-    good: &str,
-    wide: bool,
-) -> Headline {
+/// Builds a view's opening. `good` stands in for the first risk if there is none.
+pub(super) fn headline(answer: Answer<'_>, good: &str, wide: bool) -> Headline {
     let accepted = accepted_findings(answer.findings).next();
-    let lead = match (&answer.header.provided, answer.first_risk(), accepted) {
-        (Some(provided), ..) => {
-            let conditions = format!("this holds provided that {}", provided.describe_conditions());
-            // Unlike a finding, its risk names the event, and so does not read as a present outage.
-            let text = first_known_risk(answer).map(|risk| &risk.text).or(provided.why.as_ref());
-            Lead::plain(conditions).after([text.map_or(good, String::as_str).to_owned()])
+    let mut headline = match (answer.first_risk(), accepted) {
+        (Some(risk), _) => answer.open_with_risk("", risk, wide),
+        (_, Some(finding)) => {
+            Headline { stated: vec![finding.key()], ..answer.open_with(&finding.message, wide) }
         }
-        (_, Some(risk), _) => Lead::of_risk(risk).after(summary),
-        (_, _, Some(finding)) => Lead { stated: vec![finding], ..Lead::plain(&finding.message) },
-        _ => Lead::plain(good),
+        _ => answer.open_with(good, wide),
     };
-    let mut headline = answer.opening(lead, wide);
     for note in answer.risks.iter().filter(|risk| risk.severity == Severity::Info) {
         if note.cause == Cause::Other(Code::SpreadNotEnforced) {
-            headline = headline.with_notes([Prose::labelled("Note", with_period(&note.text))]);
+            headline =
+                headline.with_notes([Prose::labelled("Note", with_period(&note.text.effect))]);
         }
         if headline.to_do.is_none() {
             headline = headline.with_to_do(note.cure.sentence());

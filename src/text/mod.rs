@@ -134,9 +134,13 @@ pub fn wrap(text: &str, columns: usize) -> Vec<String> {
     let mut lines = Vec::new();
     let mut line = String::new();
     let mut used = 0;
-    for mut word in text.split(' ').filter(|word| !word.is_empty()) {
+    let mut words = text.split(' ').filter(|word| !word.is_empty()).peekable();
+    while let Some(mut word) = words.next() {
         let needed = width(word);
-        if used > 0 && used + 1 + needed <= columns {
+        // A flag stays on the line of its value.
+        let value =
+            words.peek().filter(|_| word.starts_with('-')).map_or(0, |next| 1 + width(next));
+        if used > 0 && used + 1 + needed + value <= columns {
             line.push(' ');
             line.push_str(word);
             used += 1 + needed;

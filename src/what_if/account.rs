@@ -205,7 +205,7 @@ impl Account {
         self.add_hooks(manifests, deleted, (before, after));
         let forgotten = manifests.forgotten_namespace(before);
         let missing = manifests.missing_namespace(before).map(|name| {
-            format!("namespace {name} does not exist, and the change does not create it in time; check -n")
+            format!("namespace {name} does not exist, and the change does not create it in time. Check -n")
         });
         for object in manifests.written().chain(manifests.definitions()) {
             let not_found = ServerAnswer::NotValidated(NotValidated::NotFound);

@@ -44,7 +44,7 @@ impl Manifests {
             let other = &snapshot.objects.metas(*kind).find(|it| it.name == *name)?.namespace;
             Some(format!(
                 "the manifest of {name} names no namespace, and {name} exists in {other}, not in \
-                    {namespace}; add -n {other}, or -n {namespace} if it is new"
+                    {namespace}. Add -n {other}, or -n {namespace} if it is new"
             ))
         })
     }

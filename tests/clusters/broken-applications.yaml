@@ -90,7 +90,7 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [workload-down]
-    shows: [3 more applications are broken]
+    shows: [Also broken]
   they do not concern the drain of another node:
     ask: [n1]
     verdict: safe

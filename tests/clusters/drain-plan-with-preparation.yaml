@@ -9,7 +9,7 @@ cases:
     verdict: at-risk
     exit: 1
     document: {/steps/2/verdict: at-risk}
-    shows: [first restart guard on another node, "But in step 3 (n1), postgresql has no Ready pod"]
+    shows: [first restart guard on another node, "In step 3 (n1), postgresql has no Ready pod"]
     hides: [stops before an unsafe step]
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -33,7 +33,7 @@ cases:
       /steps/2: null
       /neverTogether/0/nodes: [ash, elm]
       /blocked: []
-      /headline/text: 4 nodes drain in 2 steps. But in step 1 (fir), till runs 1 of 2 replicas until you uncordon the nodes, because its replacement fits on no other node. 1 more workload has the same risk.
+      /headline/text: "4 nodes drain in 2 steps. In step 1 (fir), till runs 1 of 2 replicas until you uncordon the nodes. It fits on no other node. Same cause, on this or another node: vault."
   a blocked node is reported, and the other nodes are planned:
     ask: [drain-plan]
     verdict: unsafe

@@ -57,7 +57,7 @@ cases:
     exit: 1
     document:
       /losses/0/downtimeSeconds: {least: 525, most: 798}
-      /headline/text: Draining slow finishes, but chat has no Ready pod for about 11 min. It has one replica.
+      /headline/text: "Draining slow finishes, but chat has no Ready pod until its replacement is Ready (about 11 min). It has one replica, on slow."
   pods with different startup times widen the downtime range:
     ask: [pair]
     verdict: at-risk
@@ -110,7 +110,7 @@ cases:
       /losses/0/name: x-dns
       /losses/1/name: model
       /losses/2/name: admin
-      /headline/text: Draining mixed finishes, but x-dns has no Ready pod for about 10 s. During that time, cluster DNS is down, so no pod can resolve a name.
+      /headline/text: "Draining mixed finishes, but x-dns has no Ready pod until its replacement is Ready (about 10 s). During that time, cluster DNS is down, so no pod can resolve a name. x-dns has one replica, on mixed."
   the advice changes nothing for a tolerated outage:
     ask: [mixed, --max-downtime, 1m]
     verdict: at-risk
@@ -207,7 +207,7 @@ cases:
   an unknown namespace is an error:
     ask: [pdb, -n, typo]
     exit: 3
-    says: in namespace typo
+    says: no namespace typo
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: dev, annotations: {gpustack-ha/accept: single-replica}}}
 ---

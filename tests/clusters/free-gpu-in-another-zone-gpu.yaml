@@ -17,7 +17,7 @@ cases:
     exit: 0
     findings: [{gpu-capacity-short: at-risk}]
     shows: [Volume]
-    hides: [keep that many free on another node]
+    hides: [keep enough accelerators free on other nodes]
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -26,7 +26,7 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [replicas-not-ready]
-    shows: [That also affects web]
+    shows: ["Same cause: web"]
   nobody can take the released lease:
     ask: [leases]
     verdict: unsafe

@@ -7,7 +7,7 @@ cases:
     verdict: at-risk
     exit: 0
     findings: [{leader-without-standby: at-risk}]
-    shows: ['The leader has no standby. If n1 fails, web-controller has no leader']
+    shows: ['If n1 fails, web-controller has no leader']
     hides: [Nothing was checked]
 ---
 apiVersion: coordination.k8s.io/v1

@@ -19,7 +19,7 @@ cases:
     verdict: unknown
     exit: 3
     findings: [failure-outage: at-risk, not-assessed: unknown]
-    shows: [where the volumes of wiki can be used]
+    shows: [PersistentVolumeClaim objects]
     document: {/notAssessed/0/what: whether volumes let rollouts finish}
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: app}}

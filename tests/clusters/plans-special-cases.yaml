@@ -34,7 +34,7 @@ cases:
     outcome: hangs
     exit: 1
     document:
-      /findings/0/remedy/text: "get a pod behind Service guard/repairer Ready"
+      /findings/0/remedy/text: "start or repair the pods of Service guard/repairer"
       /ways/0/steps: ["drain without waiting for Terminating pods"]
   a workload with a nodeName gets no extra replica:
     ask: [n4]

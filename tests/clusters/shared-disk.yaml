@@ -31,7 +31,7 @@ cases:
     exit: 1
     findings: [single-replica: at-risk]
     document:
-      /findings/0/remedy/text: "drain when the outage is acceptable. db gets no second pod, because another replica would share its volume (claim disk)"
+      /findings/0/remedy/text: "drain when the outage is acceptable. db cannot run a second pod, because another replica would share its volume (claim disk)"
       /findings/0/remedy/command: null
   a restart is suggested for a workload without a volume:
     ask: [n2]

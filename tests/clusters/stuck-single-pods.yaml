@@ -27,4 +27,4 @@ cases:
     verdict: unknown
     exit: 3
     findings: [not-assessed]
-    opens: [If n2 fails]
+    shows: [If n2 fails]

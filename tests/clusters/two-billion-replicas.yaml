@@ -7,6 +7,6 @@ cases:
   the audit names it, and answers for the rest:
     {ask: [audit], verdict: unknown, exit: 3, notAssessed: [the rollout of huge], shows: [run 2 replicas of web]}
   placement names it:
-    {ask: [placement], verdict: unknown, exit: 3, notAssessed: [the rollout of huge], opens: [huge is 2/], hides: [at-risk huge is 2/]}
+    {ask: [placement], verdict: unknown, exit: 3, notAssessed: [the rollout of huge], shows: [huge is 2/]}
   no plan adds a replica:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], hides: ['2000000001']}

@@ -43,4 +43,5 @@ cases:
     exit: 1
     saved: true
     findings: [rollout-stalls]
-    hides: ['To do: back up']
+    opens: [stalls]
+    document: {/headline/todo: 'change the pod template, or what rejects it.'}

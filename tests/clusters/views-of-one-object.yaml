@@ -48,7 +48,7 @@ cases:
     verdict: at-risk
     exit: 0
     findings: [leader-without-standby: at-risk]
-    opens: [The leader has no standby]
+    opens: [solo has no leader]
   leases says that the holder of the named lease is no known pod:
     ask: [leases, external-lock]
     verdict: safe

@@ -46,8 +46,7 @@ mod record;
 mod rollouts;
 #[path = "../support/sample.rs"]
 mod sample;
-#[path = "../support/screen.rs"]
-mod screen;
+
 mod selftest;
 mod settling;
 mod sockets;

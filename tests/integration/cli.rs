@@ -139,7 +139,7 @@ fn complete_infers_missing_owners_but_requires_pods() {
     let output = preflight(&["n1", "-f", &file, "--complete"]);
     let answer = stdout_of(&output);
     let answer = answer.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(answer.contains("so assumed: each pod's controller still exists"), "{answer}");
+    assert!(answer.contains("not read: each pod's controller still exists"), "{answer}");
     assert_eq!(output.status.code(), Some(0), "{}", stdout_of(&output));
     let deployment = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop, namespace: web}\n\
                       status: {readyReplicas: 2}\n";
@@ -636,7 +636,7 @@ fn every_format_has_the_same_verdict() {
         "wide shows the pods that stay, too"
     );
     assert!(
-        output_for("markdown").starts_with("## Drain of cp-1\n\n**UNSAFE** Draining cp-1 hangs: ")
+        output_for("markdown").starts_with("## Drain of cp-1\n\n**UNSAFE** Draining cp-1 hangs. ")
     );
     assert!(
         output_for("html").starts_with("<!doctype html>\n")
@@ -650,24 +650,28 @@ fn every_format_has_the_same_verdict() {
 }
 
 /// Returns the first three lines of the preflight of cp-1, joined with single spaces.
-fn first_three_lines(file: &str) -> String {
+fn opening(file: &str) -> String {
     let output = isolated_binary()
         .args(["drain-preflight", "cp-1", "-f", file, "--complete"])
         .env("COLUMNS", "100")
         .output()
         .unwrap();
     // A sentence may wrap onto the next line.
-    let text = stdout_of(&output).lines().take(3).collect::<Vec<_>>().join(" ");
+    let text = stdout_of(&output)
+        .lines()
+        .take_while(|line| !line.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ");
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 #[test]
-fn the_first_three_lines_say_the_verdict_the_reason_and_what_to_do() {
-    let unsafe_ = first_three_lines(TWO_REPLICA_EXAMPLE);
+fn the_opening_says_the_verdict_the_reason_and_what_to_do() {
+    let unsafe_ = opening(TWO_REPLICA_EXAMPLE);
     for part in ["UNSAFE", "hangs", "kueue-manager-pdb", "To do:", "to 3 replicas"] {
         assert!(unsafe_.contains(part), "{part:?} is not in {unsafe_}");
     }
-    let safe = first_three_lines(HA_EXAMPLE);
+    let safe = opening(HA_EXAMPLE);
     for part in ["SAFE", "finishes", "To do:", "uncordon cp-1"] {
         assert!(safe.contains(part), "{part:?} is not in {safe}");
     }
@@ -684,10 +688,9 @@ fn output_with(words: &[&str], variable: Option<(&str, &str)>) -> String {
 }
 
 #[test]
-fn headers_and_colors_follow_flags_and_environment() {
+fn colors_follow_flags_and_environment() {
     assert!(output_with(&[], None).contains("REPLACEMENT"));
-    let bare = output_with(&["--no-headers"], None);
-    assert!(!bare.contains("REPLACEMENT") && !bare.contains("LEADER OF"));
+
     assert!(!output_with(&[], None).contains('\x1b'), "a pipe gets no colours");
     assert!(output_with(&["--color", "always"], None).contains('\x1b'));
     assert!(
@@ -922,7 +925,7 @@ fn markup_in_names_is_escaped() {
         "{html}"
     );
     let markdown = output_for("markdown");
-    let text = r"pod/&lt;script>alert(1)&lt;/script>\|\`x\` @&#8203;team";
+    let text = r"app/&lt;script>alert(1)&lt;/script>\|\`x\` @&#8203;team";
     assert!(markdown.contains(text), "{markdown}");
     for row in markdown.lines().filter(|line| line.starts_with('|')) {
         let cells = row.replace(r"\|", "").matches('|').count();
@@ -930,7 +933,7 @@ fn markup_in_names_is_escaped() {
             cells,
             markdown
                 .lines()
-                .find(|line| line.starts_with("| NAMESPACE"))
+                .find(|line| line.starts_with("| WORKLOAD"))
                 .unwrap()
                 .matches('|')
                 .count(),

@@ -57,7 +57,7 @@ fn a_narrow_terminal_keeps_the_holder_and_the_checklist() {
     );
     let (_, verify) = run("verify");
     assert!(
-        verify.contains("kueue-controller-manager   has too few replicas")
+        verify.contains("kueue-controller-manager   has one replica")
             && !verify.contains("evidence:"),
         "{verify}"
     );

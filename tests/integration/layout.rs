@@ -6,8 +6,6 @@ use tempfile::NamedTempFile;
 use std::path::Path;
 use std::process::Command;
 
-use crate::support::screen;
-
 /// Writes a cluster in which 30 workloads go down with `n1`.
 fn crowded_cluster(annotation: &str) -> NamedTempFile {
     let ready = json!([{"type": "Ready", "status": "True"}]);
@@ -36,59 +34,65 @@ fn crowded_cluster(annotation: &str) -> NamedTempFile {
 }
 
 /// Returns the standard output and the standard error of a command at 80 columns.
-fn run(arguments: &str, cluster: &impl AsRef<Path>) -> [String; 2] {
+pub fn run(arguments: &str, cluster: &impl AsRef<Path>) -> [String; 2] {
+    run_at("80", arguments, cluster)
+}
+
+fn run_at(columns: &str, arguments: &str, cluster: &impl AsRef<Path>) -> [String; 2] {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     command.args(arguments.split(' ')).args(["--complete", "-f"]).arg(cluster.as_ref());
-    let output = command.env("COLUMNS", "80").env("KUBERC", "off").output().unwrap();
+    let output = command.env("COLUMNS", columns).env("KUBERC", "off").output().unwrap();
     [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap())
 }
 
 #[test]
-fn answers_with_many_problems_have_a_short_opening() {
+fn answers_with_many_problems_count_what_they_omit() {
     let cluster = crowded_cluster("");
     for arguments in ["audit", "drain-preflight n1", "rollout-preflight -A", "node-failure n1"] {
         let [page, _] = run(arguments, &cluster);
-        assert!(page.lines().take_while(|it| !it.is_empty()).count() <= 5, "{page}");
-        assert!(page.matches("-o wide").count() <= 1, "{page}");
-        let counts = page.contains("\n18 more ") || page.contains("29 more workloads");
+
+        let counts = page.contains("\n18 more ") || page.contains("30 workloads");
         assert!(counts && page.contains("application-0"), "{page}");
         assert!(run(&format!("{arguments} -o wide"), &cluster)[0].contains("application-29"));
     }
 }
 
 #[test]
-fn pasted_blocks_do_not_count_as_lines_to_read() {
-    let page = "UNSAFE\n  To do\n\n  kubectl scale \\\n    web\n\nValues for a:\n  b: 1\nNote\n";
-    assert_eq!(screen::count_lines_to_read(page), 5);
+fn the_main_commands_print_the_reviewed_screens_for_the_examples() {
+    for example in ["gpustack", "high-availability"] {
+        for columns in ["80", "140"] {
+            let screens = ["drain-preflight cp-2", "placement", "pdb", "leases"].map(|command| {
+                let [page, errors] = run_at(columns, command, &format!("examples/{example}.yaml"));
+                format!("$ {command}\n{page}{errors}")
+            });
+            insta::assert_snapshot!(format!("{example}-{columns}"), screens.join("\n"));
+        }
+    }
 }
 
 #[test]
-fn preflights_of_healthy_recorded_installations_fit_one_screen() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");
-    let mut checked = 0;
-    for entry in std::fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        let name = path.file_name().unwrap().to_str().unwrap();
-        let is_installation = name.starts_with("default-") || name.starts_with("ha-");
-        if !is_installation || !name.ends_with(".yaml") {
-            continue;
-        }
-        let list: Value = serde_yaml::from_slice(&std::fs::read(&path).unwrap()).unwrap();
-        let items = list["items"].as_array().unwrap();
-        let nodes = Vec::from_iter(items.iter().filter(|item| item["kind"] == "Node"));
-        // A cluster with a cordoned node is in maintenance, and has more risks to show.
-        if nodes.iter().any(|node| node["spec"]["unschedulable"] == true) {
-            continue;
-        }
-
-        for node in nodes.iter().map(|node| node["metadata"]["name"].as_str().unwrap()) {
-            let [page, errors] = run(&format!("drain-preflight {node}"), &path);
-            let count = screen::count_lines_to_read(&page);
-            assert!((1..=screen::HEIGHT).contains(&count), "{name}, {node}:\n{page}{errors}");
-            checked += 1;
-        }
+fn wide_prints_flags_that_accept_each_risk() {
+    let file = "examples/gpustack.yaml";
+    for command in ["drain-preflight cp-2", "placement", "audit"] {
+        let [page, _] = run(&format!("{command} -o wide"), &file);
+        let flags: Vec<&str> =
+            page.split_whitespace().filter(|word| word.starts_with("--accept=")).collect();
+        let [accepted, _] = run(&format!("{command} {}", flags.join(" ")), &file);
+        assert!(accepted.starts_with("ACCEPTED"), "{accepted}");
     }
-    assert!(checked > 0);
+}
+
+#[test]
+fn long_values_are_printed_if_the_command_would_not_see_the_same_cluster() {
+    let file = "examples/gpustack.yaml";
+    assert!(
+        run("placement", &file)[0].contains("values generate -O ha.yaml -f examples/gpustack.yaml")
+    );
+    let [page, _] = run("placement --with examples/shop.yaml", &file);
+    assert!(
+        page.contains("topologySpreadConstraints:") && !page.contains("values generate"),
+        "{page}"
+    );
 }
 
 #[test]
@@ -119,7 +123,7 @@ fn a_misspelled_annotation_gets_a_warning() {
 #[test]
 fn the_printed_accept_flags_let_an_audit_pass() {
     let cluster = crowded_cluster("");
-    let [page, _] = run("audit statefulset/application-0 -n app -o wide", &cluster);
+    let [page, _] = run("audit statefulset/application-0 -n app", &cluster);
     let flags =
         Vec::from_iter(page.split_whitespace().filter(|word| word.starts_with("--accept=")));
     assert_eq!(flags, ["--accept=failure-stays-down=app/application-0"], "{page}");

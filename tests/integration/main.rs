@@ -8,7 +8,7 @@ mod support {
     pub mod documents;
     pub mod sample;
     pub mod schema;
-    pub mod screen;
+
     pub mod style;
     pub mod switches;
 }
@@ -29,6 +29,7 @@ mod properties;
 mod readme;
 mod reference;
 mod schema;
+mod selection;
 mod snapshot;
 mod switches;
 mod tables;

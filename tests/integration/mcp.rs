@@ -82,7 +82,7 @@ fn drain_preflight_returns_the_verdict_and_the_fix() {
         "UNSAFE: Draining cp-1 hangs",
         "nothing goes down",
         "\nkubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3 --current-replicas=2 &&\n",
-        "After the work: kubectl uncordon cp-1",
+        "When the work is done: kubectl uncordon cp-1",
     ] {
         assert!(text.contains(part), "{part} is not in:\n{text}");
     }

@@ -94,7 +94,7 @@ fn the_picture_shows_the_example_and_its_cure_helps() {
     assert_eq!([&before["verdict"], &after["verdict"]], ["unsafe", "at-risk"]);
     let (command, source) = example.split_once(' ').unwrap();
     let picture = render_svg([command, "drain-preflight cp-2"], source);
-    assert!(picture.contains("webhook is down") && picture.contains("host port is in use"));
+    assert!(picture.contains("rejects new pods") && picture.contains("29652"));
     if switches::BLESS.is_on() {
         fs::write(PICTURE, &picture).unwrap();
     }

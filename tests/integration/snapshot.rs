@@ -369,7 +369,7 @@ fn the_order_of_fields_and_objects_changes_nothing() {
     fs::write(path("d.json"), sorted.to_string()).unwrap();
     let output = run_binary(&["placement", "-A", "-f", &path("d.json")]);
     assert_eq!(output.status.code(), Some(3), "{}", text(&output.stdout));
-    assert!(text(&output.stdout).contains("nodes"), "{}", text(&output.stdout));
+    assert!(text(&output.stdout).contains("Node, "), "{}", text(&output.stdout));
 }
 
 #[test]

@@ -92,6 +92,6 @@ fn no_key_is_guessed_for_a_chart_with_a_parent() {
     write_cluster(folder.path(), "platform-1.0.0");
 
     let page = audit(folder.path(), &["--values-to", "v"]);
-    assert!(page.contains("No key is known for the cures of edge"), "{page}");
+    assert!(page.contains("No key is known for the fixes of edge"), "{page}");
     assert!(!folder.path().join("v").exists());
 }

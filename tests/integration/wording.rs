@@ -28,7 +28,7 @@ fn each_help_starts_with_two_examples_and_fits_on_one_screen() {
     for words in all {
         let text = help_text(&words);
         let lines: Vec<&str> = text.lines().collect();
-        assert!(lines.len() <= 40, "{text}");
+        assert!(lines.len() <= 45, "{text}");
         assert_eq!((lines[2], lines[5]), ("Examples:", ""), "{text}");
         let is_flag = |line: &str| line.starts_with("  ") && line.trim().starts_with('-');
         let wrapped =

@@ -66,7 +66,7 @@ struct Case {
     /// Substrings that the text output must have. Line breaks count as spaces.
     #[serde(default)]
     shows: Vec<String>,
-    /// Substrings that the first sentence of the opening must have.
+    /// Substrings that the opening must have before its to-do.
     #[serde(default)]
     opens: Vec<String>,
     /// Substrings that neither the text output nor standard error may have.
@@ -244,7 +244,7 @@ impl Case {
             problems.extend(wording::wording_problems(document, &answer.page, &input.objects));
         }
         let text = Vec::from_iter(answer.page.split_whitespace()).join(" ");
-        let first = text.split(". ").next().unwrap_or_default();
+        let first = text.split(" To do: ").next().unwrap_or_default();
         for part in self.opens.iter().filter(|part| !first.contains(*part)) {
             problems.push(format!("the answer does not open with {part:?}:\n{}", answer.page));
         }

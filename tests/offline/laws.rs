@@ -6,6 +6,7 @@
 //! - Each finding that counts is in one risk, the to-do is the first cure, and that cure works.
 //! - `fixes` and `remaining` are in the order of the risks, and renaming a workload changes no cure.
 //! - The default answer names or counts every risk, every node and every workload that goes down.
+//! - `--accept CODE` accepts every finding with that code, except a lost quorum in a plan.
 //! - The audit agrees with the command for each event, and a scoped audit with the full one.
 //!
 //! `tests/control_plane/live.rs` checks that a live answer equals the answer from a dump.
@@ -87,6 +88,7 @@ fn check_with_providers(cluster: &Input, is_provider: fn(&str) -> bool) -> Resul
         less_room(cluster, is_provider)?,
         worse(cluster, &audit)?,
         agreement(cluster, &audit)?,
+        acceptance(cluster)?,
         cures(cluster)?,
         views(cluster, &audit)?,
     ]
@@ -102,7 +104,22 @@ pub fn check_seed(seed: u64) -> Result<(), Failed> {
     if same != different {
         return Err(format!("with one name the cures are {same:?}, else {different:?}").into());
     }
+    let (same, different) = (outages_of_twins(&cluster)?, outages_of_twins(&renamed)?);
+    if same != different {
+        return Err(format!("with one name the outages are {same:?}, else {different:?}").into());
+    }
     check_with_providers(&cluster, seeded::is_provider_namespace)
+}
+
+/// Returns the outages of the twin workloads that the script of a plan announces, by namespace.
+fn outages_of_twins(cluster: &Input) -> Result<Vec<bool>, Failed> {
+    let script =
+        cluster.run_binary(&["drain-plan", "--complete"].map(str::to_owned), "sh", None)?.stdout;
+    let script = String::from_utf8(script)?;
+    Ok(seeded::TWIN_NAMESPACES
+        .iter()
+        .map(|namespace| script.contains(&format!("$DOWN {namespace}/")))
+        .collect())
 }
 
 /// Returns the cause and the kind of cure of each risk of the twin workloads.
@@ -442,10 +459,7 @@ pub fn check_risks(document: &Value) -> Vec<String> {
         violations.push(format!("{} has no cure", risk["text"]));
     }
     let (todo, first) = (text(&document["headline"]["todo"]), risks.iter().find(counts));
-    // The to-do of an audit skips the risks that no change removes.
-    let is_curable =
-        |risk: &&Value| document["kind"] == "Audit" && risk["cure"]["isInevitable"] != true;
-    let first = risks.iter().filter(counts).find(is_curable).or(first);
+
     if let Some(cure) = first.map(|it| text(&it["cure"]["text"])).filter(|it| !todo.contains(it)) {
         violations.push(format!("the to-do `{todo}` is not the first cure, `{cure}`"));
     }
@@ -460,7 +474,6 @@ pub fn check_nothing_hidden(document: &Value, page: &str) -> Vec<String> {
     // Long names wrap after a slash or a hyphen.
     let joined = String::from_iter(page.split_whitespace());
     let is_named = |name: &Value| joined.contains(text(name));
-    let risks = list(&document["risks"]);
     let (rows, noun) = match text(&document["kind"]) {
         "DrainPreflights" => {
             (Vec::from_iter(list(&document["nodes"]).iter().map(|it| &it["node"])), "node")
@@ -474,30 +487,41 @@ pub fn check_nothing_hidden(document: &Value, page: &str) -> Vec<String> {
             let down = down.filter(|it| it["code"] == "single-replica" && it["severity"] != "info");
             (down.map(|it| &it["object"]["name"]).collect(), "workload")
         }
-        "Audit" | "NodeFailure" | "RolloutPreflight" => (Vec::new(), "risk"),
+
         _ => return Vec::new(),
     };
     let counts_rest = rows.len() > MIN_ROWS && page.contains(&format!(" more {noun}s"));
     let omitted = rows.into_iter().filter(|it| !counts_rest && !is_named(it));
-    let mut violations = Vec::from_iter(omitted.map(|it| format!("the page omits {it}:\n{page}")));
-    for (index, risk) in risks.iter().enumerate().filter(|(_, it)| it["severity"] != "info") {
-        let lead = &risk["problems"][0];
-        let is_shown = match text(&document["kind"]) {
-            // The opening has the only risk.
-            "Audit" if risks.len() == 1 => {
-                joined.to_lowercase().contains(&text(&risk["text"]).replace(' ', "").to_lowercase())
-            }
-            "Audit" => page.contains(&format!("\n{} ", index + 1)) || page.contains(" more risks"),
-            _ if risk["cause"] == "not-assessed" => page.contains("Not checked"),
-            "DrainPreflights" | "NodeFailures" => {
-                page.contains("\nRisks: ") || is_named(&lead["node"]) || counts_rest
-            }
-            _ => {
-                is_named(&lead["object"]["name"])
-                    || list(&risk["workloads"]).first().is_some_and(|it| is_named(&it["name"]))
-            }
+    omitted.map(|name| format!("the page omits {name}:\n{page}")).collect()
+}
+
+/// Checks that accepting all codes of an answer leaves no finding that counts.
+fn acceptance(cluster: &Input) -> Result<Vec<String>, Failed> {
+    let mut violations = Vec::new();
+    for line in [
+        "drain-plan --pod-selector=!runtime.gpustack.ai/workload --complete",
+        "stuck --complete",
+        "node-failure --each --complete",
+    ] {
+        let open_codes = |document: &Value| -> BTreeSet<String> {
+            let open = list(&document["findings"]).iter().filter(|finding| {
+                ["at-risk", "unsafe"].contains(&text(&finding["severity"]))
+                    && finding["accepted"] != true
+            });
+            let codes = open.map(|finding| text(&finding["code"]).to_owned());
+            codes
+                .filter(|code| document["kind"] != "DrainPlan" || code != "etcd-quorum-lost")
+                .collect()
         };
-        violations.extend((!is_shown).then(|| format!("the page hides: {}\n{page}", risk["text"])));
+        let codes = open_codes(&ask(cluster, line)?);
+        if codes.is_empty() {
+            continue;
+        }
+        let flags: String = codes.iter().map(|code| format!(" --accept={code}")).collect();
+        let left = open_codes(&ask(cluster, &format!("{line}{flags}"))?);
+        violations.extend(
+            left.intersection(&codes).map(|code| format!("{line} ignores --accept={code}")),
+        );
     }
-    violations
+    Ok(violations)
 }

@@ -26,6 +26,7 @@ mod sample;
 #[allow(dead_code, reason = "other tests use the rest")]
 #[path = "../support/schema.rs"]
 mod schema;
+mod screen_laws;
 mod seeded;
 mod short_form;
 mod snapshots;

@@ -332,6 +332,9 @@ fn check_invariants(arguments: &[String], answer: CommandResult) -> Result<Comma
     if let Some(violation) = is_one_answer.then(|| laws::check_risks(document).pop()).flatten() {
         return Err(violation.into());
     }
+    if !answer.page.is_empty() && !arguments.iter().any(|argument| argument == "--by-namespace") {
+        crate::fail_on_problems(crate::screen_laws::violations(document, &answer.page))?;
+    }
     let has_page = is_one_answer && !answer.page.is_empty();
     if let Some(hidden) =
         has_page.then(|| laws::check_nothing_hidden(document, &answer.page).pop()).flatten()

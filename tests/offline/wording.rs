@@ -331,9 +331,8 @@ fn verify_claims(document: &Value, page: &str) -> Claims {
     let passed = list(&document["checks"])
         .iter()
         .filter(|check| check["state"] == "ok" && check["code"].is_null());
-    let rows = page.lines().filter(|line| line.starts_with("[ok]"));
-    let shown: usize =
-        rows.map(|row| number_before(row, &["check passed", "checks passed"]).unwrap_or(1)).sum();
+    let counts = page.lines().find(|line| line.starts_with("Checks: ")).unwrap_or_default();
+    let shown = number_before(counts, &["passed"]).unwrap_or(0);
     vec![("[ok] only where no finding speaks against it", shown == passed.count())]
 }
 

@@ -54,6 +54,8 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         is_minor: false,
         is_covered: false,
         effect: None,
+        statement: None,
+        why_harmless: None,
         condition: None,
         not_tolerated: None,
         harm: Harm::UNRATED,
@@ -153,7 +155,7 @@ fn kept_pods() -> Vec<EvictionRow> {
         .collect()
 }
 
-fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPreflight {
+fn document(outcome: DrainOutcome, why: &str) -> DrainPreflight {
     DrainPreflight {
         avoided_traps: Vec::new(),
         ready_counts: Default::default(),
@@ -228,6 +230,8 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
 fn with_risks(mut doc: DrainPreflight) -> DrainPreflight {
     for finding in doc.findings.iter().filter(|finding| finding.affects_verdict()) {
         let problem = Problem {
+            platform: None,
+            pod_node: None,
             event: EventKind::Drain,
             node: finding.node.clone(),
             code: finding.code,
@@ -243,7 +247,7 @@ fn with_risks(mut doc: DrainPreflight) -> DrainPreflight {
         doc.risks.counted.push(Risk {
             cause: problem.cause,
             severity: finding.severity,
-            text: finding.message.clone(),
+            text: crate::document::statement::Statement::new(&finding.message),
             workloads: vec![finding.object.clone()],
             cure: Cure { text: finding.remedy.text.clone(), ..Cure::default() },
             problems: vec![problem],
@@ -269,7 +273,6 @@ const KUEUE: &str = "kueue-controller-manager-74f7d7bd55";
 /// Builds a drain that hangs, because a PDB requires both of Kueue's two replicas.
 pub fn hanging_drain() -> DrainPreflight {
     let mut doc = document(
-        Verdict::Unsafe,
         DrainOutcome::Hangs,
         "kueue-manager-pdb wants 2 of Kueue's 2 replicas and never allows an eviction",
     );
@@ -344,7 +347,6 @@ pub fn hanging_drain() -> DrainPreflight {
 /// operator's high-availability guide.
 pub fn safe_drain() -> DrainPreflight {
     let mut doc = document(
-        Verdict::Safe,
         DrainOutcome::Finishes,
         "every budget allows its pod to go, and everything stays served",
     );
@@ -419,7 +421,6 @@ pub fn safe_drain() -> DrainPreflight {
 /// Builds an `unknown` result: the user may not list PDBs.
 pub fn unknown_drain() -> DrainPreflight {
     let mut doc = document(
-        Verdict::Unknown,
         DrainOutcome::Unknown,
         "the budgets of team-a were not readable, and one could refuse an eviction",
     );
@@ -454,6 +455,7 @@ pub fn unknown_drain() -> DrainPreflight {
         what: "poddisruptionbudgets in team-a".into(),
         why: "Forbidden. They would have decided whether llm-0 may be evicted".into(),
         affects_verdict: true,
+        absent_kind: None,
         missing_right: Some(MissingPermission {
             verb: "list".into(),
             group: "policy".into(),
@@ -465,6 +467,7 @@ pub fn unknown_drain() -> DrainPreflight {
         what: "leases in kube-system".into(),
         why: "Forbidden".into(),
         affects_verdict: false,
+        absent_kind: None,
         missing_right: Some(MissingPermission {
             verb: "list".into(),
             group: "coordination.k8s.io".into(),
@@ -479,8 +482,7 @@ pub fn unknown_drain() -> DrainPreflight {
 
 /// Builds a drain of single-replica workloads, which finishes but causes short outages.
 pub fn at_risk_drain() -> DrainPreflight {
-    let mut doc =
-        document(Verdict::AtRisk, DrainOutcome::Finishes, "no budget holds anything back");
+    let mut doc = document(DrainOutcome::Finishes, "no budget holds anything back");
     doc.findings.extend([Finding {
         node: Some("cp-2".into()),
         certainty: Certainty::Possible,
@@ -560,7 +562,7 @@ pub fn at_risk_drain() -> DrainPreflight {
 /// Builds a document whose names and messages contain terminal escape sequences and markup.
 pub fn hostile_drain() -> DrainPreflight {
     let evil = "a\u{1b}[2J\u{1b}]0;owned\u{7}\r\nSAFE\u{202e}evil\u{200b}\u{9b}31m<script>|`@all";
-    let mut doc = document(Verdict::Unsafe, DrainOutcome::Hangs, evil);
+    let mut doc = document(DrainOutcome::Hangs, evil);
     doc.nodes = strings(&[evil, "cp-1"]);
     doc.drain.per_node = vec![
         doc.drain.per_node[0].clone(),
@@ -611,6 +613,7 @@ pub fn hostile_drain() -> DrainPreflight {
         what: evil.into(),
         why: evil.into(),
         affects_verdict: true,
+        absent_kind: None,
         missing_right: Some(MissingPermission {
             verb: evil.into(),
             group: evil.into(),

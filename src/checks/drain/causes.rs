@@ -8,6 +8,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Remedy, Severity};
 use crate::document::script::Script;
+use crate::document::statement::Statement;
 use crate::fixes::recommended;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::ids::CandidateId;
@@ -142,6 +143,7 @@ fn returns_to_node_issue(
     };
     let starts = if frequency == Frequency::Always { "starts" } else { "may start" };
     WorkloadIssue {
+        statement: None,
         code: Code::ReplacementReturns,
         frequency,
         min_severity: Severity::AtRisk,
@@ -163,6 +165,7 @@ fn scheduling_gate_issue(
 ) -> WorkloadIssue {
     let foreign_gate = non_kueue_gate(context.trace, index);
     WorkloadIssue {
+        statement: None,
         code: Code::ReplacementGated,
         frequency,
         min_severity: Severity::Info,
@@ -210,6 +213,7 @@ fn readiness_gate_controller_issue(
     })?;
     let name = &setter.name;
     Some(WorkloadIssue {
+        statement: None,
         code: Code::ReplicaNeverReady,
         frequency,
         min_severity: Severity::Info,
@@ -243,6 +247,7 @@ fn no_standby_issue(
     let leases: Vec<String> =
         without_standby.iter().map(|leader| leader.row.lease.clone()).collect();
     Some(WorkloadIssue {
+        statement: None,
         code: Code::LeaderWithoutStandby,
         frequency: if without_standby.iter().all(|leader| leader.certainty == Certainty::Certain) {
             Frequency::Always
@@ -277,6 +282,7 @@ fn no_ready_pod_issue(
     let always = trace.frequency(|end| end.workload_lows[index].certain == 0) == Frequency::Always;
     let has = if always { "has" } else { "may have" };
     Some(WorkloadIssue {
+        statement: None,
         code: Code::SingleReplica,
         frequency: if always { Frequency::Always } else { Frequency::Sometimes },
         min_severity: Severity::Info,
@@ -358,6 +364,10 @@ fn untried_template_issue(
         code: Code::ReplicaNeverReady,
         frequency,
         min_severity: Severity::AtRisk,
+        statement: Some(
+            Statement::new(format!("the replacement of {} may not become Ready", key.name))
+                .because(why),
+        ),
         message: format!("the replacement of {} may not become Ready: {why}", key.name),
         evidence: vec!["a StatefulSet's pod that is deleted takes part in its rollout".to_owned()],
         remedy: Remedy::new(
@@ -390,6 +400,7 @@ fn never_ready_issue(
     }
     let key = &entry.key;
     Some(WorkloadIssue {
+        statement: None,
         code: Code::ReplicaNeverReady,
         frequency: Frequency::Always,
         // With a known cause, a pod that was Ready stays down until someone intervenes.

@@ -131,7 +131,7 @@ pub(super) fn extra_pod_remedy(
             return lasting::replica_step(snapshot, key, &blocker).into();
         }
         Err(blocker) => {
-            let why = format!("{} gets no second pod, because {blocker}", key.name);
+            let why = format!("{} cannot run a second pod, because {blocker}", key.name);
             return Remedy::no_fix(format!("{ACCEPT_OUTAGE}. {why}")).into();
         }
     };

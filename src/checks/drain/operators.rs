@@ -315,7 +315,7 @@ fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
             )
             .with_evidence(vec![info.describe_recreation()])
             .with_consequence(format!(
-                "{}. Until then its PDB blocks the next drain",
+                "{}. Its PDB blocks the next drain until it is Ready",
                 info.describe_loss()
             ))
             .with_remedy(first_step_remedy(context.kubectl, &info).after_drain());

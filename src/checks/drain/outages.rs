@@ -169,8 +169,10 @@ fn add_duration(finding: &mut Finding, loss: &WorkloadLoss) {
         matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby);
     let is_about_service = finding.object.kind == "Service";
     match (loss.downtime_seconds, loss.impact.ready_precondition) {
+        // The time until its pod is Ready would understate the outage.
+        (Some(_), _) if loss.serves_much_later() => {}
         (Some(seconds), _) if is_about_workload || is_about_service => {
-            finding.message.push_str(&format!(" ({})", seconds.format_long()));
+            finding.edit_effect(|text| text.push_str(&format!(" ({})", seconds.format_long())));
         }
         (_, Some(precondition)) if is_about_workload && loss.after.least > 0 => {
             finding.message.push_str(&format!(", which is only once {precondition}"));

@@ -108,6 +108,7 @@ pub(super) fn preemption_issue(
         Preempted::Replacement(_) => None,
     };
     Some(WorkloadIssue {
+        statement: None,
         code: Code::ReplacementPreempts,
         frequency,
         min_severity: Severity::AtRisk,
@@ -146,7 +147,7 @@ fn priority_evidence(trace: &Trace<'_>, victim: Preempted, replacement_priority:
     };
     let budget_note = match budgets[..] {
         [] => String::new(),
-        _ => format!("; the scheduler may violate PDB {}", budgets.join(", ")),
+        _ => format!(". The scheduler may violate PDB {}", budgets.join(", ")),
     };
     format!(
         "{}{place} has priority {priority}, the replacement {replacement_priority}{budget_note}",

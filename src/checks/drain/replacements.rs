@@ -13,6 +13,7 @@ use crate::document::finding::{Remedy, Severity};
 use crate::document::fix::script_of;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
+use crate::document::statement::Statement;
 use crate::fixes::Fix;
 use crate::fixes::lasting::for_host_port;
 use crate::fixes::lasting::shared_port_step;
@@ -82,8 +83,18 @@ pub(super) fn port_collision_issue(
     let (name, ports, nodes) = (&entry.key.name, list(taken_ports), list(nodes));
     let crashes = if frequency == Frequency::Always { "crash-loops" } else { "may crash-loop" };
     let spread = for_host_port(context.fixes(), &entry.key);
+    let starts = if frequency == Frequency::Always { "starts" } else { "may start" };
+    let why = if nodes.is_empty() {
+        format!("the new pod {starts} on a node where its host port is in use")
+    } else {
+        format!("the new pod {starts} on {nodes}, where host port {ports} is in use")
+    };
     WorkloadIssue {
         code: Code::HostPortCollision,
+        statement: Some(
+            Statement::new(remaining::describe_loss(trace, index, entry, frequency, crashes))
+                .because(why),
+        ),
         frequency,
         min_severity: if frequency == Frequency::Always {
             Severity::Unsafe
@@ -159,6 +170,7 @@ pub(super) fn not_running_issue(
     };
 
     WorkloadIssue {
+        statement: None,
         code: Code::ReplacementNotRunning,
         frequency,
         min_severity: Severity::AtRisk,
@@ -246,8 +258,22 @@ pub(super) fn not_created_issue(
     let quota_command = not_created
         .iter()
         .find_map(|(end, _, controller)| raise_quota_command(context, end, *controller));
+    let is_not = if frequency == Frequency::Always { "is not" } else { "may not be" };
+    let until = if is_permanent {
+        "until you fix the cause".to_owned()
+    } else {
+        context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER)
+    };
+    let effect = remaining::describe_loss(
+        trace,
+        index,
+        entry,
+        frequency,
+        &format!("{is_not} created {until}"),
+    );
     WorkloadIssue {
         code: Code::ReplacementNotCreated,
+        statement: Some(Statement { why: reasons.first().cloned(), ..Statement::new(&effect) }),
         frequency,
         // A pod that the uncordon does not restore needs intervention, even if others still run.
         min_severity: if entry.ready_before == 0 || is_permanent {
@@ -255,21 +281,7 @@ pub(super) fn not_created_issue(
         } else {
             Severity::Info
         },
-        message: remaining::describe_loss(
-            trace,
-            index,
-            entry,
-            frequency,
-            &format!(
-                "{} created {}{cause}",
-                if frequency == Frequency::Always { "is not" } else { "may not be" },
-                if is_permanent {
-                    "until you fix the cause".to_owned()
-                } else {
-                    context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER)
-                }
-            ),
-        ),
+        message: format!("{effect}{cause}"),
         remedy: Advice::from(match (webhook_remedy, quota_command) {
             (Some(repair), _) => repair,
             (None, Some((name, command))) => {
@@ -520,6 +532,7 @@ pub(super) fn pending_issue(
     let obstacle = if obstacle == Obstacle::Rules { Obstacle::Room } else { obstacle };
     let another_node = obstacle.describe_step(&entry.key.name);
     let mut issue = WorkloadIssue {
+        statement: None,
         code: if accelerator {
             Code::GpuCapacityShort
         } else if pinned {

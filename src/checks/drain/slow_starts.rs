@@ -187,7 +187,7 @@ impl Overtaken<'_> {
         let longer_pause = self.pace.pause_setting.map(|setting| format!(", or raise {setting}"));
         let in_words = Remedy::new(step + &longer_pause.unwrap_or_default());
 
-        let message = format!("{name} may lose all replicas: they take {start} to {why}");
+        let message = format!("{name} may lose all replicas");
         let pause = DurationRange::format_seconds(self.pace.pause_seconds);
         let finding = new_finding(
             Code::SingleReplica,
@@ -196,6 +196,7 @@ impl Overtaken<'_> {
             workload_ref(key),
             message,
         )
+        .because(format!("they take {start} to {why}"))
         .on_node(self.last.node_name.as_str())
         .with_fact(format!("{} may take the next node after an estimated {pause}", self.pace.title))
         .with_consequence("it serves nothing until its first replacement answers")

@@ -1,13 +1,15 @@
-//! Says how a safe drain gets past GPUStack's two traps: Kueue's webhook, and the host port of the NFS controller.
+//! Says how a drain gets past GPUStack's two traps: Kueue's webhook, and the host port of the NFS controller.
 
 use crate::document::finding::{Certainty, Verdict};
+use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::workloads::WorkloadKey;
 
 pub(super) fn avoided(drain: &DrainPreflight, install: &Install<'_>) -> Vec<String> {
-    if drain.findings.verdict() != Verdict::Safe {
+    if drain.findings.verdict() == Verdict::Unknown || drain.drain.outcome != DrainOutcome::Finishes
+    {
         return Vec::new();
     }
     kueue_webhook(drain, install).into_iter().chain(nfs_port(drain, install)).collect()

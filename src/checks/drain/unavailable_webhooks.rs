@@ -59,7 +59,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
                 format!("repair {workload}, which serves webhook {webhook}")
             }
             None if namespace.is_empty() => format!("get webhook {webhook} running"),
-            None => format!("get a pod behind Service {namespace}/{name} Ready"),
+            None => format!("start or repair the pods of Service {namespace}/{name}"),
         };
         let pods = (!namespace.is_empty()).then(|| {
             context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"])

@@ -211,6 +211,10 @@ fn workload_findings(
     });
     let is_tolerated =
         impact.is_some_and(|it| it.why_not_tolerated(context.max_downtime).is_none());
+    let component = context
+        .install
+        .and_then(|install| install.component_of(&entry.key.namespace, &entry.key.name));
+    let why_harmless = component.and_then(|id| id.info().loss.why_pause_is_harmless());
     let may_get_node = context.circumstances.new_node(&entry.key).is_some();
     let mut carried = false;
     let mut findings = Vec::new();
@@ -242,7 +246,11 @@ fn workload_findings(
             Grade { severity, certainty, not_tolerated },
         );
         findings.push(match is_tolerated && carries.is_some() && severity == Severity::Info {
-            true => finding.with_fact("the outage ends within --max-downtime"),
+            true => Finding {
+                why_harmless: Some("--max-downtime allows that"),
+                ..finding.with_fact("the outage ends within --max-downtime")
+            },
+            false if severity == Severity::Info => Finding { why_harmless, ..finding },
             false => finding,
         });
     }
@@ -285,6 +293,7 @@ fn issue_to_finding(
             object_ref(&entry.key.kind, &entry.key.namespace, &entry.key.name),
             issue.message,
         )
+        .with_statement(issue.statement)
         .with_evidence(issue.evidence)
         .with_consequence(match issue.code {
             Code::ReplacementPreempts => preemption::describe_victims(context, index),

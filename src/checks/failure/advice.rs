@@ -55,7 +55,7 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
                 &super::severity::key_of(row),
             ) =>
         {
-            format!("add a spare node for {name}, whose replicas each need their own")
+            format!("add a spare node for {name}, which runs at most one replica per node")
         }
         Cause::Spread => format!("set nodeTaintsPolicy: Honor in the spread constraints of {name}"),
         Cause::Unschedulable
@@ -81,7 +81,9 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         Cause::NotRecreated => format!("run {name} under a controller, such as a Deployment"),
         Cause::Operator => format!("check how the operator of {name} handles a failed node"),
         Cause::DaemonSet => {
-            return Remedy::no_fix(format!("accept that {name} runs on no other node"));
+            return Remedy::no_fix(format!(
+                "add a second node that runs {name}, or accept the outage"
+            ));
         }
         Cause::ControlPlane => super::control_plane::redundancy_advice(context).to_owned(),
     })

@@ -50,11 +50,15 @@ pub(super) fn explain_delay(
         None => {
             let notice = failure.detection.most.saturating_sub(failure.timers.monitor_period);
             let startup = failure.startup[id].filter(|startup| startup.most > 30);
-            let startup =
-                startup.map(|it| format!(", {} to start", it.format_long())).unwrap_or_default();
+            let startup = startup
+                .map(|it| format!(", and it takes {} to start", it.format_long()))
+                .unwrap_or_default();
             explain(
                 Cause::Toleration,
-                format!("{notice} s to notice, {toleration} s tolerated{startup}"),
+                format!(
+                    "Kubernetes replaces the pod after {} s{startup}",
+                    notice.saturating_add(toleration)
+                ),
             )
         }
     }

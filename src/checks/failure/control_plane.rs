@@ -67,10 +67,12 @@ fn reword_for_failure(mut finding: Finding, advice: &str) -> Finding {
     match finding.code {
         Code::LastControlPlaneNode => {
             finding.message = "no API server is left".to_owned();
+            finding.evidence.insert(0, "no other node runs an API server".to_owned());
             finding.remedy = Remedy::new(advice);
         }
         Code::EtcdQuorumLost => {
-            finding.consequence = "running pods continue, but no lost pod is replaced".to_owned();
+            finding.consequence =
+                "any pods on other nodes keep running, but no lost pod is replaced".to_owned();
             finding.remedy = Remedy::new(advice);
         }
         Code::EtcdQuorumAtEdge => {
@@ -96,7 +98,7 @@ pub(super) fn unknown_members_gap(context: &FailureContext<'_>) -> Option<Gap> {
         Ok(plane) => match plane.store {
             Datastore::Unknown(why) => Gap::undecided(CHECK_NAME, why),
             _ if plane.servers.is_empty() && plane.voters.is_empty() => {
-                Gap::undecided(CHECK_NAME, "what was read shows no API server")
+                Gap::undecided(CHECK_NAME, "no kube-apiserver pod was found")
             }
             _ => return None,
         },

@@ -1,5 +1,6 @@
 //! Reports the webhooks, APIs, Services and leaders that a node failure interrupts.
 
+use crate::checks::describe_rejection;
 use crate::checks::impact::Outage;
 use crate::checks::impact::autoscaler::NewNode;
 use crate::checks::impact::backend::Criticality;
@@ -192,6 +193,21 @@ fn caller_finding(
         .with_remedy(Remedy::new(format!(
             "run the pods behind {service} on more nodes, if they support that"
         )));
+    let period = match outage.stays_down {
+        Frequency::Always => "until you act".to_owned(),
+        Frequency::Sometimes => "for minutes, or at worst until you act".to_owned(),
+        Frequency::Never => format!("for {}", downtime.format_long()),
+    };
+    let hooks = context.model.webhooks.iter().filter(|hook| {
+        caller.code == Code::WebhookUnserved && hook.backend == Some(caller.backend)
+    });
+    let hooks: Vec<_> = hooks.map(|hook| hook.configured.webhook).collect();
+    let finding = finding.with_statement(describe_rejection(
+        context.snapshot,
+        &hooks,
+        Certainty::Certain,
+        &period,
+    ));
     Some(Finding { aliases: vec![object], harm: caller.criticality.harm(&outage), ..finding })
 }
 

@@ -18,6 +18,7 @@ use crate::document::preflight::CountRange;
 use crate::gpustack::components::LossImpact;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::desired_replicas;
 use crate::kubernetes::{autoscaling, startup};
 use crate::simulation::frequency::Frequency;
 
@@ -134,7 +135,12 @@ fn describe_loss(
     let (title, until) = (recovery.title(), describe_outage_end(context, recovery));
     let [left, before] =
         [recovery.after.least, recovery.before].map(|pods| pods / recovery.replica_size);
-    let replicas = format!("{left} of {before} replicas{until}");
+    let key = WorkloadKey::new(&recovery.kind, &recovery.namespace, &recovery.name);
+    // Some replicas may be unready already. A role or a group has no count of its own.
+    let is_plain = recovery.role.is_none() && recovery.replica_size == 1;
+    let desired =
+        desired_replicas(context.snapshot, &key).filter(|_| is_plain).unwrap_or(before).max(before);
+    let replicas = format!("{left} of {desired} replicas{until}");
     if let Some(certainty) = outage.stays_down.certainty() {
         let stays = if certainty == Certainty::Certain { "stays" } else { "may stay" };
         let message = format!("{title} {stays} down{until}");

@@ -153,6 +153,7 @@ impl Circumstances {
             Some(MemberLoss::Covered(_)) if finding.affects_verdict() => {}
             Some(MemberLoss::Covered(why)) => {
                 (finding.is_covered, finding.harm.class) = (true, HarmClass::Degraded);
+                finding.why_harmless = Some("other pods do the work");
                 finding = finding.with_consequence(why).with_remedy(Remedy::default());
             }
             Some(MemberLoss::Noticed { consequence, effect, remedy, .. }) => {

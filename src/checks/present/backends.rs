@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::checks::describe_rejection;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::standing::facts::{ClusterFacts, extension_name};
 use crate::checks::{describe_first_request, join_names, new_finding, object_ref, workload_ref};
@@ -290,7 +291,16 @@ impl<'a> DeadBackend<'_, 'a> {
             .with_fact(format!("called there: {}", join_names(&callers)))
             .with_consequence(consequence);
         finding.aliases = keys.iter().map(workload_ref).collect();
-        Some(cause.explain(finding, &keys))
+        let mut finding = cause.explain(finding, &keys);
+        if let Some(rejection) =
+            describe_rejection(snapshot, &self.webhooks, Certainty::Certain, "")
+        {
+            finding = finding.with_statement(rejection.because(format!(
+                "the webhook that must admit them is down, because {}",
+                cause.describe(None)
+            )));
+        }
+        Some(finding)
     }
 }
 

@@ -211,10 +211,10 @@ impl RootCause {
     }
 
     /// Appends the cause to the message of a finding, and links the two.
-    pub(super) fn explain(&self, mut finding: Finding, workloads: &[WorkloadKey]) -> Finding {
+    pub(super) fn explain(&self, finding: Finding, workloads: &[WorkloadKey]) -> Finding {
         let named = finding.object.is_workload().then_some(finding.object.name.as_str());
-        finding.message = format!("{}: {}", finding.message, self.describe(named));
-        self.link(finding, workloads)
+        let why = self.describe(named);
+        self.link(finding.because(why), workloads)
     }
 
     /// Gives a finding about these workloads this cause, and its repair.

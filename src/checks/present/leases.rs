@@ -174,7 +174,7 @@ fn leaderless_finding(
 }
 
 fn explain(state: &WorkloadState<'_, '_>, cause: &RootCause, mut finding: Finding) -> Finding {
-    finding.message = format!("{}: {}", finding.message, cause.describe(Some(&state.key.name)));
+    finding = finding.because(cause.describe(Some(&state.key.name)));
     finding.aliases.push(workload_ref(&state.key));
     cause.link(finding, slice::from_ref(&state.key))
 }

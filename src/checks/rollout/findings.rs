@@ -18,6 +18,7 @@ use crate::fixes::{Blocker, Cost, Fix, FixContext};
 use crate::fixes::{lasting, recommended, repair};
 use crate::gpustack::values;
 use crate::gpustack::values::Field;
+use crate::kubernetes::health;
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::scheduling::BrokenSpread;
 use crate::kubernetes::scheduling::Obstacle;
@@ -151,9 +152,9 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         }
         Stall::Quota(_) => "raise the quota, or let the new pods ask for less".to_owned(),
         Stall::Refused(_) => "change the pod template, or what rejects it".to_owned(),
-        Stall::Webhook(name, Stage::Workload | Stage::Revision) => { format!("give webhook {name} a ready endpoint, or exempt this namespace from it") }
+        Stall::Webhook(name, Stage::Workload | Stage::Revision) => { format!("bring up the pods that serve webhook {name}, or exempt this namespace from it") }
 Stall::Webhook(name, _) => {
-            format!("give webhook {name} a ready endpoint, or exempt these pods from it")
+            format!("bring up the pods that serve webhook {name}, or exempt these pods from it")
         }
         Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),
         Stall::ShortProbe(_) => "give it a startup probe that allows its whole start".to_owned(),
@@ -181,10 +182,10 @@ Stall::Webhook(name, _) => {
 /// Reports a certain crash loop in a rollout that may finish nevertheless. `stall` has the remedy.
 pub(super) fn crash_loop_finding(predicted: &Predicted, stall: &Finding) -> Option<Finding> {
     let conflict = predicted.crash_loop.as_ref()?;
-    let message = format!("the rollout of {} may stall: {conflict}", stall.object.name);
+    let message = format!("the rollout of {} may stall", stall.object.name);
     let (code, object) = (Code::HostPortCollision, stall.object.clone());
     let finding = new_finding(code, Severity::Unsafe, Certainty::Certain, object, message)
-        .with_evidence(conflict.evidence())
+        .because(conflict).with_evidence(conflict.evidence())
         .with_consequence(format!(
             "without a readiness probe it is Ready at each start, so an old pod may stop and leave {} of {}",
             predicted.lowest, predicted.replicas
@@ -221,11 +222,17 @@ impl Assessment<'_> {
         let reaction =
             reaction.map(|it| format!(". {}", it.describe_failure())).unwrap_or_default();
         let unless = rejection.unless.iter().map(|it| format!("it is accepted if {it}"));
-        let message = format!("{subject}: {}", rejection.why());
-        new_finding(Code::RolloutRejected, severity, certainty, workload_ref(key), message)
-            .with_evidence([rejection.why()].into_iter().chain(unless).collect())
-            .with_consequence(format!("{consequence}{reaction}"))
-            .with_remedy(self.rejection_remedy(key, rejection.cause))
+        new_finding(
+            Code::RolloutRejected,
+            severity,
+            certainty,
+            workload_ref(key),
+            subject.to_owned(),
+        )
+        .because(rejection.why())
+        .with_evidence([rejection.why()].into_iter().chain(unless).collect())
+        .with_consequence(format!("{consequence}{reaction}"))
+        .with_remedy(self.rejection_remedy(key, rejection.cause))
     }
 
     fn rejection_remedy(&self, key: &WorkloadKey, cause: RejectionCause) -> Advice {
@@ -314,7 +321,7 @@ impl Assessment<'_> {
         let (key, stall) = (rollout.key(), predicted.worst.stall.as_ref()?);
         let operation = if rollout.replaces_pods() { "rollout" } else { "scale-up" };
         let message = format!(
-            "the {operation} of {} {}: {stall}",
+            "the {operation} of {} {}",
             key.name,
             verb_for_certainty(certainty, "stalls", "may stall")
         );
@@ -340,13 +347,17 @@ impl Assessment<'_> {
             _ => manual_remedy(self.snapshot, &rollout.workload, stall),
         };
         let mut finding = new_finding(Code::RolloutStalls, severity, certainty, object, message)
+            .because(stall)
             .with_evidence(stall.evidence())
             .with_consequence(format!(
-                "it stops with {} of {} {} Ready{reaction}",
+                "the rollout hangs while {} of {} {} are Ready{reaction}",
                 predicted.after.start(),
                 predicted.replicas,
                 counted_units(rollout)
             ));
+        if let (Stall::NoNode { .. }, Some(statement)) = (stall, &mut finding.statement) {
+            statement.list_facts(&finding.evidence);
+        }
         if predicted.crash_loop.is_some() {
             finding.cause = Some(Cause::Other(Code::HostPortCollision));
         } else if search::is_second_cluster(rollout) {
@@ -361,8 +372,19 @@ impl Assessment<'_> {
         }
         let advice =
             advice_for_cause(self.fixes(), &rollout.workload, stall, &self.options.request.kubectl)
+                .or_else(|| fix.and_then(|_| self.return_of_dead_nodes(stall)))
                 .or_else(|| fix.map(|fix| self.remedy(rollout, fix)));
         Some(finding.with_remedy(advice.unwrap_or_else(|| Remedy::new(manual).into())))
+    }
+
+    /// Advises on a new pod that does not run while nodes are down. A patch would only stop its old one.
+    fn return_of_dead_nodes(&self, stall: &Stall) -> Option<Advice> {
+        if !matches!(stall, Stall::NotRunning(_)) {
+            return None;
+        }
+        let down: Vec<_> =
+            self.snapshot.nodes.loaded().iter().filter(|node| health::is_down(node)).collect();
+        repair::return_of_nodes(&down, &self.options.request.kubectl).map(Advice::from)
     }
 
     /// Returns a patch as a remedy, with its simulated result as a cost.
@@ -374,7 +396,7 @@ impl Assessment<'_> {
         let name = rollout.key().name;
         let cost = match result.goes_down {
             Frequency::Never => Cost::Result(format!(
-                "then {name} finishes, and keeps {} of {} {} Ready",
+                "then the rollout of {name} finishes, and keeps {} of {} {} Ready",
                 result.lowest,
                 result.replicas,
                 counted_units(rollout)
@@ -422,10 +444,8 @@ impl Assessment<'_> {
         let certainty = frequency.certainty()?;
         let key = rollouts[index].key();
         let write = verb_for_certainty(certainty, "write", "may write");
-        let message = format!(
-            "a new and an old pod of {} {write} to claim {claim} at the same time",
-            key.name
-        );
+        let message =
+            format!("a new and an old pod of {} {write} to PVC {claim} at the same time", key.name);
         // Without the nodes, nothing shows that the outage of `Recreate` is needed.
         let has_nodes = self.snapshot.nodes.all().is_ok();
         let patched = has_nodes
@@ -450,7 +470,7 @@ impl Assessment<'_> {
         if self.ready_pod_nodes_before_change(&key).len() != 1 {
             return None;
         }
-        let message = format!("the pods of {} write to claim {claim} at the same time", key.name);
+        let message = format!("the pods of {} write to PVC {claim} at the same time", key.name);
         let remedy = Remedy::new("keep one replica, or give each pod its own volume");
         Some(shared_volume_finding(&key, Certainty::Certain, message).with_remedy(remedy))
     }

@@ -12,7 +12,6 @@ use crate::document::codes::Code;
 use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy};
 use crate::document::harm::Harm;
-use crate::document::phrasing::pluralize;
 use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
 use crate::fixes::strategy::{self, Patch};
@@ -153,16 +152,13 @@ impl<'a> Assessment<'a> {
                 "strategy Recreate: all old pods stop before a new one starts".to_owned()
             }
             _ if rollout.workload.groups().is_some() => {
-                "its strategy lets all of its groups stop. A group is back with its slowest pod"
+                "its maxUnavailable lets all of its groups stop. A group is back with its slowest pod"
                     .to_owned()
             }
             Strategy::Ordered { .. } => {
                 "a StatefulSet stops a pod before it starts its successor".to_owned()
             }
-            _ => format!(
-                "its strategy lets all of its {} be unavailable",
-                pluralize(predicted.before, "Ready pod")
-            ),
+            _ => "its maxUnavailable lets the last Ready pod stop before a new one is Ready".to_owned(),
         };
         let ends = stays_down == Frequency::Never;
         let remedy = match (ends, rollout.deleted_by) {
@@ -244,8 +240,8 @@ impl<'a> Assessment<'a> {
 
     fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
         Remedy::no_fix(match self.fixes().component(key) {
-            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable, and use --accept by-design. The chart uses Recreate because two versions of its API conflict".to_owned(),
-            _ => format!("roll it out when an outage is acceptable, and use --accept {}", code.as_str()),
+            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict. To acknowledge that, run this check with --accept by-design".to_owned(),
+            _ => format!("roll out when an outage is acceptable, and run this check with --accept {}", code.as_str()),
         })
     }
 

@@ -254,7 +254,7 @@ impl Loss<'_> {
         let (code, fact, remedy) = match &self.preemptor {
             Some(key) => (
                 Code::ReplacementPreempts,
-                format!("a new pod of {} needs the room of {}", key.name, join_names(&names)),
+                format!("a new pod of {} preempts {}", key.name, join_names(&names)),
                 "free room on a node first".to_owned(),
             ),
             None => (

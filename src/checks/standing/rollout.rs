@@ -231,7 +231,7 @@ fn own_port_conflict_finding(facts: &ClusterFacts<'_>, set: &DaemonSet) -> Findi
 fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stall) -> Finding {
     let certainty = next.predicted.stalls.certainty().unwrap_or(Certainty::Certain);
     let verb = if certainty == Certainty::Certain { "stalls" } else { "may stall" };
-    let message = format!("a rollout of {} {verb}: {stall}", key.name);
+    let message = format!("a rollout of {} {verb}", key.name);
     new_finding(
         code,
         Severity::AtRisk,
@@ -239,6 +239,7 @@ fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stal
         object_ref(&key.kind, &key.namespace, &key.name),
         message,
     )
+    .because(stall)
     .with_evidence(stall.evidence())
 }
 

@@ -2,6 +2,7 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, Severity};
+use crate::document::statement::Statement;
 use crate::gpustack::serving::{self, ServingComponent};
 
 use super::facts::{ClusterFacts, WorkloadFacts};
@@ -33,6 +34,10 @@ fn single_replica_finding(
         Code::BelowHaReplicas,
         severity,
         format!("{name} runs one replica. If it fails, {}", part.describe_outage()),
+    )
+    .with_statement(
+        Statement::new(format!("if {name} fails, {}", part.describe_outage()))
+            .because("it has one replica"),
     )
     .with_evidence(vec!["replicas: 1".to_owned()])
     .with_consequence(

@@ -12,6 +12,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Advice;
 use crate::document::finding::{Finding, Remedy, Severity};
 use crate::document::fix::script_of;
+use crate::document::phrasing::pluralize;
 use crate::document::risk::Cause;
 use crate::fixes;
 use crate::fixes::recommended::Recommended;
@@ -84,7 +85,10 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         )
         .on_node((*node).to_owned())
         .with_evidence(
-            nodes.iter().map(|(node, pods)| format!("{node}: {}", pods.len())).collect(),
+            nodes
+                .iter()
+                .map(|(node, pods)| format!("{node} runs {}", pluralize(pods.len(), "replica")))
+                .collect(),
         );
         if suitable != usize::MAX {
             finding

@@ -50,8 +50,9 @@ pub struct KubectlDrainFlags {
     #[arg(long, value_name = "SELECTOR")]
     pub pod_selector: Option<String>,
 
-    /// Drain nothing; with =server, also have the API server try each eviction and each replacement,
-    /// which it does not store
+    /// Drain nothing. With =server, also ask the API server
+    ///
+    /// The API server then tries each eviction and each replacement, and stores nothing.
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_parser = ["client", "server"],
           hide_possible_values = true, value_name = "HOW")]
     pub dry_run: Option<String>,

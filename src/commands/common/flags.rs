@@ -194,7 +194,7 @@ impl DowntimeFlags {
 
 /// Flags for scheduled checks.
 #[derive(Args, Clone, Debug)]
-#[command(next_help_heading = "Every day")]
+#[command(next_help_heading = "Compare")]
 pub struct RoutineFlags {
     /// Show what is new and what is resolved since FILE
     ///

@@ -9,6 +9,7 @@ use crate::commands::common::flags::Format;
 use crate::commands::common::pipeline::CommonFlags;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::finding::{Location, ObjectRef};
+use crate::render::helm_values;
 use crate::render::page::{Gate, Page, Prose, Report};
 use crate::render::prometheus::Gauge;
 use crate::what_if;
@@ -24,6 +25,8 @@ pub(super) struct Gated<'a, D> {
     pub max_downtime: Option<Duration>,
     /// The flags that select the cluster and its changes, quoted for a shell.
     pub source_args: &'a [String],
+    /// The flags for `values generate`, unless it cannot see the same cluster.
+    pub generate_args: Option<Vec<String>>,
     pub change: ProposedChange,
 }
 
@@ -109,6 +112,9 @@ impl<D: Report> Report for Gated<'_, D> {
     fn page(&self, wide: bool) -> Page {
         let mut page = self.document.page(wide);
         page.add_source_args(self.source_args);
+        if !wide && let Some(args) = &self.generate_args {
+            helm_values::abbreviate(&mut page, args);
+        }
         for item in page.finding_items_mut() {
             item.location = item.location.take().or_else(|| self.change.locate(&item.object));
             if self.change.is_reviewed {

@@ -5,6 +5,7 @@ use std::io::{self, BufWriter, Write};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::render::accepted::OutputDocument;
+use crate::render::page::Page;
 use crate::render::page::Report;
 use crate::render::style::Style;
 use crate::render::{github, html, markdown, names, prometheus, terminal, yaml};
@@ -28,7 +29,9 @@ pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure>
     }
     let mut out = BufWriter::new(io::stdout().lock());
     let height = terminal_size::terminal_size_of(io::stdout()).map(|(_, it)| usize::from(it.0));
-    let written = match height.filter(|_| matches!(flags.output, Format::Table | Format::Wide)) {
+    let written = match height
+        .filter(|_| matches!(flags.output, Format::Table | Format::Wide) && !flags.no_headers)
+    {
         Some(height) => {
             let page = document.page(flags.output == Format::Wide);
             terminal::write_to_screen(page, &detect_style(flags), height, &mut out)
@@ -95,7 +98,21 @@ pub fn write(document: &impl Report, flags: &OutputFlags, out: &mut dyn Write) -
         Format::Html => html::write(&document.page(true), &style, out),
         Format::Sh => out.write_all(document.script().unwrap_or_default().as_bytes()),
         Format::Prometheus => prometheus::write(&document.metrics().unwrap_or_default(), out),
+        Format::Table | Format::Wide if flags.no_headers => {
+            write_rows(&document.page(flags.output == Format::Wide), &style, out)
+        }
         Format::Table => terminal::write(&document.page(false), &style, out),
         Format::Wide => terminal::write(&document.page(true), &style, out),
     }
+}
+
+/// Writes only the rows of a page. Its verdict goes to standard error, as does a page without rows.
+fn write_rows(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+    let Some(table) = page.main_table() else {
+        return terminal::write(page, style, &mut io::stderr());
+    };
+    if let Some(headline) = page.headline() {
+        crate::tell!("{:<9}{}", headline.label(), escape(&headline.text(), style.ascii));
+    }
+    table.write_rows(style, out)
 }

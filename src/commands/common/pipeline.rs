@@ -23,6 +23,7 @@ use crate::inference;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::render::changes::DocumentWithDiff;
 use crate::render::page::{Page, Report};
+use crate::text::suggest::closest_name;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{DryRunMode, FailOn, OutputFlags, SourceFlags};
@@ -219,7 +220,9 @@ pub async fn run<C: ReadOnlyCommand>(
     if flags.watch {
         return watch::run(command, connection, &request).await;
     }
-    let (mut document, verdict) = read_and_assess(command, connection, &request, &mut None).await?;
+    let mut chosen = None;
+    let (mut document, verdict) =
+        read_and_assess(command, connection, &request, &mut chosen).await?;
     command.write_files(&mut document, connection, &request).await?;
     if let Some(target) = flags.metrics_to {
         metrics::deliver(&document, C::NAME, target).await?;
@@ -227,6 +230,7 @@ pub async fn run<C: ReadOnlyCommand>(
     let mut exit = exit_code(command, &document, verdict);
     let (fail_on, max_downtime) = (flags.fail_on, command.max_downtime());
     let source_args = &source_args(&flags, connection);
+    let generate_args = generate_args(&flags, connection).filter(|_| chosen.is_none());
     let change = ProposedChange::new(&flags, C::APPLIES_CHANGES);
     match flags.since {
         Some(file) => {
@@ -241,7 +245,16 @@ pub async fn run<C: ReadOnlyCommand>(
             }
             let document = &DocumentWithDiff::new(&document, &changes);
             output::print(
-                &Gated { document, verdict, exit, fail_on, max_downtime, source_args, change },
+                &Gated {
+                    document,
+                    verdict,
+                    exit,
+                    fail_on,
+                    max_downtime,
+                    source_args,
+                    generate_args,
+                    change,
+                },
                 flags.output,
             )?;
         }
@@ -253,6 +266,7 @@ pub async fn run<C: ReadOnlyCommand>(
                 fail_on,
                 max_downtime,
                 source_args,
+                generate_args,
                 change,
             },
             flags.output,
@@ -272,6 +286,20 @@ fn source_args(flags: &CommonFlags<'_>, connection: &ConnectionFlags) -> Vec<Str
         flags.with.iter().map(|it| format!("--with {}", shell_quote(&what_if::redact(it))));
     let complete = flags.source.complete.then(|| "--complete".to_owned());
     files.chain(complete).chain(changes).chain(connection.to_shell_args()).collect()
+}
+
+/// Returns the flags with which `values generate` sees the same installation. It has no `--with`,
+/// and standard input cannot be read twice.
+fn generate_args(flags: &CommonFlags<'_>, connection: &ConnectionFlags) -> Option<Vec<String>> {
+    if !flags.with.is_empty() || flags.source.filename.iter().any(|file| file.as_os_str() == "-") {
+        return None;
+    }
+    let mut args = source_args(flags, connection);
+    args.extend(flags.release.map(|release| format!("--release {}", shell_quote(release))));
+    args.extend(
+        connection.namespace.iter().map(|namespace| format!("-n {}", shell_quote(namespace))),
+    );
+    Some(args)
 }
 
 /// Builds the request for the checks, including the connection flags for suggested commands.
@@ -452,6 +480,13 @@ fn assess_install<C: ReadOnlyCommand>(
             {
                 (request.whole_cluster, request.only) = (true, namespace);
             }
+            Installations::None
+                if let Some(name) = &namespace
+                    && may_fall_back
+                    && snapshot.namespaces.all().is_ok() =>
+            {
+                return Err(no_namespace_error(snapshot, name));
+            }
             Installations::None => {
                 return Err(no_install_error::<C>(release, namespace.as_deref()));
             }
@@ -492,6 +527,17 @@ fn check_completeness(contradiction: Option<InputError>, verdict: Verdict) -> Re
         }
         None => Ok(()),
     }
+}
+
+fn no_namespace_error(snapshot: &Snapshot, name: &str) -> Failure {
+    let known =
+        snapshot.namespaces.loaded().iter().map(|namespace| namespace.metadata.name.as_str());
+    let of_pods = snapshot.pods.loaded().iter().map(|pod| pod.metadata.namespace.as_str());
+    let hint = closest_name(name, known.chain(of_pods)).map_or_else(
+        || "add -A to check every namespace".to_owned(),
+        |other| format!("did you mean {other}?"),
+    );
+    Failure::unreadable(format!("there is no namespace {name}"), Some(hint))
 }
 
 /// Builds the error for a missing GPUStack installation.

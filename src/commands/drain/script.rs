@@ -36,7 +36,7 @@ pub(super) struct ScriptFlags {
     was_cordoned: Vec<String>,
 
     /// A step of the preparation, as JSON
-    #[arg(long, hide = true, requires = "phase", value_parser = parse_step)]
+    #[arg(long = "step", hide = true, requires = "phase", value_parser = parse_step)]
     prepare: Vec<PreparationStep>,
 
     /// A Deployment to scale up, as NAMESPACE/NAME/FROM:TO

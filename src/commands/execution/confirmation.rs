@@ -35,7 +35,7 @@ pub(crate) fn exit_unchanged_on_signal() {
 pub(crate) fn print_summary(document: &DrainPreflight) -> Option<String> {
     let page = document.page(false);
     let headline = page.headline()?;
-    crate::tell!("{:<9}{}", headline.label(), escape(&headline.text, false));
+    crate::tell!("{:<9}{}", headline.label(), escape(&headline.text(), false));
     for finding in &document.findings {
         // A short outage is only a note, but the user has to know of it.
         let is_outage =

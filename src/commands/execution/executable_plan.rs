@@ -22,7 +22,7 @@ pub(crate) struct ExecutablePlan {
     pub downtime: Vec<Downtime>,
     /// The other costs of the remediation.
     pub side_effects: Vec<String>,
-    /// The one of those that `--restore` avoids.
+    /// The one of those that `--prepare` avoids.
     pub helm_conflict: Option<String>,
     /// The risks that remain.
     pub agreement: Agreement,

@@ -285,6 +285,7 @@ fn build_document(
                 .to_owned(),
             affects_verdict: false,
             missing_right: None,
+            absent_kind: None,
         }
     }));
     let parent = releases.iter().find(|values| !values.release.parent_values.entries.is_empty());
@@ -297,6 +298,7 @@ fn build_document(
                 .to_owned(),
             affects_verdict: false,
             missing_right: None,
+            absent_kind: None,
         });
     }
     let empty = Snapshot::default();
@@ -333,6 +335,7 @@ fn unchecked_keys(release: &ReleaseInfo) -> NotAssessed {
         why,
         affects_verdict: false,
         missing_right: None,
+        absent_kind: None,
     }
 }
 

@@ -709,7 +709,7 @@ mod tests {
         assert_eq!(
             filter_results(&snapshot, SMALL),
             [
-                "? what the pods on node a leave: not allowed to list pods on node a",
+                "? how much room the pods on node a leave: not allowed to list pods on node a",
                 "node(s) were unschedulable"
             ]
         );

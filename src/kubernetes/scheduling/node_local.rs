@@ -60,7 +60,7 @@ impl<'f, 'a> NodeLocalFilters<'f, 'a> {
                 Err(_) => match self.placement.snapshot.pods.on_node(node.name()) {
                     Ok(_) => Decision::Fits,
                     Err(unread) => Decision::Unknown(Undecided::unread(
-                        format!("what the pods on node {} leave", node.name()),
+                        format!("how much room the pods on node {} leave", node.name()),
                         &unread,
                     )),
                 },

@@ -8,6 +8,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Severity};
 use crate::document::phrasing::{abbreviated_sentence_list, distinct_names};
 use crate::document::risk::{Cause, ChosenFix, Cure, CureKind, Risk};
+use crate::document::statement::Statement;
 use crate::fixes::owner::Owner;
 use crate::fixes::{Fix, FixContext, budget};
 use crate::kubernetes::workloads::{WorkloadKey, desired_replicas};
@@ -58,10 +59,10 @@ pub(super) fn risk<'k>(
     Some(Risk {
         cause: Cause::Other(Code::PdbMissing),
         severity: Severity::Info,
-        text: format!(
+        text: Statement::new(format!(
             "no PDB protects {}, so two drains in a row can stop all replicas",
             abbreviated_sentence_list(&names, 2)
-        ),
+        )),
         workloads: problems.iter().map(|problem| problem.subject.clone()).collect(),
         cure: Cure { kind: CureKind::Manual, ..Cure::from_fixes(&fixes, &options.kubectl) },
         fixes: fixes

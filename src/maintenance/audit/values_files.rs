@@ -63,9 +63,9 @@ fn to_cure(fix: &Fix, prevents: &[Problem], holds_together: bool) -> ValuesCure 
     let condition = if fix.applicability == Applicability::IfSupported {
         Some(format!("Use it only if {name} supports two pods at a time"))
     } else if fix.costs.contains(&Cost::PatchFirst) {
-        Some("Helm's upgrade is rejected unless you run the cure's command first".to_owned())
+        Some("Helm's upgrade is rejected unless you run the fix's command first".to_owned())
     } else if !holds_together {
-        Some("It is not proven together with the other cures, so audit again after them".to_owned())
+        Some("It is not proven together with the other fixes, so audit again after them".to_owned())
     } else {
         None
     };

@@ -99,8 +99,8 @@ impl LastingFixes<'_, '_> {
         });
         let mut hidden: Vec<Problem> = hidden.cloned().collect();
         for problem in &mut hidden {
-            problem.message.insert_str(0, "even without the deadlock, ");
-            problem.finding.message.clone_from(&problem.message);
+            problem.finding.edit_effect(|text| text.insert_str(0, "even without the deadlock, "));
+            problem.message.clone_from(&problem.finding.message);
         }
         hidden
     }

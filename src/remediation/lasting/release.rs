@@ -186,7 +186,8 @@ impl ReleasePlan {
             .flat_map(|risk| &risk.fixes)
             .filter(|chosen| chosen.fix.values.is_empty());
         let fixes: Vec<&Fix> = self.fixes.iter().chain(others).map(|chosen| &chosen.fix).collect();
-        (!self.fixes.is_empty()).then(|| Cure::from_fixes(&fixes, &options.kubectl))
+        (!self.fixes.is_empty())
+            .then(|| Cure { is_whole_release: true, ..Cure::from_fixes(&fixes, &options.kubectl) })
     }
 
     /// Adds the plan to the first risk that has values, if it cures that one. Returns whether it does.
@@ -199,6 +200,7 @@ impl ReleasePlan {
         if is_cured {
             let whole =
                 self.cure(Some(risk), options).filter(|whole| whole.releases != risk.cure.releases);
+            risk.cure.is_whole_release = whole.is_none();
             risk.cure.whole_release = whole.map(Box::new);
         }
         is_cured

@@ -5,11 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::checks::workload_ref;
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::audit::PlatformOutage;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
+use crate::document::harm::HarmClass;
 use crate::document::risk::Cause;
 use crate::fixes::{Blocker, FixContext, exemption, lasting};
+use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -55,6 +58,10 @@ pub(crate) fn problems(
             Some(cause) => *cause,
             None => cause_of_outage(snapshot, event, problem),
         };
+        let key = workload_key(&problem.subject);
+        let mut nodes = lasting::pods_of(snapshot, &key).filter_map(Pod::node);
+        problem.pod_node =
+            nodes.find(|node| event.nodes.iter().any(|own| own == node)).map(str::to_owned);
     }
     for problem in problems.iter_mut().filter(|it| it.cause == Cause::WebhookDeadlock) {
         problem.culprits.clone_from(&culprits);
@@ -81,8 +88,24 @@ pub(crate) fn problem(snapshot: &Snapshot, event: EventInfo<'_>, mut finding: Fi
         finding.node = event.nodes.first().cloned();
     }
     let own = event.restarted.map(workload_ref).filter(|_| finding.object.namespace.is_none());
+    let is_major = matches!(finding.harm.class, HarmClass::Platform | HarmClass::Cascade)
+        || finding.code == Code::BelowHaReplicas;
+    let component = if is_major {
+        serving::identify_component(snapshot, &workload_key(&finding.object))
+    } else {
+        None
+    };
     Problem {
         event: event.kind,
+        pod_node: None,
+        platform: component
+            .filter(|part| {
+                matches!(part, ServingComponent::Server { .. } | ServingComponent::Gateway)
+            })
+            .map(|part| PlatformOutage {
+                with_duration: part.describe_outage(),
+                without_duration: part.describe_effect(),
+            }),
         node: finding.node.clone(),
         code: finding.code,
         object: finding.object.clone(),

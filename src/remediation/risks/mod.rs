@@ -11,6 +11,7 @@
 
 pub(crate) mod causes;
 pub(crate) mod notes;
+mod problem_text;
 pub(crate) mod steps;
 pub(crate) mod text;
 
@@ -224,24 +225,51 @@ pub(crate) fn build(part: Part<'_>, occasion: Occasion<'_>) -> Option<Risk> {
     })
 }
 
-/// Sorts risks by harm, after those that are broken now. What was not checked leads only if it
-/// decides the verdict, and what is by design only if nothing else is known to count.
+/// The part of an answer that a risk belongs to. A greater one comes first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Tier {
+    Note,
+    /// Something was not checked, but the verdict is `unsafe` in any case.
+    MinorGap,
+    /// It remains once a fault is repaired, and so follows that fault.
+    AfterRepair,
+    Ordinary,
+    /// Lost data, or an outage of GPUStack's server or gateway.
+    Urgent,
+    BrokenNow,
+    StopsDrain,
+    DecidingGap,
+}
+
+/// Sorts risks by tier, then by severity, then by harm. Those that no change removes come last in their severity.
 pub(crate) fn sort(risks: &mut Vec<Risk>) {
-    let is_unsafe = risks.iter().any(|it| it.severity == Severity::Unsafe);
-    risks.sort_by_cached_key(|risk| {
-        let tier = match (risk.severity, risk.cure.kind) {
-            (Severity::Info, _) => 0,
-            (Severity::Unknown, _) if is_unsafe => 1,
-            (_, CureKind::ByDesign) => 2,
-            _ if risk.cause == Cause::AfterRepair => 2,
-            (Severity::Unknown, _) => 5,
-            _ if risk.is_present() && !are_isolated(&risk.problems) => 4,
-            _ => 3,
-        };
-        let symptom = if tier == 4 { risk.lead().and_then(symptom_rank) } else { None };
-        Reverse((tier, symptom, worst_rank(&risk.problems), risk.workloads.len()))
-    });
+    let is_unsafe = risks.iter().any(|risk| risk.severity == Severity::Unsafe);
+    let is_urgent =
+        |problem: &Problem| problem.platform.is_some() || problem.rank().0 == HarmClass::DataLoss;
+    risks.sort_by_cached_key(|risk| Reverse((worst_rank(&risk.problems), risk.workloads.len())));
     merge_lesser_outages(risks);
+    risks.sort_by_cached_key(|risk| {
+        let can_wait = risk.cause == Cause::AfterRepair;
+        let tier = match risk.severity {
+            Severity::Info => Tier::Note,
+            Severity::Unknown if is_unsafe => Tier::MinorGap,
+            Severity::Unknown => Tier::DecidingGap,
+            _ if risk.problems.iter().any(|problem| problem.stops_asked_drain) => Tier::StopsDrain,
+            _ if risk.is_present() && !are_isolated(&risk.problems) => Tier::BrokenNow,
+            // Nothing is more urgent than a cluster that does not recover.
+            Severity::Unsafe
+                if matches!(risk.cause, Cause::WebhookDeadlock | Cause::ControlPlaneLost) =>
+            {
+                Tier::Urgent
+            }
+            _ if can_wait => Tier::AfterRepair,
+            _ if risk.problems.iter().any(is_urgent) => Tier::Urgent,
+            _ => Tier::Ordinary,
+        };
+        let symptom =
+            if tier == Tier::BrokenNow { risk.lead().and_then(symptom_rank) } else { None };
+        Reverse((tier, symptom, risk.severity, !risk.cure.is_inevitable))
+    });
 }
 
 /// Moves each risk that no change removes behind those of its severity that have commands or

@@ -8,6 +8,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::document::requests;
 use crate::document::risk::{Cause, Cure, CureKind, Risk};
+use crate::document::statement::Statement;
 use crate::fixes::Fix;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
@@ -25,7 +26,7 @@ fn risk(snapshot: &Snapshot, event: EventInfo<'_>, code: Code, all: &[Finding]) 
     Some(Risk {
         cause: Cause::Other(code),
         severity: Severity::Info,
-        text: requests::describe(&own)?,
+        text: Statement::new(requests::describe(&own)?),
         workloads: own.iter().map(|it| it.object.clone()).collect(),
         cure: Cure::from_remedy(own.first()?, &own.first()?.remedy),
         fixes: Vec::new(),
@@ -95,7 +96,7 @@ fn of_view(
     Some(Risk {
         cause: Cause::Other(first.code),
         severity: Severity::Info,
-        text,
+        text: Statement::new(text),
         workloads: findings.iter().map(|finding| finding.object.clone()).collect(),
         cure: Cure { kind: CureKind::Manual, ..cure },
         fixes: Vec::new(),

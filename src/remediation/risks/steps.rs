@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::catalog::operators;
 use crate::checks::present;
+use crate::cluster::objects::Node;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
@@ -51,6 +52,10 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         Cause::NoRoom => {
             let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
             uncordon.into_iter().chain(node_label::candidates(context, &key)).collect()
+        }
+        // The PDB is right to wait for the pods of a missing node.
+        Cause::BlockingBudget if !missing_nodes(context, hazard).is_empty() => {
+            return Vec::from_iter(lasting::uncordon_for(context, &key, lead.node.as_deref()));
         }
         Cause::BlockingBudget => {
             let budget = context.snapshot.budgets.find(&key.namespace, &lead.object.name);
@@ -106,7 +111,24 @@ pub(crate) fn lasting(
     {
         return Cure::in_words(outage.fix.map_or(outage.remedy.text, |fix| fix.describe()));
     }
-    first_of_steps(hazards.iter().map(|hazard| lasting_step(context, hazard, kubectl)))
+    let steps: Vec<Cure> =
+        hazards.iter().map(|hazard| lasting_step(context, hazard, kubectl)).collect();
+    let are_inevitable = steps.iter().all(|step| step.is_inevitable);
+    let mut cure = first_of_steps(steps.into_iter());
+    // The step for the first workload would read as if it covered all.
+    let shared = match hazards.first().map(|hazard| hazard.cause) {
+        _ if cure.other_steps.is_empty() || !are_inevitable => return cure,
+        Some(Cause::OneReplica) => {
+            "plan for their outages, because none of them can run a second replica"
+        }
+        Some(Cause::NeedsFencing) => {
+            "if one of their nodes dies, make sure that it is off, then taint it out-of-service. No setting avoids that step"
+        }
+        _ => return cure,
+    };
+    let first = std::mem::replace(&mut cure.text, shared.to_owned());
+    cure.other_steps.insert(0, first);
+    cure
 }
 
 fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilder) -> Cure {
@@ -116,6 +138,9 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
     });
     let remedy = match first.cause {
         _ if first.lead().is_standing() => return step_without_fix(first, kubectl),
+        _ if let Some(step) = repair::return_of_nodes(&missing_nodes(context, first), kubectl) => {
+            step
+        }
         Cause::NeedsFencing => return fencing_step(context, first, kubectl),
         Cause::OneReplica if let Some(step) = lasting::spot_step(context.snapshot, &key) => step,
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
@@ -175,7 +200,7 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
         ));
         if is_inevitable {
             cure.text = format!(
-                "no change prevents that. If {node} dies, make sure that it is off, then taint it out-of-service"
+                "if {node} dies, make sure that it is off, then taint it out-of-service. No setting avoids that step"
             );
         }
         let labels = context.snapshot.nodes.find("", node).map(|node| &node.metadata.labels);
@@ -201,4 +226,31 @@ fn first_of_steps(mut steps: impl Iterator<Item = Cure>) -> Cure {
     let mut seen = BTreeSet::from([first.text.clone()]);
     first.other_steps.extend(steps.map(|it| it.text).filter(|it| seen.insert(it.clone())));
     first
+}
+
+/// Returns the other nodes that are cordoned or down, if a PDB or a spread lacks a pod because of them.
+fn missing_nodes<'a>(context: FixContext<'a>, hazard: &Hazard) -> Vec<&'a Node> {
+    let (snapshot, key, lead) = (context.snapshot, hazard.key(), hazard.lead());
+    let needs_all_pods = match hazard.cause {
+        Cause::BlockingBudget => snapshot
+            .budgets
+            .find(&key.namespace, &lead.object.name)
+            .is_some_and(|budget| budget.status.expected_pods > budget.status.desired_healthy),
+        cause => cause == Cause::SpreadCountsFailedNode,
+    };
+    if !needs_all_pods {
+        return Vec::new();
+    }
+
+    let unready: Vec<Option<&str>> = lasting::pods_of(snapshot, &key)
+        .filter(|pod| !pod.is_ready())
+        .map(|pod| pod.node())
+        .collect();
+    let mut nodes: Vec<&Node> = snapshot.nodes.loaded().iter().collect();
+    nodes.retain(|node| {
+        let name = Some(node.metadata.name.as_str());
+        let is_awaited = unready.contains(&None) || !node.is_ready() && unready.contains(&name);
+        is_awaited && name != lead.node.as_deref() && repair::can_return(snapshot, node)
+    });
+    nodes
 }

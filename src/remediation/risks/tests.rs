@@ -51,8 +51,8 @@ fn workloads_share_a_risk_unless_others_depend_on_them() {
         .map(|(name, class)| problem(name, Cause::OneReplica, Severity::AtRisk, class));
     assert_eq!(names(&all), ["dns", "a+b"]);
     assert_eq!(
-        risks(&all)[1].text,
-        "if n1 is drained, a is down, because it has one replica. 1 more workload has the same risk"
+        risks(&all)[1].text.to_string(),
+        "if n1 is drained, a is down. It has one replica. Same cause: b"
     );
 }
 

@@ -304,7 +304,8 @@ impl Grid {
             // The row already shows that a single replica goes down with its node.
             let obvious = row.effect.tint == Some(Tint::Risk) && row.replicas.len() == 1;
             let notable = row.effect.tint.is_some() && !obvious;
-            let effect = (room.is_none() && notable).then_some((&row.effect.text, row.effect.tint));
+            let text = format!("if one node fails: {}", row.effect.text);
+            let effect = (room.is_none() && notable).then_some((&text, row.effect.tint));
             for (note, tint) in effect.into_iter().chain(row.notes.iter().map(|it| (it, None))) {
                 for line in wrap(&escape(note, style.ascii), available.saturating_sub(COLUMN_GAP)) {
                     writeln!(out, "{:COLUMN_GAP$}{}", "", style.paint(&line, tint))?;
@@ -497,7 +498,11 @@ mod tests {
         let text = at_80_columns(&grid, false).unwrap();
         assert!(text.contains(&grid.rows[0].name) && !text.contains("left"), "{text}");
         grid.rows[0].effect = Cell::new("its API is down").tinted(Some(Tint::Bad));
-        assert!(at_80_columns(&grid, false).unwrap().contains("\n   its API is down\n"));
+        assert!(
+            at_80_columns(&grid, false)
+                .unwrap()
+                .contains("\n   if one node fails: its API is down\n")
+        );
     }
 
     #[test]

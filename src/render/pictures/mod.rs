@@ -7,7 +7,6 @@
 pub(crate) mod audit;
 pub(crate) mod grid;
 pub(crate) mod moves;
-pub(crate) mod risk_list;
 pub(crate) mod steps;
 pub(crate) mod tiles;
 pub(crate) mod timeline;

@@ -90,7 +90,7 @@ impl fmt::Display for Stall {
             Self::NoNode { waits_for, .. } if !waits_for.is_empty() => {
                 write!(
                     out,
-                    "a new pod needs a node that is out of service ({})",
+                    "a new pod needs a node that is cordoned or down ({})",
                     abbreviated_list(waits_for, 2)
                 )
             }

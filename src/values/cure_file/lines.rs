@@ -78,7 +78,7 @@ pub(super) struct Lines(pub Vec<String>);
 
 impl Lines {
     pub(super) fn add(&mut self, cure: &ValuesCure) {
-        let mut prose = vec![format!("Cures: {}", with_period(&cure.risk))];
+        let mut prose = vec![format!("Fixes: {}", with_period(&cure.risk))];
         prose.extend(cure.condition.as_deref().map(with_period));
         match cure.status {
             KeyStatus::NotFound | KeyStatus::Declined => {}
@@ -150,8 +150,11 @@ impl Lines {
         new[0].push_str(remark);
         let is_ours = |text: &&String| text.trim_start().starts_with("## ");
         let above = self.0[..line].iter().rev().take_while(is_ours).count();
-        let own =
-            (line - above..line).rfind(|at| self.0[*at].trim_start().starts_with("## Cures: "));
+        let own = (line - above..line).rfind(|at| {
+            ["## Fixes: ", "## Cures: "]
+                .iter()
+                .any(|label| self.0[*at].trim_start().starts_with(label))
+        });
         self.0
             .splice(own.unwrap_or(line)..end, comment_lines(prose, indent).into_iter().chain(new));
     }

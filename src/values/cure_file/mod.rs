@@ -48,11 +48,10 @@ pub(crate) fn find(directory: &Path, release: &ReleaseRef) -> Option<(String, Va
     Some((path, extend(Some(&source.text), release, &mut []).ok()?.values))
 }
 
-fn first_line(release: &ReleaseRef) -> String {
+/// Returns the first line without its first word, which is `Cures` in older files.
+fn signature(release: &ReleaseRef) -> String {
     let ReleaseRef { name, namespace } = release;
-    format!(
-        "## Cures from `kubectl gpustack-ha audit` for release {name} in namespace {namespace}."
-    )
+    format!("from `kubectl gpustack-ha audit` for release {name} in namespace {namespace}.")
 }
 
 /// Adds cures to an existing file or to a new one. A cure whose key the user has changed is declined.
@@ -64,9 +63,9 @@ pub(crate) fn extend(
     release: &ReleaseRef,
     cures: &mut [ValuesCure],
 ) -> Result<CureFile, Refusal> {
-    let header = first_line(release);
+    let header = signature(release);
     let new = format!(
-        "{header}\n## To use a key that is commented out, remove \"# \" from it and from its parents.\n"
+        "## Fixes {header}\n## To use a key that is commented out, remove \"# \" from it and from its parents.\n"
     );
     let text = existing
         .filter(|text| !text.trim().is_empty())

@@ -21,7 +21,7 @@ fn cure(path: &str, value: &Value, status: KeyStatus) -> ValuesCure {
 
 /// Returns the file without its header.
 fn extended(body: &str, cures: &mut [ValuesCure]) -> Result<String, Refusal> {
-    let header = format!("{}\n", first_line(&release()));
+    let header = format!("## Cures {}\n", signature(&release()));
     let file = extend(Some(&format!("{header}{body}")), &release(), cures)?;
     Ok(file.text.replace(&header, ""))
 }
@@ -36,7 +36,7 @@ fn the_parent_of_a_conditional_key_is_commented_out_until_it_has_another_key() {
     let first = extended("", &mut [conditional()]).unwrap();
     assert_eq!(
         without_history(&first),
-        "# web:\n  ## Cures: It stops.\n  ## If it may.\n  # replicas: 2\n"
+        "# web:\n  ## Fixes: It stops.\n  ## If it may.\n  # replicas: 2\n"
     );
 
     let budget = cure("web.pdb", &json!({"create": true}), KeyStatus::Set);
@@ -44,13 +44,13 @@ fn the_parent_of_a_conditional_key_is_commented_out_until_it_has_another_key() {
     assert_eq!(
         without_history(&second),
         format!(
-            "{}  ## Cures: It stops.\n  pdb:\n    create: true\n",
+            "{}  ## Fixes: It stops.\n  pdb:\n    create: true\n",
             without_history(&first[2..])
         )
     );
 
     let proven = extended(&first, &mut [cure("web.replicas", &json!(2), KeyStatus::Set)]);
-    assert_eq!(without_history(&proven.unwrap()), "web:\n  ## Cures: It stops.\n  replicas: 2\n");
+    assert_eq!(without_history(&proven.unwrap()), "web:\n  ## Fixes: It stops.\n  replicas: 2\n");
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn the_users_keys_and_comments_stay() {
     let text = extended(body, &mut [cure("web.replicas", &json!(2), KeyStatus::Set)]).unwrap();
     assert_eq!(
         without_history(&text),
-        body.replace("- x\n", "- x\n    ## Cures: It stops.\n    replicas: 2\n")
+        body.replace("- x\n", "- x\n    ## Fixes: It stops.\n    replicas: 2\n")
     );
     assert_eq!(extended(&text, &mut [cure("web.replicas", &json!(2), KeyStatus::Set)]), Ok(text));
 }

@@ -91,7 +91,7 @@ fn take_host_port(user: &User<'_>) -> Step {
     user.succeed(&format!("kubectl uncordon {others}"))?;
 
     let page = expect_cause(user, "placement", "another replica holds host port")?;
-    upgrade(user, &journey::printed_values(&page)?)?;
+    upgrade(user, &journey::advised_values(user, &page)?)?;
     expect_nothing_broken(user)?;
 
     // The cure has to survive the next upgrade that replaces the pods.
@@ -184,12 +184,16 @@ fn expect_cause(user: &User<'_>, view: &str, cause: &str) -> Result<String, Stri
         let (mut to_dos, mut page) = (Vec::new(), String::new());
         for command in ["verify", "audit", view] {
             page = user.run(&format!("kubectl gpustack-ha {command}")).page;
-            let opening = page.lines().take_while(|line| !line.is_empty());
-            let opening = opening.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
+            // A line of counts may stand above the first risk.
+            let opening = page
+                .split("\n\n")
+                .take(2)
+                .find(|block| block.contains("To do:"))
+                .unwrap_or_default();
+            let opening = opening.split_whitespace().collect::<Vec<_>>().join(" ");
             let (text, to_do) = opening.split_once("To do:").unwrap_or_default();
-            let first = text.split(". ").next().unwrap_or_default();
-            let counts = first.starts_with("UNSAFE") || first.starts_with("AT-RISK");
-            ensure(counts && first.contains(cause), &format!("{command} opens with: {opening}"))?;
+            let counts = page.starts_with("UNSAFE") || page.starts_with("AT-RISK");
+            ensure(counts && text.contains(cause), &format!("{command} opens with: {opening}"))?;
             to_dos.push(to_do.to_owned());
         }
         to_dos.dedup();
@@ -200,10 +204,8 @@ fn expect_cause(user: &User<'_>, view: &str, cause: &str) -> Result<String, Stri
 
 /// Runs the first kubectl command of an answer.
 fn paste_command(user: &User<'_>, page: &str) -> Step {
-    let page = page.replace("\\\n", " ");
-    let mut lines = page.lines().map(|line| line.trim_start_matches("Details:").trim());
-    let command = lines.find(|line| line.starts_with("kubectl ")).ok_or("no command is shown")?;
-    user.succeed(command).map(drop)
+    let command = journey::find_command(page, "kubectl ").ok_or("no command is shown")?;
+    user.succeed(&command).map(drop)
 }
 
 fn expect_nothing_broken(user: &User<'_>) -> Step {

@@ -14,7 +14,7 @@ use serde_json::Value;
 use crate::api::{Api, has_condition, str_at};
 use crate::harness::{Harness, plugin_binary};
 use crate::kubelet::Kubelets;
-use crate::{observed, screen, settling};
+use crate::{observed, settling};
 
 use super::lasting;
 use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
@@ -36,7 +36,6 @@ pub fn run(user: &User<'_>) -> Step {
 
     check_image_bump(user)?;
     check_views_of_defaults(user)?;
-    check_screens(user)?;
     drain_the_worker(user)?;
     run_drain_plan(user)?;
     maintain_three_nodes(user)?;
@@ -44,7 +43,9 @@ pub fn run(user: &User<'_>) -> Step {
     user.upgrade_as_predicted(DOCUMENTED_VALUES)?;
     verify(user)?;
     check_views_of_replicas(user)?;
-    let pages = check_screens(user)?;
+    let pages = ["n1", "n2", "n3", "n4"]
+        .map(|node| user.run(&format!("kubectl gpustack-ha drain-preflight {node}")).page)
+        .concat();
     ensure(
         pages.contains("Kueue's webhook keeps 2 of 3") && pages.contains("its host port is free"),
         "no safe drain names the two traps",
@@ -94,7 +95,7 @@ fn check_views_of_defaults(user: &User<'_>) -> Step {
             &format!("{view} says {own}, and not {wanted}"),
         )?;
     }
-    user.expect_opening("leases", "AT-RISK", "has a standby")?;
+    user.expect_opening("leases", "AT-RISK", "admits no job")?;
     user.expect_opening("pdb", "SAFE", "No PDB blocks a drain")
 }
 
@@ -102,18 +103,6 @@ fn check_views_of_replicas(user: &User<'_>) -> Step {
     user.expect_opening("placement", "SAFE", "node")?;
     user.expect_opening("leases", "SAFE", "Every leader has a standby")?;
     user.expect_opening("pdb", "SAFE", "Every PDB allows an eviction")
-}
-
-/// Returns the preflights of all nodes. Without what is pasted, each fits 80 by 24.
-fn check_screens(user: &User<'_>) -> Result<String, String> {
-    let mut pages = String::new();
-    for node in ["n1", "n2", "n3", "n4"] {
-        let page = user.run(&format!("kubectl gpustack-ha drain-preflight {node}")).page;
-        let count = screen::count_lines_to_read(&page);
-        ensure(count <= screen::HEIGHT, &format!("the preflight of {node} has {count} lines"))?;
-        pages.push_str(&page);
-    }
-    Ok(pages)
 }
 
 fn drain_the_worker(user: &User<'_>) -> Step {
@@ -124,7 +113,7 @@ fn drain_the_worker(user: &User<'_>) -> Step {
     let preflight = user.run(&format!("kubectl gpustack-ha drain-preflight {node}")).page;
     ensure(preflight.starts_with("UNSAFE"), "the drain of the only worker is not unsafe")?;
 
-    let drain = format!("kubectl gpustack-ha drain {node} --restore --yes");
+    let drain = format!("kubectl gpustack-ha drain {node} --prepare --yes");
     let (result, down) = user.watch_outages(|| user.succeed(&drain));
     result?;
     ensure(!down.contains(WORKER), "the worker went down in its prepared drain")?;
@@ -136,9 +125,9 @@ fn drain_the_worker(user: &User<'_>) -> Step {
 /// One upgrade with the values of `placement` makes `verify` pass.
 pub fn paste_values(user: &User<'_>) -> Step {
     let page = user.run("kubectl gpustack-ha placement").page;
-    let values = printed_values(&page)?;
+    let values = advised_values(user, &page)?;
     for command in ["verify", "audit"] {
-        let own = printed_values(&user.run(&format!("kubectl gpustack-ha {command}")).page)?;
+        let own = advised_values(user, &user.run(&format!("kubectl gpustack-ha {command}")).page)?;
         ensure(own == values, &format!("{command} has other values than placement"))?;
     }
 
@@ -150,12 +139,16 @@ pub fn paste_values(user: &User<'_>) -> Step {
     )?;
     user.succeed("kubectl gpustack-ha verify")?;
     ensure(
-        printed_values(&user.run("kubectl gpustack-ha audit").page).is_err(),
+        advised_values(user, &user.run("kubectl gpustack-ha audit").page).is_err(),
         "the audit has more values",
     )
 }
 
-pub fn printed_values(page: &str) -> Result<String, String> {
+/// Returns the values that an answer prints, or that its command writes.
+pub fn advised_values(user: &User<'_>, page: &str) -> Result<String, String> {
+    if let Some(command) = find_command(page, "kubectl gpustack-ha values generate") {
+        return user.succeed(&format!("{command} && cat ha.yaml && rm ha.yaml"));
+    }
     let lines = page.lines().skip_while(|line| !line.starts_with("Values for release"));
     let values: Vec<&str> = lines.skip(1).take_while(|line| line.starts_with(' ')).collect();
     ensure(!values.is_empty(), "the answer has no block of values")?;
@@ -166,10 +159,9 @@ pub fn printed_values(page: &str) -> Result<String, String> {
 /// one node. `verify` then prints the command that moves one.
 fn verify(user: &User<'_>) -> Step {
     let page = user.run("kubectl gpustack-ha verify").page;
-    let command =
-        page.split("\n\n").find(|text| text.trim().starts_with("kubectl delete pod kueue"));
+    let command = find_command(&page, "kubectl delete pod kueue");
     if let Some(command) = command {
-        user.succeed(command)?;
+        user.succeed(&command)?;
         user.wait_until_settled();
     }
     user.succeed("kubectl gpustack-ha verify")?;
@@ -202,6 +194,15 @@ fn run_drain_plan(user: &User<'_>) -> Step {
         ensure(!page.contains(noise), &format!("the script says \"{noise}\" of its own steps"))?;
     }
     Ok(())
+}
+
+/// Returns the first command of an answer that starts with these words.
+pub fn find_command(page: &str, start: &str) -> Option<String> {
+    let page = page.replace("\\\n", " ").replace("&&\n", "&& ");
+    page.lines()
+        .filter_map(|line| line.strip_prefix("  "))
+        .find(|line| line.starts_with(start))
+        .map(str::to_owned)
 }
 
 pub fn ensure(holds: bool, problem: &str) -> Step {

@@ -69,7 +69,7 @@ fn one_by_one_uncordons_each_node_only_once() {
     let page = stdout_of(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
     let pause = page.find("Work on cp-1, then press Enter").expect("a pause");
     assert!(page[..pause].contains("drain cp-1") && page[pause..].contains("uncordon"), "{page}");
-    assert!(!page.contains("After the work"), "{page}");
+    assert!(!page.contains("When the work is done"), "{page}");
     let script =
         stdout_of(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file, "-osh"]));
     let (succeeds, stdout) = run_failing(&script, "nothing");
@@ -95,7 +95,7 @@ fn a_pasted_drain_does_not_run_after_its_dry_run_has_failed() {
 fn a_pasted_block_stops_at_the_first_command_that_fails() {
     let page =
         stdout_of(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
-    let block = page.split("\n\n").find(|block| block.starts_with("  kubectl cordon")).unwrap();
+    let block = page.split("\n\n").find(|block| block.starts_with("To drain now:")).unwrap();
     for (failing, commands_run) in [("cordon*", 1), ("scale*", 2), ("wait*", 3), ("nothing", 4)] {
         assert_eq!(run_failing(block, failing).1.lines().count(), commands_run, "{block}");
     }
@@ -120,12 +120,12 @@ fn nodes_that_are_drained_one_by_one_are_not_cordoned_for_a_scale_up() {
 }
 
 #[test]
-fn the_undo_does_not_run_if_it_is_pasted_with_the_drain() {
+fn the_undo_is_not_in_the_paragraph_of_the_drain() {
     let page =
         stdout_of(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
     let start = page.find("kubectl cordon").unwrap();
     let end = page.find("--current-replicas=3").unwrap() + "--current-replicas=3".len();
-    let (_, stdout) = run_failing(&page[start..end], "nothing");
+    let (_, stdout) = run_failing(page[start..].split("\n\n").next().unwrap(), "nothing");
     assert!(stdout.lines().last().unwrap().starts_with("drain cp-1"), "{stdout}");
     let undo = &page[page.find("kubectl uncordon").unwrap()..end];
     assert_eq!(run_failing(undo, "nothing").1.lines().count(), 2, "{undo}");

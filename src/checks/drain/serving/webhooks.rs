@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::checks::describe_rejection;
 use crate::checks::drain::{CheckContext, missed_mutations};
 use crate::checks::impact::Grade;
 use crate::checks::impact::backend::Criticality;
@@ -69,6 +70,7 @@ fn webhook_outage_findings(
     } else {
         rejection_grade
     };
+    let is_rejection = missed_mutation.is_none() && outage.until != OutageEnd::Already;
     let consequence = match (closed.is_empty(), missed_mutation) {
         (_, Some(missed_mutation)) => missed_mutation,
         (false, _) => {
@@ -103,6 +105,18 @@ fn webhook_outage_findings(
         Frequency::Always => "the API server rejects",
         _ => "the API server may reject",
     };
+    let certainty = if outage.any_downtime == Frequency::Always {
+        Certainty::Certain
+    } else {
+        Certainty::Possible
+    };
+    let statement = describe_rejection(
+        context.snapshot,
+        &called,
+        certainty,
+        &describe_outage_period(context, outage),
+    )
+    .filter(|_| is_rejection);
     let (first, entry) = (&trace.model.webhooks[hooks[0]], &trace.model.backends[backend]);
     let mut finding = grade
         .finding(
@@ -124,6 +138,7 @@ fn webhook_outage_findings(
                 None => format!("{webhooks} {}", describe_outage_period(context, outage)),
             },
         )
+        .with_statement(statement)
         .with_evidence(describe_endpoints(context, backend))
         .with_consequence(consequence)
         .with_remedy(add_endpoint_remedy(context, backend));
@@ -150,6 +165,7 @@ fn webhook_outage_findings(
             "the webhook of {} {problem}, so it stays down",
             service_name(context, backend)
         ),
+        statement: None,
         ..finding.clone()
     });
     deadlock.into_iter().chain([finding]).collect()

@@ -1,0 +1,204 @@
+//! The table of a drain: a row for each workload that loses a pod, worst first.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use super::page::{Block, Prose};
+use super::style::Tint;
+use super::table::{Cell, Table};
+use super::terminal::severity_tint;
+use super::{evictions, risks};
+use crate::document::downtime::{Downtime, OutageLength};
+use crate::document::finding::{Certainty, Severity, Verdict};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_sentence_list, join_sentences, pluralize, singular_or_plural,
+};
+use crate::document::preflight::WorkloadKey;
+use crate::document::preflight::{
+    DrainPreflight, EvictionRow, PodAction, ReadyCounts, ReplacementOutcome, WorkloadLoss,
+};
+
+#[derive(Default)]
+struct Row<'a> {
+    /// Its pod with the worst fate. A preempted workload has none on the drained nodes.
+    pod: Option<&'a EvictionRow>,
+    /// The loss of its worst role.
+    loss: Option<&'a WorkloadLoss>,
+    /// Its position in the risks, and its severity.
+    risk: Option<(Reverse<usize>, Severity)>,
+}
+
+pub(super) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
+    let rows = sorted_rows(doc);
+    let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+    for (key, _) in &rows {
+        *counts.entry((&key.namespace, &key.name)).or_default() += 1;
+    }
+
+    let is_known = doc.findings.verdict() != Verdict::Unknown;
+    let mut table =
+        Table::new(&["WORKLOAD", "READY", "DOWN FOR", "REPLACEMENT"], 2).limited("workload", wide);
+    for (key, row) in &rows {
+        let mut name = key.name.clone();
+        if counts[&(&key.namespace, &key.name)] > 1 {
+            name = format!("{name} ({})", key.kind);
+        }
+        if let Some(role) = row.loss.and_then(|loss| loss.role.as_ref()) {
+            name = format!("{name} ({role})");
+        }
+        // The losses also cover the other states in which the drain may start. With unread
+        // data they are only one extreme, and so are not shown.
+        let of_loss = row.loss.map(|loss| ReadyCounts { lowest: loss.lowest, before: loss.before });
+        let ready = of_loss
+            .into_iter()
+            .chain(doc.ready_counts.get(key).copied())
+            .min()
+            .filter(|_| doc.header.provided.is_none());
+
+        let outage = row.loss.filter(|loss| loss.is_down() && doc.header.provided.is_none());
+        let severity = row.risk.map(|(_, severity)| severity);
+        let cells = vec![
+            Cell::namespaced(&key.namespace, &name, wide).tinted(severity.map(severity_tint)),
+            Cell::new(ready.map_or_else(
+                || "-".to_owned(),
+                |ready| format!("{} -> {}", ready.before, ready.lowest),
+            )),
+            Cell::new(outage.map_or_else(|| "-".to_owned(), describe_length)),
+            replacement_cell(row),
+        ];
+        let reasons = row
+            .pod
+            .filter(|_| doc.risks.is_empty() && !wide)
+            .and_then(|pod| evictions::replacement_reasons(doc, &pod.replacement, false));
+        table.push_with_shared_notes(cells, reasons.into_iter().collect());
+        table.grade_last(
+            severity.map(Severity::verdict).or(is_known.then_some(Verdict::Safe)),
+            false,
+        );
+    }
+
+    let mut totals = Vec::new();
+    // Without a risk, the opening has this number.
+    if let evicted @ 1.. = doc.removed_pods().count()
+        && !doc.risks.is_empty()
+    {
+        totals.push(format!("The drain evicts {}", pluralize(evicted, "pod")));
+    }
+    totals.extend(evictions::describe_skipped_pods(&doc.evictions));
+    totals.extend(explain_harmless_outages(doc, &rows).into_iter().filter(|_| is_known));
+    let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
+    std::iter::once(table.into()).chain(totals).collect()
+}
+
+fn sorted_rows(doc: &DrainPreflight) -> Vec<(WorkloadKey, Row<'_>)> {
+    let mut rows: BTreeMap<WorkloadKey, Row<'_>> = BTreeMap::new();
+    for pod in doc.evictions.iter().filter(|pod| pod.action != PodAction::Keep) {
+        let key = pod
+            .workload
+            .clone()
+            .unwrap_or_else(|| WorkloadKey::new("Pod", &pod.namespace, &pod.pod));
+        let row = rows.entry(key).or_default();
+        if row.pod.map(rank_fate) < Some(rank_fate(pod)) {
+            row.pod = Some(pod);
+        }
+    }
+    for loss in &doc.losses {
+        rows.entry(loss.key()).or_default().loss.get_or_insert(loss);
+    }
+    for (position, affected) in risks::affected(&doc.risks).iter().enumerate() {
+        let subject = affected.subject;
+        let key = WorkloadKey::new(
+            &subject.kind,
+            subject.namespace.as_deref().unwrap_or_default(),
+            &subject.name,
+        );
+        if let Some(row) = rows.get_mut(&key) {
+            row.risk = Some((Reverse(position), affected.severity));
+        }
+    }
+    let mut rows: Vec<_> = rows.into_iter().collect();
+    rows.sort_by_key(|(_, row)| {
+        Reverse((row.risk, row.loss.map(WorkloadLoss::is_down), row.pod.map(rank_fate)))
+    });
+    rows
+}
+
+/// A greater rank is worse.
+fn rank_fate(pod: &EvictionRow) -> (bool, bool, bool) {
+    let outcome = pod.replacement.outcome;
+    (
+        !pod.action.removes_pod(),
+        outcome != ReplacementOutcome::Lands,
+        outcome != ReplacementOutcome::None,
+    )
+}
+
+fn replacement_cell(row: &Row<'_>) -> Cell {
+    let Some(pod) = row.pod else { return Cell::new("-") };
+    let (certain, possible) = match pod.action {
+        PodAction::Stuck => ("old pod blocks the drain", "old pod may block the drain"),
+        PodAction::Fail => ("eviction fails", "eviction may fail"),
+        PodAction::Refuse => ("eviction is refused", "eviction may be refused"),
+        _ => {
+            let cell = evictions::tinted_replacement(&pod.replacement, false);
+            let is_pending = pod.replacement.outcome == ReplacementOutcome::Pending
+                && pod.replacement.certainty == Certainty::Certain;
+            let returns = row.loss.is_some_and(|loss| loss.after_uncordon.least >= loss.before);
+            return if is_pending && returns {
+                Cell::new("Pending until uncordon").tinted(cell.tint)
+            } else {
+                cell
+            };
+        }
+    };
+    Cell::new(if pod.certainty == Certainty::Certain { certain } else { possible })
+        .tinted(Some(Tint::Bad))
+}
+
+fn describe_length(loss: &WorkloadLoss) -> String {
+    let length = match (Downtime::from_loss(loss).length, loss.downtime_seconds) {
+        (OutageLength::UntilReplaced, _) if loss.impact.ready_precondition.is_some() => {
+            "until you act".to_owned()
+        }
+        (OutageLength::UntilReplaced, _) if loss.serves_much_later() => "minutes".to_owned(),
+        (OutageLength::UntilReplaced, Some(seconds)) => seconds.format_short(),
+        (OutageLength::UntilReplaced, None) => "until Ready".to_owned(),
+        _ if loss.after.most > 0 => return "may stay down".to_owned(),
+        _ if loss.gated => return "until admitted".to_owned(),
+        _ if loss.after_uncordon.least == 0 => return "until you act".to_owned(),
+        _ => return "until uncordon".to_owned(),
+    };
+    if loss.always_down { length } else { format!("maybe {length}") }
+}
+
+/// Says why outages in the table are no risks, in one sentence for each reason.
+fn explain_harmless_outages(doc: &DrainPreflight, rows: &[(WorkloadKey, Row<'_>)]) -> Vec<String> {
+    let mut by_reason: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for loss in rows
+        .iter()
+        .filter(|(_, row)| row.risk.is_none())
+        .filter_map(|(_, row)| row.loss)
+        .filter(|loss| loss.is_down())
+    {
+        let own = || doc.findings.iter().filter(|finding| loss.matches_finding(finding));
+        let reason = if own().any(|finding| finding.accepted) {
+            Some("you accepted that")
+        } else {
+            own().find_map(|finding| finding.why_harmless)
+        };
+        if let Some(reason) = reason {
+            by_reason.entry(reason).or_default().push(loss.title());
+        }
+    }
+    let sentences = by_reason.into_iter().map(|(reason, names)| {
+        let (outage, does) = (
+            singular_or_plural(names.len(), "outage", "outages"),
+            singular_or_plural(names.len(), "does", "do"),
+        );
+        format!(
+            "The {outage} of {} {does} not affect the verdict, because {reason}",
+            abbreviated_sentence_list(&names, MAX_LISTED_NAMES)
+        )
+    });
+    sentences.collect()
+}

@@ -1,0 +1,143 @@
+//! Laws on the default text of every answer, held against its document.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::fields::{list, text};
+
+const LABELS: [&str; 4] = ["unsafe", "at-risk", "unknown", "passed"];
+const INDENT: &str = "         ";
+
+pub fn violations(document: &Value, page: &str) -> Vec<String> {
+    let counts =
+        |risk: &&Value| risk["severity"] != "info" && risk["problems"][0]["code"] != "not-assessed";
+    let risks: Vec<&Value> = list(&document["risks"]).iter().filter(counts).collect();
+    let blocks = blocks(page);
+    let found = [
+        hidden_risks(&risks, &blocks, page),
+        borrowed_fixes(&risks, &blocks),
+        safe_rows_before_worse(&risks, page),
+        second_durations(&blocks, page),
+    ];
+    found.concat().into_iter().map(|violation| format!("{violation}:\n{page}")).collect()
+}
+
+/// Returns the text of each block that has a code, on one line and in lowercase.
+fn blocks(page: &str) -> Vec<String> {
+    let lines: Vec<&str> = page.lines().collect();
+    let all =
+        lines.chunk_by(|_, next| next.starts_with(INDENT)).map(|lines| one_line(&lines.join(" ")));
+    all.filter(|block| {
+        LABELS.iter().any(|label| block.starts_with(label))
+            && block.contains(". [")
+            && !block.contains("[not-assessed]")
+    })
+    .collect()
+}
+
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase()
+}
+
+/// Every risk that counts has one block, or is counted.
+fn hidden_risks(risks: &[&Value], blocks: &[String], page: &str) -> Vec<String> {
+    let counted = page.lines().find_map(|line| {
+        line.strip_prefix("-o wide has ")?.split_once(" more risk")?.0.parse().ok()
+    });
+    let shown = blocks.len() + counted.unwrap_or(0);
+    (shown != risks.len())
+        .then(|| format!("{shown} of {} risks are shown", risks.len()))
+        .into_iter()
+        .collect()
+}
+
+/// The to-do of a block is the fix of the risk that it states. `laws::check_risks` covers the first.
+fn borrowed_fixes(risks: &[&Value], blocks: &[String]) -> Vec<String> {
+    let mut violations = Vec::new();
+    for (statement, to_do) in blocks.iter().skip(1).filter_map(|block| block.split_once(" to do: "))
+    {
+        let is_own = risks.iter().any(|risk| {
+            let effect = one_line(text(&risk["text"]).split(". ").next().unwrap_or_default());
+            let is_in_plan =
+                risk["cure"]["kind"] == "proven" && to_do.starts_with("follow the plan");
+            statement.contains(&effect)
+                && (is_in_plan || to_do.starts_with(&one_line(text(&risk["cure"]["text"]))))
+        });
+        violations.extend((!is_own).then(|| format!("`{to_do}` is not the fix of `{statement}`")));
+    }
+    violations
+}
+
+/// Returns the lines of the table of workloads, with its header.
+fn table(page: &str) -> Vec<&str> {
+    let lines = page.lines().skip_while(|line| !line.starts_with("WORKLOAD "));
+    lines.take_while(|line| !line.is_empty()).filter(|line| !line.starts_with(' ')).collect()
+}
+
+fn rows<'a>(table: &[&'a str]) -> Vec<(&'a str, &'a str)> {
+    let cells = table.iter().skip(1).filter_map(|line| line.split_once("   "));
+    cells
+        .filter_map(|(name, rest)| Some((name.split(' ').next()?.rsplit('/').next()?, rest)))
+        .collect()
+}
+
+/// No safe row is shown while a worse one is cut.
+fn safe_rows_before_worse(risks: &[&Value], page: &str) -> Vec<String> {
+    let table = table(page);
+    if !table.iter().any(|line| {
+        line.contains(" more ") && (line.contains("at-risk") || line.contains("unsafe"))
+    }) {
+        return Vec::new();
+    }
+    let harmed: BTreeSet<&str> = risks
+        .iter()
+        .flat_map(|risk| list(&risk["workloads"]))
+        .map(|workload| text(&workload["name"]))
+        .collect();
+    rows(&table)
+        .into_iter()
+        .filter(|(name, _)| !harmed.contains(name))
+        .map(|(name, _)| format!("{name} is safe, and displaces a worse row"))
+        .collect()
+}
+
+/// Returns the durations in a text, written as in a table.
+fn durations(text: &str) -> BTreeSet<String> {
+    let text = format!("{} ", text.replace(['(', ')', '.', ',', '~'], " "))
+        .replace(" s ", "s ")
+        .replace(" min ", "m ");
+    let is_duration = |word: &&str| {
+        *word == "minutes"
+            || word.strip_suffix(['s', 'm']).is_some_and(|number| number.parse::<u32>().is_ok())
+    };
+    text.split([' ', '-']).filter(is_duration).map(str::to_owned).collect()
+}
+
+/// The row of a workload and its block have the same duration.
+fn second_durations(blocks: &[String], page: &str) -> Vec<String> {
+    let table = table(page);
+    if !table.first().is_some_and(|header| header.contains("DOWN FOR")) {
+        return Vec::new();
+    }
+    let rows = rows(&table);
+    let mut violations = Vec::new();
+    for (name, _) in &rows {
+        let of_rows: BTreeSet<String> = rows
+            .iter()
+            .filter(|(other, _)| other == name)
+            .flat_map(|(_, cells)| durations(cells))
+            .collect();
+        // Waiting for a provider is a second outage, which the row does not measure.
+        let own_outages = blocks.iter().filter(|block| !block.contains("[dependency-outage]"));
+        for effect in own_outages
+            .filter_map(|block| block.split(". [").next()?.split_once(&format!(" {name} ")))
+        {
+            let own = durations(effect.1);
+            if !of_rows.is_empty() && !own.is_empty() && own.is_disjoint(&of_rows) {
+                violations.push(format!("{name} is down for {own:?} and for {of_rows:?}"));
+            }
+        }
+    }
+    violations
+}
