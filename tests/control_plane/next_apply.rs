@@ -195,7 +195,7 @@ impl Owner<'_> {
 
     fn check(&self, namespace: &str, scenario: &Scenario) -> Result<(), String> {
         let cure = self.cure(namespace, &scenario.fix)?;
-        let (costs, before) = (cure["costs"].to_string(), self.specs(namespace));
+        let costs = cure["costs"].to_string();
         let commands = cure["commands"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let commands: Vec<&str> =
             commands.map(|line| line.trim_start_matches("kubectl ")).collect();
@@ -210,11 +210,13 @@ impl Owner<'_> {
         }
         commands.iter().for_each(|line| self.succeed(line));
 
+        let fixed = self.specs(namespace);
         // A conflict would hide the rejection.
         let flags: &[&str] = if commands.is_empty() { &["--force-conflicts"] } else { &[] };
         let outcome = match self.apply_with(namespace, &scenario.manifests(), flags) {
-            Ok(()) if self.specs(namespace) == before => Outcome::Undoes,
-            Ok(()) => Outcome::Keeps,
+            Ok(()) if self.specs(namespace) == fixed => Outcome::Keeps,
+            // A fix is lost even if one of its changes stays.
+            Ok(()) => Outcome::Undoes,
             Err(error) if error.contains("conflict with") || error.contains("conflicts with") => {
                 Outcome::Conflicts
             }
