@@ -54,7 +54,7 @@ pub(super) fn infer_from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     }
     let inferred_keys = pods_by_owner
         .into_keys()
-        .filter(|(kind, ..)| matches!(kind, Kind::Job | Kind::StatefulSet));
+        .filter(|(kind, ..)| matches!(kind, Kind::Job | Kind::StatefulSet | Kind::DaemonSet));
     let inferred_keys = Vec::from_iter(inferred_keys);
     let sets = controllers.replica_sets.iter().chain(snapshot.replica_sets.loaded());
     let deployments = match unread.contains(&Kind::Deployment) {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::checks::{join_names, new_finding, workload_ref};
+use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -176,7 +177,12 @@ impl Assessment<'_> {
     }
 
     pub(super) fn abandoned_nodes(&self, rollout: &Rollout) -> Vec<String> {
-        if rollout.key().kind != WorkloadKind::DaemonSet {
+        let key = rollout.key();
+        // A template that is inferred from a pod selects only the node of that pod.
+        let is_inferred = self.original.is_inferred(Kind::DaemonSet, &key.namespace, &key.name)
+            && workloads::pod_template(self.original, &key)
+                .is_some_and(|old| old.spec == rollout.workload.template().spec);
+        if key.kind != WorkloadKind::DaemonSet || is_inferred {
             return Vec::new();
         }
         self.simulator.abandoned_nodes(rollout, &workloads::pods_of(self.original, &rollout.key()))
