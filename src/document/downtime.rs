@@ -392,7 +392,7 @@ fn describe_common_duration(group: &[&Downtime]) -> Option<String> {
 
 /// Returns each name once; in full where two have the same name.
 fn unique_names(all: &[&Downtime], with_durations: bool) -> Vec<String> {
-    let mut named: Vec<(String, Option<DurationRange>)> = Vec::new();
+    let mut named: Vec<(String, Option<String>)> = Vec::new();
     for down in all {
         let name = if down.kind == OutageKind::RequestsFail {
             down.subject.name()
@@ -400,11 +400,17 @@ fn unique_names(all: &[&Downtime], with_durations: bool) -> Vec<String> {
             down.subject.name_among(all.iter().copied())
         };
         if named.iter().all(|(known, _)| *known != name) {
-            named.push((name, down.harm.downtime.filter(|_| with_durations)));
+            let length = match down.harm.downtime {
+                None if down.harm.class == HarmClass::Platform && all.len() > 1 => {
+                    Some("minutes".to_owned())
+                }
+                seconds => seconds.map(DurationRange::format_short),
+            };
+            named.push((name, length.filter(|_| with_durations)));
         }
     }
-    let names = named.into_iter().map(|(name, seconds)| match seconds {
-        Some(seconds) => format!("{name} ({})", seconds.format_short()),
+    let names = named.into_iter().map(|(name, length)| match length {
+        Some(length) => format!("{name} ({length})"),
         None => name,
     });
     names.collect()

@@ -180,7 +180,7 @@ impl Gap {
             | Kind::CustomResourceDefinition => {
                 "every webhook and aggregated API keeps an endpoint".to_owned()
             }
-            kind => format!("the {}{place} that were not read change nothing", kind.info().plural),
+            kind => format!("the unread {}{place} add no risk", kind.info().plural),
         }
     }
 

@@ -407,6 +407,9 @@ pub struct Cure {
     /// Whether it is the whole plan of a drain.
     #[serde(skip)]
     pub is_whole_plan: bool,
+    /// Whether it is a step in words that repairs what is broken now.
+    #[serde(skip)]
+    pub is_repair: bool,
     /// Whether its values are all that `values generate` changes, and were simulated as one upgrade.
     #[serde(skip)]
     pub is_whole_release: bool,
@@ -425,6 +428,7 @@ impl Cure {
             releases: remedy.releases(),
             shown: remedy.command.clone(),
             is_inevitable: remedy.timing == RemedyTiming::Never,
+            is_repair: remedy.timing == RemedyTiming::First,
             ..Self::in_words(&remedy.text)
         }
     }

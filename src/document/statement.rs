@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-use super::phrasing::join_clauses;
+use super::phrasing::{capitalize_clause, join_clauses};
 
 /// Each part is one or more whole sentences, without the first capital and the last period. It is
 /// serialized as one text.
@@ -31,6 +31,11 @@ impl Statement {
     pub(crate) fn list_facts(&mut self, facts: &[String]) {
         const MAX_FACTS: usize = 5;
         self.details.extend(facts.iter().take(MAX_FACTS).map(|fact| ("Evidence", fact.clone())));
+    }
+
+    /// Makes the effect the start of a paragraph.
+    pub(crate) fn capitalized(self) -> Self {
+        Self { effect: capitalize_clause(&self.effect), ..self }
     }
 
     pub(crate) fn because(self, why: impl Into<String>) -> Self {

@@ -72,7 +72,8 @@ impl<'a> Answer<'a> {
         let to_do = self.first_risk().map(|risk| risk.cure.sentence());
         Headline {
             outage: self.describe_outages(),
-            ..Headline::new(self.verdict, self.findings, text.into())
+            code: self.first_risk().and_then(Risk::code).filter(|code| *code == Code::NotAssessed),
+            ..Headline::new(self.verdict, self.findings, capitalize_clause(&text.into()))
         }
         .with_to_do(to_do.or_else(|| accepted_reminder(self.findings)))
         .with_source(self.header, wide)
@@ -84,7 +85,8 @@ impl<'a> Answer<'a> {
             statement: Statement {
                 effect: format!("{event}{}", risk.text.effect),
                 ..risk.text.clone()
-            },
+            }
+            .capitalized(),
             risk: self.risks.iter().position(|other| std::ptr::eq(other, risk)),
             code: risk.code(),
             severity: risk.severity,
@@ -344,7 +346,7 @@ fn count_risks(risks: &[Risk]) -> Option<String> {
     };
     match (broken, count) {
         (_, 0) => None,
-        (0, _) => Some(format!("{are_unsafe} (see below). {first}")),
+        (0, _) => Some(format!("{are_unsafe}. {first}")),
         _ => Some(format!(
             "{} {} broken now, and {are_unsafe}.",
             pluralize(broken, "thing"),

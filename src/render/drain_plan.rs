@@ -148,7 +148,8 @@ fn describe_preparation(plan: &Plan) -> String {
 fn describe_outages(step: &PlanStep) -> Option<String> {
     let names: Vec<String> =
         sorted_by_harm(&step.down).iter().map(|down| down.subject.name_among(&step.down)).collect();
-    (names.len() > 1).then(|| format!("down: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES)))
+    (names.len() > 1)
+        .then(|| format!("all outages: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES)))
 }
 
 fn blocked_table(nodes: &[BlockedNode], wide: bool) -> Table {
@@ -271,9 +272,11 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
     let result = doc.blocked.first().and_then(|node| node.ways.first()).map(plans::describe_result);
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
     let next = match doc.blocked.first() {
-        Some(node) => node.remedy.sentence_above_command(),
+        Some(node) => match risk.filter(|risk| risk.cure.is_repair && node.remedy.timing != RemedyTiming::First) {
+Some(risk) => format!("{}, then check again. If that cannot wait, {}", risk.cure.text, node.remedy.sentence_above_command()),
+None => node.remedy.sentence_above_command(), },
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
-            "fix the unsafe risks first. The script from -o sh stops before an unsafe step"
+            "fix the unsafe risks first. -o sh prints the plan as a script, which stops before an unsafe step"
                 .to_owned()
         }
         None if doc.verdict == Verdict::Unknown => unread.map_or_else(

@@ -83,7 +83,7 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         (_, Some(risk)) => Headline {
             statement: Statement {
                 others: risk.text.others.clone(),
-                ..Statement::new(doc.summary())
+                ..Statement::new(doc.summary()).capitalized()
             },
             ..answer.open_with_risk("", risk, wide)
         },

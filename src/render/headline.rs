@@ -36,7 +36,9 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
             .filter(|_| drains_now && doc.drain.outcome == DrainOutcome::Finishes),
     );
     notes.extend(already_cordoned_note(doc));
-    notes.extend(OtherDrainer::notes(&doc.other_drainers));
+    notes.extend(
+        OtherDrainer::notes(&doc.other_drainers).filter(|_| wide || doc.header.provided.is_none()),
+    );
     Headline { plan: changed.map(|it| plans::summarize(doc, it)), ..headline }
         .with_notes(notes)
         .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc, wide)))

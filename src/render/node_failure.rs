@@ -277,7 +277,7 @@ pub(crate) fn emergency_blocks(
 
 fn describe_assumptions(doc: &NodeFailure) -> String {
     let mut text = match doc.timers.read {
-        true => "the node timeouts that the control plane's flags set",
+        true => "the timers in the control plane's flags",
         false => "Kubernetes' default timers",
     }
     .to_owned();
@@ -378,11 +378,15 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
     let all = pluralize(doc.failures.len(), noun);
     let which = format!("{} of {all}", names.len());
     let risk = risks::predicted(&doc.risks).next().filter(|_| doc.verdict != Verdict::Unknown);
+    let any = match names.as_slice() {
+        [one] => format!("{noun} {one}"),
+        _ => format!("any one of these {noun}s: {}", abbreviated_list(&names, MAX_LISTED_NAMES)),
+    };
     let mut clauses = vec![match risk {
         Some(_) if doc.verdict == Verdict::Unsafe => {
-            format!("{which} cannot fail without an unsafe effect")
+            format!("it is unsafe to lose {any}")
         }
-        Some(_) => format!("{which} cannot fail without putting a workload at risk"),
+        Some(_) => format!("it is risky to lose {any}"),
         None if doc.verdict == Verdict::Safe => {
             format!("the cluster survives the failure of any one of {all}")
         }

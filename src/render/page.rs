@@ -23,7 +23,6 @@ use crate::document::header::AssumptionBasis;
 use crate::document::header::{Assumption, Header};
 use crate::document::helm_values::ReleaseValues;
 use crate::document::phrasing::capitalize;
-use crate::document::phrasing::capitalize_clause;
 use crate::document::phrasing::pluralize;
 use crate::document::phrasing::with_period;
 use crate::document::statement::Statement;
@@ -88,6 +87,8 @@ pub struct Page {
     pub picture: Option<Picture>,
     /// The sections, none of which is empty.
     pub sections: Vec<Section>,
+    /// The position of a section that moves to the end if it would scroll out of a terminal.
+    pub(crate) essential_section: Option<usize>,
     /// The gate of `--fail-on`.
     pub gate: Gate,
 }
@@ -256,7 +257,7 @@ impl Headline {
 
     /// Returns the summary and the first risk as one text.
     pub fn text(&self) -> String {
-        let own = with_period(&capitalize_clause(&self.statement.to_string()));
+        let own = with_period(&self.statement.to_string());
         match &self.summary {
             Some(summary) => format!("{summary} {own}"),
             None => own,

@@ -6,7 +6,7 @@ use super::style::Tint;
 use super::terminal::severity_tint;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
-use crate::document::phrasing::{capitalize_clause, with_period};
+use crate::document::phrasing::with_period;
 use crate::document::risk::Risk;
 use crate::document::statement::Statement;
 
@@ -33,7 +33,7 @@ impl RiskBlock {
         Self {
             label: if severity == Severity::Info { "note" } else { severity.as_str() }.to_owned(),
             tint: severity_tint(severity),
-            effect: with_period(&capitalize_clause(&statement.effect)),
+            effect: with_period(&statement.effect),
             code: None,
             reasons: why
                 .chain(details)
@@ -45,21 +45,32 @@ impl RiskBlock {
 
     pub(super) fn of_risk(risk: &Risk, to_do: &str) -> Self {
         let advice = vec![Prose::labelled(TO_DO_LABEL, with_period(to_do))];
-        Self { code: risk.code(), advice, ..Self::new(risk.severity, &risk.text) }
+        Self {
+            code: risk.code(),
+            advice,
+            ..Self::new(risk.severity, &risk.text.clone().capitalized())
+        }
     }
 
-    /// Creates a block with only the effect and the names of the workloads.
+    /// Creates a block with the effect, and only what tells it from similar risks.
     pub(super) fn abbreviated(risk: &Risk) -> Self {
         let mut short = Statement { details: Vec::new(), ..risk.text.clone() };
-        // An effect such as rejected requests does not say whose risk it is.
+        // Rejected requests do not say whose risk it is, and a list of workloads needs their cause.
         if risk
             .problems
             .first()
-            .is_some_and(|lead| lead.code != Code::WebhookUnserved || short.others.is_some())
+            .is_some_and(|lead| lead.code != Code::WebhookUnserved && short.others.is_none())
         {
             short.why = None;
         }
-        Self { code: risk.code(), ..Self::new(risk.severity, &short) }
+        // Groups with one cause differ only in their fixes.
+        let to_do = (risk.workloads.len() > 2)
+            .then(|| Prose::labelled(TO_DO_LABEL, with_period(&risk.cure.text)));
+        Self {
+            code: risk.code(),
+            advice: to_do.into_iter().collect(),
+            ..Self::new(risk.severity, &short.capitalized())
+        }
     }
 
     /// Returns the lines below the effect.

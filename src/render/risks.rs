@@ -112,6 +112,7 @@ pub(super) fn effect(finding: &Finding) -> String {
             ("stays unready", "stays unready")
         }
         (Code::QuorumLost, ..) => ("may lose quorum", "may lose quorum"),
+        (Code::FailureStaysDown, HarmClass::Degraded, _) => ("stays down", "may stay down"),
         (Code::DependencyOutage, ..) => ("hangs", "may hang"),
         (Code::JobInterrupted, ..) => ("is interrupted", "may be interrupted"),
         (code, ..) if BLOCKING_CODES.contains(&code) => ("is blocked", "may be blocked"),

@@ -8,6 +8,7 @@ use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize, format_duration, pluralize, with_period,
 };
 use crate::document::script::Script;
+use crate::document::statement::Statement;
 use crate::document::stuck::RemainingPod;
 use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
 use crate::render::accepted::accepted_reminder;
@@ -90,7 +91,7 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         ([], _) => {}
         ([only], Some(reason)) => {
             let is = if reason.certainty == Certainty::Certain { "is" } else { "may be" };
-            sentences.push(format!("{only} {is} stuck: {}", reason.message));
+            sentences.push(format!("{only} {is} stuck"));
         }
         _ => sentences.push(format!(
             "{} are stuck: {}",
@@ -163,9 +164,16 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
 
     // Its subjects are nodes, in the order of their states, so it has no risks.
     let answer = Answer::new(&doc.header, &doc.findings, &[]);
-    answer
-        .open_with(sentences.join(". "), wide)
-        .with_to_do(accepted_reminder(&doc.findings).or(to_do_text(doc)))
+    let mut headline = answer.open_with(sentences.join(". "), wide);
+    let reason = reason.filter(|_| !stuck.is_empty());
+    headline.code =
+        reason.or_else(|| Finding::most_severe(&doc.findings)).map(|finding| finding.code);
+    if let (Some(reason), [first, others @ ..]) = (reason, sentences.as_slice()) {
+        let place = if stuck.len() > 1 { format!("on {}, ", stuck[0]) } else { String::new() };
+        headline.statement = Statement::new(first).because(format!("{place}{}", reason.message));
+        headline.statement.others = (!others.is_empty()).then(|| ("Also", others.join(". ")));
+    }
+    headline.with_to_do(accepted_reminder(&doc.findings).or(to_do_text(doc)))
 }
 
 /// Appends a sentence about the nodes, with the singular or plural form of its predicate. Appends

@@ -49,7 +49,7 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
 }
 
 /// Writes the page for a terminal of `height` lines. Its table grows while there is space. If the
-/// page is higher than the terminal, its last lines repeat the verdict.
+/// page is higher than the terminal, its last lines repeat the verdict, below its essential section.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
@@ -66,18 +66,27 @@ pub(crate) fn write_to_screen(
     // The prompt needs one line.
     let fits = |text: &[u8]| count_lines(text) < height;
     let mut text = render(&page)?;
-    while page.show_another_row() {
+    while fits(&text) && page.show_another_row() {
         match render(&page)? {
             longer if fits(&longer) => text = longer,
             _ => break,
         }
     }
-    out.write_all(&text)?;
-    let Some(headline) = page.headline().filter(|_| !fits(&text)) else { return Ok(()) };
+    let Some(mut opening) = page.headline().filter(|_| !fits(&text)).map(Headline::blocks) else {
+        return out.write_all(&text);
+    };
+
+    if let Some(index) = page.essential_section.filter(|index| *index < page.sections.len()) {
+        page.sections[index..].rotate_left(1);
+    }
+    write(&page, style, out)?;
     writeln!(out)?;
-    let verdict =
-        RiskBlock { reasons: Vec::new(), advice: Vec::new(), ..headline.blocks().swap_remove(0) };
-    TerminalWriter { style, out }.write_risk(&verdict)
+    for block in &mut opening {
+        block.reasons.clear();
+        block.advice.clear();
+    }
+    let mut terminal = TerminalWriter { style, out };
+    opening.iter().try_for_each(|block| terminal.write_risk(block))
 }
 
 fn count_lines(text: &[u8]) -> usize {
@@ -92,6 +101,7 @@ fn needs_blank_line(blocks: &[Block], position: usize) -> bool {
     let command = |block: &Block| matches!(block, Block::Command { .. });
     match &blocks[position] {
         _ if matches!(blocks[above], Block::Values(_)) => true,
+        Block::Findings(_) => command(&blocks[above]),
         Block::Values(_) => !matches!(&blocks[above], Block::Prose(prose) if prose.depth == 0),
         Block::Command { label, .. } => {
             listed(&blocks[above]) || !label.is_empty() && command(&blocks[above])
@@ -381,15 +391,30 @@ mod tests {
 
     /// Returns the lines of a page with 30 rows on a terminal of this height.
     fn lines_on_screen(height: usize) -> Vec<String> {
+        lines_of(page_with_rows(), height)
+    }
+
+    fn page_with_rows() -> Page {
         let mut table = Table::new(&["NODE"], 1).limited("node", false);
         (0..30).for_each(|index| table.push(vec![Cell::new(format!("n{index}"))], Vec::new()));
         let mut page = Page::new("");
         page.add_section("", [Headline::new(Verdict::Unsafe, &[], "No.".to_owned()).into()]);
         page.add_section("", [table.into()]);
+        page
+    }
+
+    fn lines_of(page: Page, height: usize) -> Vec<String> {
         let (style, mut out) =
             (Style { color: false, width: 80, ascii: false, headers: true }, Vec::new());
         write_to_screen(page, &style, height, &mut out).unwrap();
         String::from_utf8(out).unwrap().lines().map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn the_table_of_a_view_stays_on_the_screen() {
+        let mut page = Page { essential_section: Some(1), ..page_with_rows() };
+        page.add_section("", (0..30).map(|_| Prose::text("Advice.").into()));
+        assert!(lines_of(page, 24).join("\n").ends_with("n11\n18 more nodes\n\nUNSAFE   No."));
     }
 
     #[test]

@@ -48,7 +48,10 @@ impl<T: ViewContent> Report for View<T> {
         if self.is_filtered && answer.verdict == Verdict::Safe {
             page.add_note(Prose::text("This covers only what you selected."));
         }
+        let first = page.sections.len();
         T::add_tables(self, &mut page, wide);
+        // People run a view for its table.
+        page.essential_section = Some(first).filter(|_| !wide && page.main_table().is_some());
         answer.add_risks(&mut page, Commands::PerRisk, wide);
         if !wide {
             let shows_notes = !T::IS_BRIEF && answer.verdict == Verdict::Safe;

@@ -26,7 +26,7 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [replicas-not-ready]
-    shows: ["Same cause: web"]
+    shows: ["The cause also affects: web"]
   nobody can take the released lease:
     ask: [leases]
     verdict: unsafe

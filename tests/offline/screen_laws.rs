@@ -10,6 +10,10 @@ const LABELS: [&str; 4] = ["unsafe", "at-risk", "unknown", "passed"];
 const INDENT: &str = "         ";
 
 pub fn violations(document: &Value, page: &str) -> Vec<String> {
+    // `stuck` has nodes instead of risks.
+    if document["risks"].is_null() {
+        return Vec::new();
+    }
     let counts =
         |risk: &&Value| risk["severity"] != "info" && risk["problems"][0]["code"] != "not-assessed";
     let risks: Vec<&Value> = list(&document["risks"]).iter().filter(counts).collect();

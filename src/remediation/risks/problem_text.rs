@@ -91,7 +91,9 @@ fn state_effect(problem: &Problem) -> Statement {
             Statement::new(format!("a drain hangs on any node that runs {name}"))
                 .because(&problem.message)
         }
-        Code::DrainRefused => Statement::new("the drain is refused").because(&problem.message),
+        Code::DrainRefused => {
+            Statement::new("the drain ends before its first eviction").because(&problem.message)
+        }
         Code::PdbBlocksDrain => {
             let is = if is_certain { "is" } else { "may be" };
             Statement::new(format!("the eviction of {name} {is} blocked")).because(&problem.message)

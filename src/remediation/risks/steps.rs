@@ -161,7 +161,11 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         _ if let Some(instead) = &first.lead().finding.remedy.alternative => Remedy::new(instead),
         _ => return advised_step(first, kubectl),
     };
-    Cure { is_inevitable: remedy.timing == RemedyTiming::Never, ..Cure::in_words(remedy.text) }
+    Cure {
+        is_inevitable: remedy.timing == RemedyTiming::Never,
+        is_repair: remedy.timing == RemedyTiming::First,
+        ..Cure::in_words(remedy.text)
+    }
 }
 
 /// Returns what a view's check advises if its lasting fix does not work.

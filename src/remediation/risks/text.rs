@@ -184,7 +184,7 @@ fn describe_faults(fault: Fault, first: &Hazard, others: &[&Hazard]) -> Statemen
     let affected =
         origins.flat_map(|origin| &origin.workloads).filter(|workload| **workload != lead.subject);
     statement.others = list(
-        if lead.subject.is_workload() { "Same cause" } else { "Workloads" },
+        if lead.subject.is_workload() { "The cause also affects" } else { "Workloads" },
         &names_of(affected),
     );
 
