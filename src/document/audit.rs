@@ -98,7 +98,7 @@ pub struct Problem {
     /// For an outage: a node of the event that runs the workload.
     #[serde(skip)]
     pub pod_node: Option<String>,
-    /// What stops, if the problem is an outage of GPUStack's server or gateway.
+    /// The effect on users, if the problem is an outage of GPUStack's server or gateway.
     #[serde(skip)]
     pub platform: Option<PlatformOutage>,
     #[serde(skip)]
@@ -190,7 +190,7 @@ impl AuditCell {
     }
 }
 
-/// What stops working with GPUStack's server or gateway, as clauses.
+/// The effect of an outage of GPUStack's server or gateway, as clauses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PlatformOutage {
     pub with_duration: &'static str,

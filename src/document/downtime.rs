@@ -78,7 +78,7 @@ impl OutageKind {
     }
 }
 
-/// What an outage affects. It is displayed in full, such as `deployment web (app)`.
+/// The object that an outage affects. It is displayed in full, such as `deployment web (app)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OutageSubject {
     Workload {

@@ -10,7 +10,7 @@ use super::phrasing::{capitalize_clause, join_clauses};
 /// serialized as one text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Statement {
-    /// What a user notices, and for how long.
+    /// The effect that a user notices, and its duration.
     pub effect: String,
     /// The cause, with its node, port or limit.
     pub why: Option<String>,

@@ -35,7 +35,7 @@ pub const CONTROL_PLANE_TAINTS: [&str; 4] = [
     "CriticalAddonsOnly",
 ];
 
-/// The node count above which the recommendation no longer changes.
+/// The node count above which the recommendation is constant.
 const MAX_USEFUL_NODES: usize = 3;
 
 /// A setting that matters for availability.

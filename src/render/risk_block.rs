@@ -20,7 +20,7 @@ pub struct RiskBlock {
     pub code: Option<Code>,
     /// The cause, and who else is affected.
     pub reasons: Vec<Prose>,
-    /// What to do.
+    /// The fix of the risk.
     pub advice: Vec<Prose>,
 }
 

@@ -1,4 +1,4 @@
-//! What the rows of a table say about the risks of an answer.
+//! Summarizes the risks of an answer for the rows of its table.
 
 use std::collections::BTreeMap;
 

@@ -9,7 +9,7 @@ use crate::kubernetes::versions::{AFFINITY_LABEL_KEYS, SPREAD_LABEL_KEYS};
 
 use super::{CONTROL_PLANE_TAINTS, MAX_USEFUL_NODES, Subject, ZONE_LABEL};
 
-/// What is known about the nodes of a cluster.
+/// The known properties of a cluster's nodes.
 #[derive(Clone, Copy, Debug)]
 pub enum NodeInfo<'a> {
     Unknown,
