@@ -1,32 +1,33 @@
 //! The result of `drain-preflight`, field for field as `-o json` shows it.
 
-use super::findings::Findings;
-use std::collections::BTreeMap;
+mod evictions;
+mod losses;
 
-use std::cmp::Reverse;
+pub use evictions::{
+    EvictionRow, NodeReason, OwnerInfo, PodAction, ReplacementInfo, ReplacementOutcome,
+};
+pub(crate) use losses::name_with_role;
+pub use losses::{OutageImpact, ReadyCounts, WorkloadLoss};
+
+use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::cluster::objects::Pod;
 pub(crate) use crate::cluster::objects::WorkloadKind;
-use crate::cluster::shared::Shared;
-use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::FindingKey;
 use crate::document::finding::Remedy;
-use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef};
-use crate::document::harm::HarmClass;
-use crate::document::harm::{Harm, Importance};
+use crate::document::finding::{Certainty, Finding, NotAssessed};
+use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::models::{MigrationStep, ServedModel};
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
 use crate::document::risk::Risks;
-use crate::document::seconds::DurationRange;
 pub(crate) use crate::kubernetes::workloads::WorkloadKey;
 
 /// The outcome of a whole drain.
@@ -49,6 +50,10 @@ pub struct DrainResult {
 }
 
 impl DrainResult {
+    pub(crate) fn certainly_finishes(&self) -> bool {
+        self.outcome == DrainOutcome::Finishes && self.certainty == Certainty::Certain
+    }
+
     /// Returns the finding that is the reason for the outcome, if it counts.
     pub(crate) fn reason<'a>(&self, findings: &'a [Finding]) -> Option<&'a Finding> {
         findings.iter().find(|finding| finding.affects_verdict() && self.is_caused_by(finding))
@@ -77,172 +82,6 @@ pub struct NodeResult {
     /// The finding that `why` describes, if any.
     #[serde(skip)]
     pub cause: Option<FindingKey>,
-}
-
-/// The action that a drain takes on a pod.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, schemars(rename = "Action"))]
-pub enum PodAction {
-    /// The pod is evicted and removed.
-    Evict,
-    /// The pod is deleted without checking PDBs.
-    Delete,
-    /// The pod is left in place.
-    Keep,
-    /// A kubectl filter refuses the pod, which ends the drain of its node.
-    Refuse,
-    /// The eviction ends with an error that is not retried.
-    Fail,
-    /// The pod is never removed: its eviction is always rejected, or it never terminates.
-    Stuck,
-}
-
-impl PodAction {
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Evict => "evict",
-            Self::Delete => "delete",
-            Self::Keep => "keep",
-            Self::Refuse => "refuse",
-            Self::Fail => "fail",
-            Self::Stuck => "blocked",
-        }
-    }
-
-    /// Returns whether this action removes the pod from its node.
-    pub(crate) fn removes_pod(self) -> bool {
-        matches!(self, Self::Evict | Self::Delete)
-    }
-}
-
-/// The outcome for the replacement of an evicted pod.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum ReplacementOutcome {
-    /// Nothing recreates the pod, or it needs no replacement.
-    None,
-    /// It is scheduled on another node and can run there.
-    Lands,
-    /// A scheduling gate holds it.
-    Gated,
-    /// It fits on no node.
-    Pending,
-    /// Its creation is rejected.
-    NotCreated,
-    /// It is scheduled on a node where a port that it binds is in use.
-    CrashLoops,
-    /// It is scheduled on a node where it cannot keep running.
-    NotRunning,
-    /// The outcome cannot be decided from the data that was read.
-    Unknown,
-}
-
-impl ReplacementOutcome {
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::None => "none",
-            Self::Lands => "lands",
-            Self::Gated => "gated",
-            Self::Pending => "pending",
-            Self::CrashLoops => "crash-loops",
-            Self::NotRunning => "not-running",
-            Self::NotCreated => "not-created",
-            Self::Unknown => "unknown",
-        }
-    }
-}
-
-/// A reason why nodes reject a replacement pod.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct NodeReason {
-    /// The reason, in the scheduler's wording.
-    pub reason: String,
-    /// Number of nodes that it applies to; 0 if the reason is not about nodes.
-    pub count: usize,
-    /// Names of those nodes.
-    pub nodes: Vec<String>,
-}
-
-/// The replacement of an evicted pod.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, schemars(rename = "Replacement"))]
-pub struct ReplacementInfo {
-    /// The worst possible outcome.
-    pub outcome: ReplacementOutcome,
-    /// Whether that outcome is certain.
-    pub certainty: Certainty,
-    /// Nodes that it may be scheduled on, sorted by name.
-    pub nodes: Shared<Vec<String>>,
-    /// Why the other nodes reject it, or why it is not created.
-    pub reasons: Vec<NodeReason>,
-}
-
-/// The controller of a pod.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "owner"))]
-#[serde(rename_all = "camelCase")]
-pub struct OwnerInfo {
-    /// Kind of the controller; `Node` for a static pod.
-    #[cfg_attr(test, schemars(with = "String"))]
-    pub kind: WorkloadKind,
-    /// Name of the controller.
-    pub name: String,
-}
-
-/// A pod on a drained node, and what the drain does with it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "eviction"))]
-#[serde(rename_all = "camelCase")]
-pub struct EvictionRow {
-    /// Name of the pod.
-    pub pod: String,
-    /// The original pod, if this one replaced it in an earlier simulated drain.
-    #[serde(skip)]
-    pub original_pod: Option<String>,
-    /// Namespace of the pod.
-    pub namespace: String,
-    /// Node of the pod.
-    pub node: String,
-    /// Controller of the pod; `null` if it has none.
-    pub owner: Option<OwnerInfo>,
-    /// What the drain does with the pod.
-    pub action: PodAction,
-    /// Whether the same number of the workload's pods get this action in every run. Identical pods
-    /// are interchangeable.
-    pub certainty: Certainty,
-    /// Names of the PDBs that select the pod.
-    pub budgets: Vec<String>,
-    /// The eviction round on its node in which the pod is removed, starting at 1; `null` if no
-    /// request is sent.
-    #[cfg_attr(test, schemars(range(min = 1)))]
-    pub round: Option<u32>,
-    /// What happens to its replacement.
-    pub replacement: ReplacementInfo,
-    /// Whether the pod is stopped but not deleted, and kubectl continues without waiting for it.
-    #[serde(skip)]
-    pub left_terminating: bool,
-    #[serde(skip)]
-    pub workload: Option<WorkloadKey>,
-}
-
-impl EvictionRow {
-    /// Returns the name of the pod that was read, even if a simulated drain has replaced it.
-    pub(crate) fn original_name(&self) -> &str {
-        self.original_pod.as_ref().unwrap_or(&self.pod)
-    }
-
-    /// Finds the pod in `snapshot`, or else the original pod that it replaced.
-    pub fn find_pod<'s>(&self, snapshot: &'s Snapshot) -> Option<&'s Pod> {
-        let pod = snapshot.pods.find(&self.namespace, &self.pod);
-        pod.or_else(|| snapshot.pods.find(&self.namespace, self.original_name()))
-    }
 }
 
 /// The kind of endpoint that pods serve.
@@ -362,72 +201,6 @@ impl std::fmt::Display for CountRange {
             write!(formatter, "{least} to {most}")
         }
     }
-}
-
-/// The factors that make a workload's outage worse than its duration suggests.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OutageImpact {
-    pub importance: Importance,
-    /// The Services that its evicted pods are endpoints of.
-    pub services: Vec<ObjectRef>,
-    /// The manual step that a replacement needs to become Ready, such as `it is unsealed`.
-    pub ready_precondition: Option<&'static str>,
-    /// The harm of the data that is deleted or left behind with its pods.
-    pub lost_data: Option<HarmClass>,
-    /// Whether it already lacks replicas, and drops to half of them or fewer while it stays up.
-    pub lacks_majority: bool,
-}
-
-/// A workload that loses Ready pods.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-pub struct WorkloadLoss {
-    /// Kind of the workload.
-    #[cfg_attr(test, schemars(with = "String"))]
-    pub kind: WorkloadKind,
-    /// Namespace of the workload.
-    pub namespace: String,
-    /// Name of the workload.
-    pub name: String,
-    /// Role of the counted pods, such as `decode`. Absent unless the workload has pods of several
-    /// roles, each of which has its own entry.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub role: Option<String>,
-    /// Present if a StatefulSet of three or more replicas drops to half of them or fewer.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub quorum_loss: Option<Certainty>,
-    /// Whether its pods serve only together with others, so that the counts include only the pods
-    /// of complete replicas; absent otherwise.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub has_groups: bool,
-    /// Number of Ready pods before the drain.
-    pub before: i64,
-    /// Desired number of pods.
-    #[serde(skip)]
-    pub desired: i64,
-    /// Lowest number of Ready pods at any moment.
-    pub lowest: i64,
-    /// Whether every run has a moment without a Ready pod.
-    #[serde(skip)]
-    pub always_down: bool,
-    /// The estimated time without a Ready pod. Absent if the workload keeps a Ready pod, if the time
-    /// is unknown, or if the outage may not end by itself.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub downtime_seconds: Option<DurationRange>,
-    #[serde(skip)]
-    pub impact: OutageImpact,
-    /// Number of Ready pods once the cluster has settled, before the uncordon.
-    pub after: CountRange,
-    /// Number of Ready pods after the uncordon.
-    pub after_uncordon: CountRange,
-    /// Whether a replacement may have to wait for Kueue.
-    #[serde(skip)]
-    pub gated: bool,
-    /// For GPUStack's server and its supporting workloads: what stops working, and for how long.
-    /// Absent for other workloads.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub stops: Option<&'static str>,
 }
 
 /// The resource requests on a node, as a percentage of its allocatable amount.
@@ -558,112 +331,6 @@ pub struct DrainPreflight {
     /// Unlike `losses`, it includes the workloads that recover without an outage.
     #[serde(skip)]
     pub ready_counts: BTreeMap<WorkloadKey, ReadyCounts>,
-}
-
-/// The Ready pods of a workload. For one with roles, those of the role that keeps the fewest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ReadyCounts {
-    pub lowest: i64,
-    pub before: i64,
-}
-
-/// Names a workload, or one of its roles, for use in a sentence.
-pub(crate) fn name_with_role(name: &str, role: Option<&str>) -> String {
-    role.map_or_else(|| name.to_owned(), |role| format!("role {role} of {name}"))
-}
-
-impl WorkloadLoss {
-    pub(crate) fn key(&self) -> WorkloadKey {
-        WorkloadKey::new(self.kind.as_str(), &self.namespace, &self.name)
-    }
-
-    /// Returns whether GPUStack serves again only minutes after the pod is Ready, so that the pod's
-    /// outage would mislead.
-    pub(crate) fn serves_much_later(&self) -> bool {
-        self.stops.is_some() && self.outage_harm().class == HarmClass::Platform
-    }
-
-    /// Returns the name for use in a sentence, with the role if there is one.
-    pub fn title(&self) -> String {
-        name_with_role(&self.name, self.role.as_deref())
-    }
-
-    /// Returns whether the workload has no Ready pod at some moment of some run.
-    pub(crate) fn is_down(&self) -> bool {
-        self.lowest == 0 || self.after.least == 0
-    }
-
-    /// Returns whether it goes down, and is certain to come back without anyone acting.
-    pub(crate) fn recovers_by_itself(&self) -> bool {
-        self.is_down() && self.after.least > 0 && self.impact.ready_precondition.is_none()
-    }
-
-    /// Returns the harm of its loss of Ready pods, without that of lost data.
-    pub(crate) fn outage_harm(&self) -> Harm {
-        match self.is_down() {
-            true => Harm::of_outage(
-                self.impact.importance,
-                self.recovers_by_itself(),
-                self.downtime_seconds,
-            ),
-            false => Harm::default(),
-        }
-    }
-
-    /// Returns the harm of all that happens to it.
-    pub fn harm(&self) -> Harm {
-        let outage = self.outage_harm();
-        Harm { class: outage.class.max(self.impact.lost_data.unwrap_or_default()), ..outage }
-    }
-
-    /// Sorts outages before lost replicas, and each by harm. Equal ones keep their order.
-    pub(crate) fn sort_by_harm(all: &mut [Self]) {
-        all.sort_by_key(|loss| Reverse((loss.is_down(), loss.harm().rank(loss.always_down))));
-    }
-
-    /// Returns whether the finding is about this workload.
-    pub(crate) fn matches_finding(&self, finding: &Finding) -> bool {
-        let object = &finding.object;
-        (object.kind.as_str(), object.namespace.as_deref(), object.name.as_str())
-            == (self.kind.as_str(), Some(self.namespace.as_str()), self.name.as_str())
-    }
-
-    /// Returns whether this is the loss of `workload`.
-    pub(crate) fn matches_workload(&self, workload: &WorkloadKey) -> bool {
-        (&self.kind, &self.namespace, &self.name)
-            == (&workload.kind, &workload.namespace, &workload.name)
-    }
-
-    /// Adds the losses of another drain, or of the same drain on another path.
-    pub(crate) fn merge_into(all: &mut Vec<Self>, more: Vec<Self>) {
-        for loss in more {
-            let same = |known: &&mut Self| {
-                (&known.kind, &known.namespace, &known.name, &known.role)
-                    == (&loss.kind, &loss.namespace, &loss.name, &loss.role)
-            };
-            match all.iter_mut().find(same) {
-                Some(known) => {
-                    known.downtime_seconds = match (known.is_down(), loss.is_down()) {
-                        (true, true) => {
-                            let both = known.downtime_seconds.zip(loss.downtime_seconds);
-                            both.map(|(one, other)| one.union(other))
-                        }
-                        _ => known.downtime_seconds.or(loss.downtime_seconds),
-                    };
-                    known.impact.lost_data = known.impact.lost_data.max(loss.impact.lost_data);
-                    known.impact.lacks_majority |= loss.impact.lacks_majority;
-                    known.lowest = known.lowest.min(loss.lowest);
-                    known.quorum_loss = known.quorum_loss.max(loss.quorum_loss);
-                    known.gated |= loss.gated;
-                    known.always_down &= loss.always_down;
-                    known.after = known.after.union(loss.after);
-                    known.after_uncordon = known.after_uncordon.union(loss.after_uncordon);
-                }
-                None => all.push(loss),
-            }
-        }
-        Self::sort_by_harm(all);
-    }
 }
 
 impl DrainPreflight {
