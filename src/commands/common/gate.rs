@@ -19,12 +19,17 @@ use super::flags::FailOn;
 /// A result whose page says what its gate did. All other formats are those of the result.
 pub(super) struct Gated<'a, D> {
     pub document: &'a D,
+    pub gate: &'a Decision,
+}
+
+/// The decision of a gate, and the flags that suggested commands repeat.
+pub(super) struct Decision {
     pub verdict: Verdict,
     pub exit: u8,
     pub fail_on: Option<FailOn>,
     pub max_downtime: Option<Duration>,
     /// The flags that select the cluster and its changes, quoted for a shell.
-    pub source_args: &'a [String],
+    pub source_args: Vec<String>,
     /// The flags for `values generate`, unless it cannot see the same cluster.
     pub generate_args: Option<Vec<String>>,
     pub change: ProposedChange,
@@ -79,7 +84,11 @@ impl ProposedChange {
 impl<D: Report> Gated<'_, D> {
     /// Says why a verdict that is not `safe` passes.
     fn why_passed(&self) -> Option<&'static str> {
-        match self.fail_on.filter(|_| self.exit == 0 && self.verdict != Verdict::Safe)? {
+        match self
+            .gate
+            .fail_on
+            .filter(|_| self.gate.exit == 0 && self.gate.verdict != Verdict::Safe)?
+        {
             FailOn::Unsafe => Some("nothing is unsafe (--fail-on unsafe)"),
             FailOn::Blocked => Some("nothing is blocked (--fail-on blocked)"),
             FailOn::New => Some("no finding is new (--fail-on new)"),
@@ -90,7 +99,7 @@ impl<D: Report> Gated<'_, D> {
 
     /// Says why `--max-downtime` does not cover the worst outage.
     fn why_not_covered(&self) -> Option<String> {
-        self.max_downtime.filter(|_| self.exit == 1)?;
+        self.gate.max_downtime.filter(|_| self.gate.exit == 1)?;
         let mut open = self.document.findings()?.iter().filter(|it| it.affects_verdict());
         let (Finding { code, object, .. }, why) =
             open.find_map(|finding| Some((finding, finding.not_tolerated?.describe())))?;
@@ -111,26 +120,26 @@ impl<D: Serialize> Serialize for Gated<'_, D> {
 impl<D: Report> Report for Gated<'_, D> {
     fn page(&self, wide: bool) -> Page {
         let mut page = self.document.page(wide);
-        page.add_source_args(self.source_args);
-        if !wide && let Some(args) = &self.generate_args {
+        page.add_source_args(&self.gate.source_args);
+        if !wide && let Some(args) = &self.gate.generate_args {
             helm_values::abbreviate(&mut page, args);
         }
         for item in page.finding_items_mut() {
-            item.location = item.location.take().or_else(|| self.change.locate(&item.object));
-            if self.change.is_reviewed {
+            item.location = item.location.take().or_else(|| self.gate.change.locate(&item.object));
+            if self.gate.change.is_reviewed {
                 item.advise_on_change();
             }
         }
 
-        let verdict = self.verdict.as_str();
+        let verdict = self.gate.verdict.as_str();
         let passed = self
             .why_passed()
             .map(|why| format!("The gate passes, because {why}. The verdict is {verdict}."));
         // `never` is no gate, so it keeps the verdict in front.
-        if passed.is_some() && self.fail_on != Some(FailOn::Never) {
+        if passed.is_some() && self.gate.fail_on != Some(FailOn::Never) {
             page.mark_as_passed();
         }
-        page.gate = match self.fail_on {
+        page.gate = match self.gate.fail_on {
             _ if passed.is_some() => Gate::Passed,
             Some(FailOn::Blocked) => Gate::Blocked,
             _ => Gate::Severity,

@@ -27,7 +27,7 @@ use crate::text::suggest::closest_name;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{DryRunMode, FailOn, OutputFlags, SourceFlags};
-use crate::commands::common::gate::{Gated, ProposedChange};
+use crate::commands::common::gate::{Decision, Gated, ProposedChange};
 use crate::commands::common::rbac::{self, Permissions};
 use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
@@ -227,55 +227,34 @@ pub async fn run<C: ReadOnlyCommand>(
     if let Some(target) = flags.metrics_to {
         metrics::deliver(&document, C::NAME, target).await?;
     }
-    let mut exit = exit_code(command, &document, verdict);
-    let (fail_on, max_downtime) = (flags.fail_on, command.max_downtime());
-    let source_args = &source_args(&flags, connection);
-    let generate_args = generate_args(&flags, connection).filter(|_| chosen.is_none());
-    let change = ProposedChange::new(&flags, C::APPLIES_CHANGES);
-    match flags.since {
-        Some(file) => {
-            let (changes, has_unknowns) =
-                since::changes_since(command, connection, &request, &document, file)?;
-            if flags.fail_on == Some(FailOn::New) {
-                exit = match (changes.new.is_empty(), has_unknowns) {
-                    (false, _) => 1,
-                    (true, true) => 3,
-                    (true, false) => 0,
-                };
-            }
-            let document = &DocumentWithDiff::new(&document, &changes);
-            output::print(
-                &Gated {
-                    document,
-                    verdict,
-                    exit,
-                    fail_on,
-                    max_downtime,
-                    source_args,
-                    generate_args,
-                    change,
-                },
-                flags.output,
-            )?;
+    let mut gate = Decision {
+        verdict,
+        exit: exit_code(command, &document, verdict),
+        fail_on: flags.fail_on,
+        max_downtime: command.max_downtime(),
+        source_args: source_args(&flags, connection),
+        generate_args: if chosen.is_none() { generate_args(&flags, connection) } else { None },
+        change: ProposedChange::new(&flags, C::APPLIES_CHANGES),
+    };
+    if let Some(file) = flags.since {
+        let (changes, has_unknowns) =
+            since::changes_since(command, connection, &request, &document, file)?;
+        if flags.fail_on == Some(FailOn::New) {
+            gate.exit = match (changes.new.is_empty(), has_unknowns) {
+                (false, _) => 1,
+                (true, true) => 3,
+                (true, false) => 0,
+            };
         }
-        None => output::print(
-            &Gated {
-                document: &document,
-                verdict,
-                exit,
-                fail_on,
-                max_downtime,
-                source_args,
-                generate_args,
-                change,
-            },
-            flags.output,
-        )?,
+        let document = &DocumentWithDiff::new(&document, &changes);
+        output::print(&Gated { document, gate: &gate }, flags.output)?;
+    } else {
+        output::print(&Gated { document: &document, gate: &gate }, flags.output)?;
     }
     if !command.expects_unmatched_accepts() {
         output::warn_unmatched_accepts(flags.accept, &document);
     }
-    Ok(exit)
+    Ok(gate.exit)
 }
 
 /// Returns the flags with which another command sees the same cluster.
