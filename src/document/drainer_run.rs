@@ -11,6 +11,7 @@ use crate::document::finding::{Certainty, NotAssessed, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::with_period;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, format_minutes};
 use crate::document::plan::Plan;
 use crate::document::preflight::{CountRange, DrainResult, EvictionRow, WorkloadLoss};
@@ -204,6 +205,41 @@ pub struct SettingInfo {
 }
 
 impl DrainerRun {
+    /// Returns whether it certainly drains all its nodes, without force.
+    pub(crate) fn drains_every_node(&self) -> bool {
+        self.drain.certainly_finishes()
+            && self.header.provided.is_none()
+            && self.forced.is_empty()
+            && !self.steps.is_empty()
+    }
+
+    /// Returns the position of the risk that stops the run, or makes it use force.
+    pub(crate) fn blocking_risk(&self) -> Option<usize> {
+        if self.drains_every_node() || self.header.provided.is_some() {
+            return None;
+        }
+        let reason = self.drain.reason(&self.findings)?;
+        self.risks.iter().position(|risk| risk.contains(reason))
+    }
+
+    /// Returns the summary, and how far the run gets if it stops.
+    pub(crate) fn describe_stop(&self) -> String {
+        let all = self.nodes.len();
+        let stops = matches!(self.drain.outcome, DrainOutcome::Fails | DrainOutcome::Hangs);
+        if !stops || self.header.provided.is_some() || all < 2 || self.by.end == "skips" {
+            return self.summary();
+        }
+
+        let (nodes, state) =
+            if self.by.old_node == "gone" { ("old nodes", "replaced") } else { ("nodes", "done") };
+        let is = if (self.done.least, self.done.most) == (1, 1) { "is" } else { "are" };
+        format!(
+            "{} {} of the {all} {nodes} {is} {state} by then",
+            with_period(&self.summary()),
+            self.done
+        )
+    }
+
     /// Returns the distinct outages of all steps.
     pub fn downtime(&self) -> Vec<Downtime> {
         let all: BTreeSet<&Downtime> = self.steps.iter().flat_map(|step| &step.downtime).collect();

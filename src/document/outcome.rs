@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::document::codes::Code;
 use crate::document::finding::Certainty;
+use crate::document::phrasing;
 
 /// The outcome of a drain. Later values take precedence over earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -57,3 +58,21 @@ pub(crate) const BLOCKING_CODES: &[Code] = &[
     Code::PdbOverlap,
     Code::WebhookBlocksEviction,
 ];
+
+/// States how the drain of these nodes ends, as a sentence without its period.
+pub(crate) fn describe_outcome(
+    nodes: &[String],
+    outcome: DrainOutcome,
+    certainty: Certainty,
+) -> String {
+    let nodes = phrasing::describe_nodes(nodes);
+    let (certain, possible) = match outcome {
+        DrainOutcome::Finishes => ("finishes", "may hang"),
+        DrainOutcome::NotReached => ("does not begin", "may not begin"),
+        DrainOutcome::Refused => ("is refused", "may be refused"),
+        DrainOutcome::Fails => ("fails", "may fail"),
+        DrainOutcome::Hangs => ("hangs", "may hang"),
+        DrainOutcome::Unknown => return format!("Cannot tell whether draining {nodes} finishes"),
+    };
+    format!("Draining {nodes} {}", if certainty == Certainty::Certain { certain } else { possible })
+}

@@ -19,6 +19,7 @@ use crate::fixes::FixContext;
 use crate::kubernetes::node_lifecycle::zone_key;
 use crate::remediation::proposed;
 use crate::remediation::risks::causes::{self, EventInfo};
+use crate::remediation::risks::text::Occasion;
 use crate::simulation::independent::{combine_verdicts, evaluate_each};
 
 /// Nodes that fail together.
@@ -129,5 +130,10 @@ pub(crate) fn risks(
         let unit = if failure.zone.is_some() { "zone " } else { "" };
         Some(format!("if {unit}{} fails", failure.name()))
     };
-    proposed::risks_of_table(context, &Vec::from_iter(problems), &occasion, kubectl)
+    proposed::risks_of_table(
+        context,
+        &Vec::from_iter(problems),
+        Occasion::PerProblem(&occasion),
+        kubectl,
+    )
 }

@@ -12,13 +12,15 @@ use crate::document::finding::{FindingKey, RemedyTiming};
 use crate::document::helm_values::ReleaseValues;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
+use crate::document::outcome::describe_outcome;
 use crate::document::phrasing::capitalize_clause;
+use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::document::plan::{self, Plan};
 use crate::document::preflight::DrainPreflight;
 use crate::document::risk::{Cure, CureKind, Risk, describe_fixes};
 use crate::fixes::{Fix, FixContext};
 use crate::remediation::risks::causes::{self, EventInfo};
-use crate::remediation::risks::text::ONE_EVENT;
+use crate::remediation::risks::text::Occasion;
 use crate::remediation::risks::{self, Hazard, Part, Prover, steps};
 use crate::what_if;
 
@@ -183,7 +185,26 @@ pub(super) fn risks(
     document: &DrainPreflight,
 ) -> Vec<Risk> {
     let problems = problems(context.snapshot, document);
-    risks::advise(&problems, ONE_EVENT, &mut PlanParts { context, kubectl, document })
+    let (nodes, drain) = (&document.nodes, &document.drain);
+    let event = format!(
+        "if {} {} drained",
+        describe_nodes(nodes),
+        singular_or_plural(nodes.len(), "is", "are")
+    );
+    let mut risks = risks::advise(
+        &problems,
+        Occasion::One(&event),
+        &mut PlanParts { context, kubectl, document },
+    );
+
+    if !drain.certainly_finishes()
+        && let Some(reason) = drain.reason(&document.findings)
+        && let Some(blocking) = risks.first_mut().filter(|risk| risk.contains(reason))
+    {
+        blocking.text.effect = describe_outcome(nodes, drain.outcome, drain.certainty);
+        blocking.text.why = Some(reason.qualify(&drain.why));
+    }
+    risks
 }
 
 impl PlanParts<'_> {

@@ -9,10 +9,11 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::risk::{Cure, Risk, Risks, describe_fixes};
 use crate::document::rollout::RolloutPreflight;
+use crate::document::statement::Statement;
 use crate::fixes::{Fix, FixContext};
 
 use super::risks::causes::{self, EventInfo};
-use super::risks::text::{MANY_EVENTS, ONE_EVENT, Occasion};
+use super::risks::text::{MANY_EVENTS, Occasion};
 use super::risks::{Hazard, Part, Prover, advise, notes, split_by, steps};
 use super::write_remedies;
 
@@ -47,7 +48,9 @@ pub(crate) fn advise_on_rollouts(
 ) {
     let event = EventInfo::new(EventKind::Rollout, &[]);
     let problems = causes::problems(snapshot, event, document.findings.clone());
-    let counted = advise(&problems, ONE_EVENT, &mut RolloutPatches(kubectl));
+    let occasion =
+        Occasion::One(if document.change.is_some() { "with this change" } else { "in a rollout" });
+    let counted = advise(&problems, occasion, &mut RolloutPatches(kubectl));
     document.risks = Risks { counted, notes: notes::risks(snapshot, event, &document.findings) };
     write_remedies(&mut document.findings, &document.risks, kubectl);
 }
@@ -113,8 +116,13 @@ pub(crate) fn advise_on_run(
             && document.drain.is_caused_by(&problem.finding);
     }
     write_remedies(&mut document.findings, &[], kubectl);
-    let occasion = if document.nodes.len() == 1 { ONE_EVENT } else { MANY_EVENTS };
-    document.risks = risks_of_table(context, &problems, occasion, kubectl);
+    document.risks = risks_of_table(context, &problems, MANY_EVENTS, kubectl);
+
+    let summary = document.describe_stop();
+    if let Some(position) = document.blocking_risk() {
+        let text = &mut document.risks[position].text;
+        *text = Statement { others: text.others.take(), ..Statement::new(summary) };
+    }
 }
 
 /// Adds the risks that remain with the preparations of a plan's steps.
@@ -129,7 +137,7 @@ pub(crate) fn advise_on_plan(
         let step = plan.steps.iter().find(|step| step.nodes.contains(node))?;
         (plan.steps.len() > 1).then(|| format!("in step {} ({node})", step.number))
     };
-    plan.risks = risks_of_table(context, &problems, &in_step, kubectl);
+    plan.risks = risks_of_table(context, &problems, Occasion::PerProblem(&in_step), kubectl);
 }
 
 /// Returns the risks of a table of events, with cures in words.

@@ -20,7 +20,6 @@ use crate::document::phrasing::{
     with_period,
 };
 use crate::document::risk::{Cause, Cure, CureKind, Risk};
-use crate::document::statement::Statement;
 use crate::text::shell::shell_quote;
 
 const BROKEN_NOW: &str = "Broken now";
@@ -79,14 +78,10 @@ impl<'a> Answer<'a> {
         .with_source(self.header, wide)
     }
 
-    /// Builds the opening from a risk. `event` starts its first sentence, such as `If n1 fails, `.
-    pub(super) fn open_with_risk(self, event: &str, risk: &Risk, wide: bool) -> Headline {
+    /// Builds the opening from a risk.
+    pub(super) fn open_with_risk(self, risk: &Risk, wide: bool) -> Headline {
         Headline {
-            statement: Statement {
-                effect: format!("{event}{}", risk.text.effect),
-                ..risk.text.clone()
-            }
-            .capitalized(),
+            statement: risk.text.clone().capitalized(),
             risk: self.risks.iter().position(|other| std::ptr::eq(other, risk)),
             code: risk.code(),
             severity: risk.severity,
@@ -112,7 +107,7 @@ impl<'a> Answer<'a> {
         let Some(risk) = risk else { return self.open_with(summary, wide) };
         Headline {
             summary: Some(with_period(&capitalize_clause(summary))),
-            ..self.open_with_risk("", risk, wide)
+            ..self.open_with_risk(risk, wide)
         }
     }
 

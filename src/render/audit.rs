@@ -47,7 +47,7 @@ impl Audit {
                     };
                 answer.open_with_summary(summary, Some(risk), wide)
             }
-            Some(risk) => answer.open_with_risk("", risk, wide),
+            Some(risk) => answer.open_with_risk(risk, wide),
         };
         if let Some(upgrade) = self.values_files.as_deref().and_then(values_files::to_do) {
             headline = headline.with_to_do(upgrade);

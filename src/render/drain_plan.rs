@@ -259,7 +259,7 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
         .counted_risks()
         .find(|risk| doc.header.provided.is_none() && risk.problems.iter().any(is_first));
     // A blocked node has a simulated fix, which the page prints.
-    let own_fix = risk.filter(|_| blocked.is_empty());
+    let own_fix = if blocked.is_empty() { risk } else { None };
     let unsafe_steps = doc.steps.iter().filter(|step| step.verdict == Verdict::Unsafe).count();
     let summary = match &doc.header.provided {
         None if unsafe_steps > 0 => format!(

@@ -82,10 +82,14 @@ pub(super) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     if let evicted @ 1.. = doc.removed_pods().count()
         && !doc.risks.is_empty()
     {
-        totals.push(format!("The drain evicts {}", pluralize(evicted, "pod")));
+        let finishes = doc.drain.certainly_finishes() && doc.header.provided.is_none();
+        let verb = if finishes { "finishes, and evicts" } else { "evicts" };
+        totals.push(format!("The drain {verb} {}", pluralize(evicted, "pod")));
     }
     totals.extend(evictions::describe_skipped_pods(&doc.evictions));
-    totals.extend(explain_harmless_outages(doc, &rows).into_iter().filter(|_| is_known));
+    if is_known {
+        totals.extend(explain_harmless_outages(doc, &rows));
+    }
     let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
     std::iter::once(table.into()).chain(totals).collect()
 }

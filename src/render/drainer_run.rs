@@ -10,7 +10,6 @@ use crate::document::phrasing::{
     with_period,
 };
 use crate::document::preflight::CountRange;
-use crate::document::statement::Statement;
 use crate::render::accepted::accepted_reminder;
 use crate::render::answer::{Answer, Commands};
 use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, RESULT_LABEL, Report};
@@ -65,46 +64,18 @@ impl Report for DrainerRun {
 
 fn headline(doc: &DrainerRun, wide: bool) -> Headline {
     let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
-    let only_harms = doc.drain.outcome == DrainOutcome::Finishes
-        && doc.drain.certainty == Certainty::Certain
-        && doc.header.provided.is_none()
-        && doc.forced.is_empty()
-        && !doc.steps.is_empty();
-    let reason = doc.drain.reason(&doc.findings);
-    let blocking = doc.risks.iter().find(|risk| {
-        doc.header.provided.is_none() && reason.is_some_and(|reason| risk.contains(reason))
-    });
-    let mut headline = match (answer.first_risk(), blocking) {
-        (Some(risk), _) if only_harms => answer.open_with_summary(
+    let blocking = doc.blocking_risk().map(|position| &doc.risks[position]);
+    let headline = match (answer.first_risk(), blocking) {
+        (Some(risk), _) if doc.drains_every_node() => answer.open_with_summary(
             &format!("{} {}", doc.by.subject, doc.finishes()),
             Some(risk),
             wide,
         ),
-        (_, Some(risk)) => Headline {
-            statement: Statement {
-                others: risk.text.others.clone(),
-                ..Statement::new(doc.summary()).capitalized()
-            },
-            ..answer.open_with_risk("", risk, wide)
-        },
-        _ => answer.open_with(doc.summary(), wide),
+        (_, Some(risk)) => answer.open_with_risk(risk, wide),
+        _ => answer.open_with(doc.describe_stop(), wide),
     };
     let mut notes = Vec::new();
-    let all = doc.nodes.len();
-    let stops = matches!(doc.drain.outcome, DrainOutcome::Fails | DrainOutcome::Hangs);
-    if stops && doc.header.provided.is_none() && all > 1 && doc.by.end != "skips" {
-        let done = doc.done.to_string();
-        let (old, done_with) = match doc.by.old_node {
-            "gone" => ("old nodes", "replaced"),
-            _ => ("nodes", "done"),
-        };
-        let is = if done == "1" { "is" } else { "are" };
-        headline.statement.effect = with_period(&headline.statement.effect);
-        headline
-            .statement
-            .effect
-            .push_str(&format!(" {done} of the {all} {old} {is} {done_with} by then"));
-    }
+
     if data_loss_finding(doc)
         .is_some_and(|lost| doc.lost_data.len() > 1 || !headline.stated.contains(&lost.key()))
     {

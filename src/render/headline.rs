@@ -3,9 +3,9 @@
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::models::ServedModel;
-use crate::document::outcome::DrainOutcome;
+use crate::document::outcome::{DrainOutcome, describe_outcome};
 use crate::document::phrasing::{self, join_sentences, singular_or_plural};
 use crate::document::plan;
 use crate::document::preflight::WorkloadKey;
@@ -26,7 +26,9 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let is_in_result =
         doc.reboot.findings.verdict() != Verdict::Unsafe && only_models && changed.is_some();
     notes.extend(doc.reboot.warning().filter(|_| !is_in_result));
-    notes.extend(also_note(doc).filter(|_| changed.is_none()));
+    if changed.is_none() {
+        notes.extend(also_note(doc));
+    }
     if !doc.moving.is_empty() && !wide && doc.models.iter().any(ServedModel::is_only_replica) {
         notes.push(Prose::text("To interrupt no model, move it first: -o wide has the commands."));
     }
@@ -36,9 +38,9 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
             .filter(|_| drains_now && doc.drain.outcome == DrainOutcome::Finishes),
     );
     notes.extend(already_cordoned_note(doc));
-    notes.extend(
-        OtherDrainer::notes(&doc.other_drainers).filter(|_| wide || doc.header.provided.is_none()),
-    );
+    if wide || doc.header.provided.is_none() {
+        notes.extend(OtherDrainer::notes(&doc.other_drainers));
+    }
     Headline { plan: changed.map(|it| plans::summarize(doc, it)), ..headline }
         .with_notes(notes)
         .with_to_do(format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc, wide)))
@@ -53,8 +55,7 @@ fn opening(doc: &DrainPreflight, wide: bool) -> Headline {
     }
 
     let start = describe_outcome(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
-    let finishes =
-        doc.drain.outcome == DrainOutcome::Finishes && doc.drain.certainty == Certainty::Certain;
+    let finishes = doc.drain.certainly_finishes();
     let Some(risk) = answer.first_risk() else {
         let mut clauses = vec![format!("{start}: {}", doc.drain.why)];
         if finishes
@@ -66,36 +67,19 @@ fn opening(doc: &DrainPreflight, wide: bool) -> Headline {
         return answer.open_with(join_sentences(&clauses), wide);
     };
     if finishes {
-        return answer.open_with_risk(&format!("{start}, but "), risk, wide);
+        return answer.open_with_risk(risk, wide);
+    }
+    if let Some(reason) = doc.drain.reason(&doc.findings)
+        && risk.contains(reason)
+    {
+        let mut headline = answer.open_with_risk(risk, wide);
+        // The first sentence has to say that the drain does not finish.
+        headline.counts = headline.counts.map(|counts| format!("{start}. {counts}"));
+        return Headline { code: Some(reason.code), stated: vec![reason.key()], ..headline };
     }
 
-    match doc.drain.reason(&doc.findings).filter(|reason| risk.contains(reason)) {
-        Some(reason) => {
-            let mut headline = answer.open_with_risk("", risk, wide);
-            headline.statement.why = Some(reason.qualify(&doc.drain.why));
-            // The first sentence has to say that the drain does not finish.
-            headline.counts = headline.counts.map(|counts| format!("{start}. {counts}"));
-            headline.statement.effect = start;
-            Headline { code: Some(reason.code), stated: vec![reason.key()], ..headline }
-        }
-        None => {
-            let risk = Some(risk).filter(|risk| risk.code() != Some(Code::NotAssessed));
-            answer.open_with_summary(&format!("{start}: {}", doc.drain.why), risk, wide)
-        }
-    }
-}
-
-fn describe_outcome(nodes: &[String], outcome: DrainOutcome, certainty: Certainty) -> String {
-    let nodes = phrasing::describe_nodes(nodes);
-    let (certain, possible) = match outcome {
-        DrainOutcome::Finishes => ("finishes", "may hang"),
-        DrainOutcome::NotReached => ("does not begin", "may not begin"),
-        DrainOutcome::Refused => ("is refused", "may be refused"),
-        DrainOutcome::Fails => ("fails", "may fail"),
-        DrainOutcome::Hangs => ("hangs", "may hang"),
-        DrainOutcome::Unknown => return format!("Cannot tell whether draining {nodes} finishes"),
-    };
-    format!("Draining {nodes} {}", if certainty == Certainty::Certain { certain } else { possible })
+    let risk = Some(risk).filter(|risk| risk.code() != Some(Code::NotAssessed));
+    answer.open_with_summary(&format!("{start}: {}", doc.drain.why), risk, wide)
 }
 
 /// Returns the prefix of the "To do" text when a reboot would lose etcd quorum.

@@ -54,7 +54,7 @@ pub(crate) fn abbreviate(page: &mut Page, args: &[String]) {
             command: format!("kubectl gpustack-ha values generate -O ha.yaml{args}"),
         };
         if !is_complete {
-            section.blocks.push(Prose::text("ha.yaml also covers GPUStack's other components. The upgrade may restart them, and a restart of the worker takes its API down briefly.").into());
+            section.blocks.push(Prose::text("ha.yaml also covers GPUStack's other components. The upgrade may restart them, and a restart of the worker takes its API down briefly. To check it first, give your Helm command to `rollout-preflight --with`.").into());
         }
     }
 }

@@ -64,7 +64,9 @@ pub(crate) fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Resu
         }
         writeln!(html.out, "</section>")?;
 
-        if let Some(picture) = page.picture.as_ref().filter(|_| index == 0) {
+        if index == 0
+            && let Some(picture) = &page.picture
+        {
             writeln!(html.out, "<section class=\"picture\">\n{}</section>", picture.html(markup))?;
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::document::leases::{LeaseRow, LeaseRows, LeaseStatus};
+use crate::document::phrasing::pluralize;
 use crate::document::phrasing::singular_or_plural;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, format_duration};
 use crate::render::page::{Block, Page, Prose};
@@ -116,13 +117,17 @@ fn standby_cell(lease: &LeaseRow, limit: usize) -> Cell {
 }
 
 fn row_notes(lease: &LeaseRow, wide: bool) -> Vec<String> {
-    let others = lease.others.iter().filter(|_| wide || lease.successors.is_empty());
-    lease
-        .holder_unknown
-        .iter()
-        .cloned()
-        .chain(others.map(|other| format!("{} could not take over: {}", other.pod, other.why)))
-        .collect()
+    let mut notes: Vec<String> = lease.holder_unknown.iter().cloned().collect();
+    if wide || lease.successors.is_empty() {
+        for alike in lease.others.chunk_by(|one, next| !wide && one.why == next.why) {
+            let mut note = format!("{} could not take over: {}", alike[0].pod, alike[0].why);
+            if alike.len() > 1 {
+                note.push_str(&format!(" (also {})", pluralize(alike.len() - 1, "other pod")));
+            }
+            notes.push(note);
+        }
+    }
+    notes
 }
 
 /// Returns the pod that holds a lease, unless the lease has a problem and so has to be named.
@@ -135,7 +140,7 @@ fn healthy_holder(lease: &LeaseRow) -> Option<(&String, &String)> {
 fn holder_table(doc: &LeaseStatus, by_holder: bool) -> Table {
     let mut groups: Vec<Vec<&LeaseRow>> = Vec::new();
     for lease in &doc.leases {
-        let holder = healthy_holder(lease).filter(|_| by_holder);
+        let holder = if by_holder { healthy_holder(lease) } else { None };
         match groups.iter_mut().find(|group| holder.is_some() && healthy_holder(group[0]) == holder)
         {
             Some(group) => group.push(lease),

@@ -111,9 +111,9 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
         _ if let Some(gap) = answer.first_risk()
             && gap.severity == Severity::Unknown =>
         {
-            answer.open_with_risk("", gap, wide)
+            answer.open_with_risk(gap, wide)
         }
-        (.., Some(risk)) => answer.open_with_risk(&start, risk, wide),
+        (.., Some(risk)) => answer.open_with_risk(risk, wide),
         _ => answer.open_with(
             format!("{start}{}", phrasing::join_sentences(&describe_effects(doc))),
             wide,
@@ -233,6 +233,13 @@ fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
 /// Says when a workload has all its Ready pods again.
 pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> String {
     let when = match (row.recovery_seconds, row.recovery, nodes) {
+        // The risk states the outage, which ends with the first pod.
+        (Some(all), ..)
+            if let Some(first) = row.downtime_seconds
+                && first.format_short() != all.format_short() =>
+        {
+            format!("{} (all pods: {})", first.format_short(), all.format_short())
+        }
         (Some(seconds), ..) => seconds.format_short(),
         (None, Recovery::Manual, _) => "a manual step".to_owned(),
         _ if row.cause.is_permanent() => "never".to_owned(),

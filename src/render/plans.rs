@@ -28,13 +28,16 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan, wide: bool) -> Strin
         (Some(repair), _) => Some(repair),
         // A powered-off node never terminates its pods, which blocks StatefulSet replacements.
         (_, Some(delete)) => Some(format!(
-            "if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or "
+            "restart its kubelet. If the machine is lost, delete the node instead, with `{delete}`. Otherwise, "
         )),
         _ => None,
     };
-    let cure = risk_with_own_cure(doc).filter(|risk| {
-        urgent.is_none() || risk.lead().is_none_or(|it| it.remedy.timing != RemedyTiming::First)
-    });
+    // The urgent step is the fix of such a risk.
+    let is_stated = |lead: &Finding| {
+        lead.remedy.timing == RemedyTiming::First || lead.code == Code::NodeNotResponding
+    };
+    let cure = risk_with_own_cure(doc)
+        .filter(|risk| urgent.is_none() || !risk.lead().is_some_and(is_stated));
     let first = urgent.unwrap_or_default();
     let is_for_afterwards = cure.is_some_and(|risk| {
         risk.cure.kind != CureKind::Proven

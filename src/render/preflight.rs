@@ -386,9 +386,7 @@ mod tests {
         doc.drain.certainty = Certainty::Possible;
         assert!(first(&doc).starts_with("UNSAFE   Draining cp-1 may hang: "));
         (doc.drain.outcome, doc.drain.certainty) = (DrainOutcome::Finishes, Certainty::Certain);
-        assert!(
-            first(&doc).starts_with("UNSAFE   Draining cp-1 finishes, but kueue-manager-pdb wants")
-        );
+        assert!(first(&doc).starts_with("UNSAFE   kueue-manager-pdb wants"));
         doc.findings.take();
         doc.risks.counted.clear();
 

@@ -5,10 +5,10 @@ use super::risks::{self, Affected};
 use super::terminal::severity_tint;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
+use crate::document::phrasing::capitalize_clause;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
 };
-use crate::document::risk::Risk;
 use crate::document::rollout::{
     ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
 };
@@ -82,28 +82,13 @@ impl RolloutPreflight {
         }
     }
 
-    /// Returns the start of the first sentence, which says that the rollouts finish despite a risk.
-    fn introduce(&self, risk: &Risk) -> String {
-        if self.unfinished() > 0
-            || risk.severity == Severity::Unknown
-            || risk.lead().is_some_and(is_about_outcome)
-        {
-            return String::new();
-        }
-        match self.automatic().len() {
-            0 if risk.code() == Some(Code::ReplicasLowered) => String::new(),
-            1 if self.rollouts.len() == 1 => "the rollout finishes, but ".to_owned(),
-            _ => format!("{}, but ", self.describe_all_finished()),
-        }
-    }
-
     fn headline(&self, wide: bool) -> Headline {
         let answer = Answer::new(&self.header, &self.findings, &self.risks);
         // A change that restarts nothing was checked, but a restart that replaces no pod was not.
         let is_skipped =
             self.change.is_none() && self.automatic().is_empty() && self.risks.is_empty();
         let headline = match answer.first_risk() {
-            Some(risk) => answer.open_with_risk(&self.introduce(risk), risk, wide),
+            Some(risk) => answer.open_with_risk(risk, wide),
             None if is_skipped => {
                 let why =
                     self.describe_on_delete().unwrap_or_else(|| "no pod is replaced".to_owned());
@@ -265,18 +250,6 @@ fn describe_change(change: &ChangeSummary, is_rejected: bool, wide: bool) -> [St
     [with_period(&counts), with_period(&validation)]
 }
 
-/// Returns whether a finding's message can stand alone as the headline.
-fn is_about_outcome(finding: &Finding) -> bool {
-    matches!(
-        finding.code,
-        Code::RolloutStalls
-            | Code::RolloutRejected
-            | Code::ReplacementNotCreated
-            | Code::ChangeDeletes
-            | Code::ChangeNotSimulated
-    )
-}
-
 fn outcome(row: &RolloutRow) -> Cell {
     let (text, tint) = match (row.outcome, row.certainty) {
         (RolloutOutcome::Finishes, _) if row.keeps_old_pods => ("waits for you", None),
@@ -321,6 +294,19 @@ impl Report for RolloutPreflight {
         page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
         page.add_section("", [self.headline(wide).into()]);
         page.add_section("Rollouts", self.table(wide));
+        // The opening has a risk instead, and a narrow table drops the outcomes.
+        let has_known_risk =
+            self.risks.first().is_some_and(|risk| risk.severity != Severity::Unknown);
+        let is_rejected = self.findings.iter().any(|finding| {
+            matches!(finding.code, Code::RolloutRejected | Code::ReplacementNotCreated)
+        });
+        if has_known_risk && !is_rejected && self.unfinished() == 0 {
+            page.add_section(
+                "Rollouts",
+                [Prose::text(with_period(&capitalize_clause(&self.describe_all_finished())))
+                    .into()],
+            );
+        }
         let answer = Answer::new(&self.header, &self.findings, &self.risks);
         answer.add_risks(&mut page, Commands::PerRisk, wide);
 

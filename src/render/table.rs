@@ -191,8 +191,9 @@ impl Table {
 
     /// Returns the rows within the limit, and the line that counts and grades the others.
     pub(crate) fn apply_limit(&self) -> (Self, Option<String>) {
-        let Some((_, noun)) = self.limit.filter(|_| self.omits_rows()) else {
-            return (self.clone(), None);
+        let noun = match self.limit {
+            Some((_, noun)) if self.omits_rows() => noun,
+            _ => return (self.clone(), None),
         };
         let beyond = self.omitted_rows();
         let (mut rows, mut omitted) = (Vec::new(), BTreeMap::new());

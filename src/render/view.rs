@@ -51,7 +51,9 @@ impl<T: ViewContent> Report for View<T> {
         let first = page.sections.len();
         T::add_tables(self, &mut page, wide);
         // People run a view for its table.
-        page.essential_section = Some(first).filter(|_| !wide && page.main_table().is_some());
+        if !wide && page.main_table().is_some() {
+            page.essential_section = Some(first);
+        }
         answer.add_risks(&mut page, Commands::PerRisk, wide);
         if !wide {
             let shows_notes = !T::IS_BRIEF && answer.verdict == Verdict::Safe;
@@ -92,7 +94,7 @@ pub(super) fn shared_name<'a>(names: impl IntoIterator<Item = &'a String>) -> Op
 pub(super) fn headline(answer: Answer<'_>, good: &str, wide: bool) -> Headline {
     let accepted = accepted_findings(answer.findings).next();
     let mut headline = match (answer.first_risk(), accepted) {
-        (Some(risk), _) => answer.open_with_risk("", risk, wide),
+        (Some(risk), _) => answer.open_with_risk(risk, wide),
         (_, Some(finding)) => {
             Headline { stated: vec![finding.key()], ..answer.open_with(&finding.message, wide) }
         }

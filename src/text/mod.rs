@@ -137,9 +137,11 @@ pub fn wrap(text: &str, columns: usize) -> Vec<String> {
     let mut words = text.split(' ').filter(|word| !word.is_empty()).peekable();
     while let Some(mut word) = words.next() {
         let needed = width(word);
-        // A flag stays on the line of its value.
-        let value =
-            words.peek().filter(|_| word.starts_with('-')).map_or(0, |next| 1 + width(next));
+        // A flag stays on the line of its value, and a number on that of its unit.
+        let value = match words.peek() {
+            Some(next) if word.starts_with('-') || is_unit(next) => 1 + width(next),
+            _ => 0,
+        };
         if used > 0 && used + 1 + needed + value <= columns {
             line.push(' ');
             line.push_str(word);
@@ -246,11 +248,21 @@ pub(crate) fn split_arguments(command: &str) -> Vec<&str> {
     arguments
 }
 
+fn is_unit(word: &str) -> bool {
+    matches!(word.trim_end_matches(['.', ',', ')']), "s" | "min" | "h")
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn wrapping_keeps_a_flag_with_its_value_and_a_number_with_its_unit() {
+        assert_eq!(wrap("use -o wide", 8), ["use", "-o wide"]);
+        assert_eq!(wrap("(about 5 s).", 9), ["(about", "5 s)."]);
+    }
 
     #[test]
     fn plain_text_is_unchanged() {

@@ -8,7 +8,7 @@ cases:
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/headline/text: "Draining n1 and n2 may hang: an eviction waits until an operator allows it. Ring free loses its last Ready pod. Its controller may not recreate it. It has one replica, on n1."}
+    document: {/headline/text: "Draining n1 and n2 may hang: an eviction waits until an operator allows it. If n1 and n2 are drained, Ring free loses its last Ready pod. Its controller may not recreate it. It has one replica, on n1."}
   an operator may unblock an exhausted PDB over its pods:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/drain/certainty: possible}}
   the verdict is unknown if only a custom resource's pod serves a webhook:

@@ -57,7 +57,7 @@ cases:
     exit: 1
     document:
       /losses/0/downtimeSeconds: {least: 525, most: 798}
-      /headline/text: "Draining slow finishes, but chat has no Ready pod until its replacement is Ready (about 11 min). It has one replica, on slow."
+      /headline/text: "If slow is drained, chat has no Ready pod until its replacement is Ready (about 11 min). It has one replica, on slow."
   pods with different startup times widen the downtime range:
     ask: [pair]
     verdict: at-risk
@@ -110,7 +110,7 @@ cases:
       /losses/0/name: x-dns
       /losses/1/name: model
       /losses/2/name: admin
-      /headline/text: "Draining mixed finishes, but x-dns has no Ready pod until its replacement is Ready (about 10 s). During that time, cluster DNS is down, so no pod can resolve a name. x-dns has one replica, on mixed."
+      /headline/text: "If mixed is drained, x-dns has no Ready pod until its replacement is Ready (about 10 s). During that time, cluster DNS is down, so no pod can resolve a name. x-dns has one replica, on mixed."
   the advice changes nothing for a tolerated outage:
     ask: [mixed, --max-downtime, 1m]
     verdict: at-risk

@@ -111,15 +111,28 @@ pub fn check_seed(seed: u64) -> Result<(), Failed> {
     check_with_providers(&cluster, seeded::is_provider_namespace)
 }
 
-/// Returns the outages of the twin workloads that the script of a plan announces, by namespace.
-fn outages_of_twins(cluster: &Input) -> Result<Vec<bool>, Failed> {
+/// Returns for each twin whether the script of a plan announces its outage, and its losses in each drain.
+fn outages_of_twins(cluster: &Input) -> Result<Vec<String>, Failed> {
     let script =
         cluster.run_binary(&["drain-plan", "--complete"].map(str::to_owned), "sh", None)?.stdout;
     let script = String::from_utf8(script)?;
-    Ok(seeded::TWIN_NAMESPACES
+    let mut outages: Vec<String> = seeded::TWIN_NAMESPACES
         .iter()
-        .map(|namespace| script.contains(&format!("$DOWN {namespace}/")))
-        .collect())
+        .map(|namespace| format!("$DOWN {namespace}/"))
+        .filter(|line| script.contains(line))
+        .collect();
+
+    for node in seeded::NODES {
+        let drain = ask(cluster, &format!("drain-preflight {node} --complete"))?;
+        let losses = list(&drain["losses"])
+            .iter()
+            .filter(|loss| seeded::TWIN_NAMESPACES.contains(&text(&loss["namespace"])));
+        outages.extend(
+            losses.map(|loss| format!("{node}: {} keeps {}", loss["namespace"], loss["lowest"])),
+        );
+    }
+    outages.sort();
+    Ok(outages)
 }
 
 /// Returns the cause and the kind of cure of each risk of the twin workloads.

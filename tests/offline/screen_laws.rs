@@ -7,6 +7,9 @@ use serde_json::Value;
 use crate::fields::{list, text};
 
 const LABELS: [&str; 4] = ["unsafe", "at-risk", "unknown", "passed"];
+/// The first column of each table whose rows are graded.
+const HEADERS: [&str; 6] =
+    ["WORKLOAD  ", "COMPONENT  ", "PDB  ", "NAMESPACE  ", "NODE  ", "STEP  "];
 const INDENT: &str = "         ";
 
 pub fn violations(document: &Value, page: &str) -> Vec<String> {
@@ -18,13 +21,12 @@ pub fn violations(document: &Value, page: &str) -> Vec<String> {
         |risk: &&Value| risk["severity"] != "info" && risk["problems"][0]["code"] != "not-assessed";
     let risks: Vec<&Value> = list(&document["risks"]).iter().filter(counts).collect();
     let blocks = blocks(page);
-    let found = [
-        hidden_risks(&risks, &blocks, page),
-        borrowed_fixes(&risks, &blocks),
-        safe_rows_before_worse(&risks, page),
-        second_durations(&blocks, page),
-    ];
-    found.concat().into_iter().map(|violation| format!("{violation}:\n{page}")).collect()
+    let mut found = [hidden_risks(&risks, &blocks, page), borrowed_fixes(&risks, &blocks)].concat();
+    for table in tables(page) {
+        found.extend(safe_rows_before_worse(&risks, &table));
+        found.extend(second_durations(&blocks, &table));
+    }
+    found.into_iter().map(|violation| format!("{violation}:\n{page}")).collect()
 }
 
 /// Returns the text of each block that has a code, on one line and in lowercase.
@@ -73,10 +75,17 @@ fn borrowed_fixes(risks: &[&Value], blocks: &[String]) -> Vec<String> {
     violations
 }
 
-/// Returns the lines of the table of workloads, with its header.
-fn table(page: &str) -> Vec<&str> {
-    let lines = page.lines().skip_while(|line| !line.starts_with("WORKLOAD "));
-    lines.take_while(|line| !line.is_empty()).filter(|line| !line.starts_with(' ')).collect()
+/// Returns the lines of each table, with its header and without the notes below its rows.
+fn tables(page: &str) -> Vec<Vec<&str>> {
+    let is_header = |line: &&str| HEADERS.iter().any(|first| line.starts_with(first));
+    let tables = page.split("\n\n").map(|paragraph| {
+        paragraph
+            .lines()
+            .skip_while(|line| !is_header(line))
+            .filter(|line| !line.starts_with(' '))
+            .collect::<Vec<_>>()
+    });
+    tables.filter(|table| !table.is_empty()).collect()
 }
 
 fn rows<'a>(table: &[&'a str]) -> Vec<(&'a str, &'a str)> {
@@ -87,8 +96,7 @@ fn rows<'a>(table: &[&'a str]) -> Vec<(&'a str, &'a str)> {
 }
 
 /// No safe row is shown while a worse one is cut.
-fn safe_rows_before_worse(risks: &[&Value], page: &str) -> Vec<String> {
-    let table = table(page);
+fn safe_rows_before_worse(risks: &[&Value], table: &[&str]) -> Vec<String> {
     if !table.iter().any(|line| {
         line.contains(" more ") && (line.contains("at-risk") || line.contains("unsafe"))
     }) {
@@ -96,12 +104,28 @@ fn safe_rows_before_worse(risks: &[&Value], page: &str) -> Vec<String> {
     }
     let harmed: BTreeSet<&str> = risks
         .iter()
-        .flat_map(|risk| list(&risk["workloads"]))
+        .flat_map(|risk| {
+            list(&risk["problems"])
+                .iter()
+                .map(|problem| &problem["object"])
+                .chain(list(&risk["workloads"]))
+        })
         .map(|workload| text(&workload["name"]))
         .collect();
-    rows(&table)
+    rows(table)
         .into_iter()
-        .filter(|(name, _)| !harmed.contains(name))
+        .filter(|(name, cells)| {
+            let mut cells = cells.split("   ").map(str::trim);
+            if table[0].contains("VERDICT") {
+                return cells.any(|cell| cell.eq_ignore_ascii_case("safe"));
+            }
+            !harmed.contains(name)
+                && !cells.any(|cell| {
+                    harmed.contains(cell)
+                        || cell.starts_with("down")
+                        || cell.contains("all in zone")
+                })
+        })
         .map(|(name, _)| format!("{name} is safe, and displaces a worse row"))
         .collect()
 }
@@ -119,12 +143,12 @@ fn durations(text: &str) -> BTreeSet<String> {
 }
 
 /// The row of a workload and its block have the same duration.
-fn second_durations(blocks: &[String], page: &str) -> Vec<String> {
-    let table = table(page);
-    if !table.first().is_some_and(|header| header.contains("DOWN FOR")) {
-        return Vec::new();
-    }
-    let rows = rows(&table);
+fn second_durations(blocks: &[String], table: &[&str]) -> Vec<String> {
+    let mut rows = rows(table);
+    // The other durations are those of a failover, or until all replicas are back.
+    rows.retain(|(_, cells)| {
+        table[0].contains("DOWN FOR") || cells.contains("-> 0") || cells.contains("down for")
+    });
     let mut violations = Vec::new();
     for (name, _) in &rows {
         let of_rows: BTreeSet<String> = rows
@@ -137,6 +161,10 @@ fn second_durations(blocks: &[String], page: &str) -> Vec<String> {
         for effect in own_outages
             .filter_map(|block| block.split(". [").next()?.split_once(&format!(" {name} ")))
         {
+            // A node or a namespace may have the same name.
+            if effect.0.ends_with("namespace") || effect.1.starts_with("fail") {
+                continue;
+            }
             let own = durations(effect.1);
             if !of_rows.is_empty() && !own.is_empty() && own.is_disjoint(&of_rows) {
                 violations.push(format!("{name} is down for {own:?} and for {of_rows:?}"));

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::short_form::ShortForm;
 
-const NODES: [&str; 3] = ["n1", "n2", "n3"];
+pub const NODES: [&str; 3] = ["n1", "n2", "n3"];
 
 /// The address of `n1`.
 const NODE_ADDRESS: &str = "10.1.0.1";

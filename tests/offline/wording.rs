@@ -177,11 +177,13 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
             _ if document.get("provided").is_some() => ", provided that",
             ("unknown", _) => "Cannot tell",
             (_, false) => " may ",
+            // A risk opens the answer instead.
+            ("finishes", true) if document["verdict"] != "safe" => "",
             (outcome, true) => outcome,
         };
     let is_single_drain = list(&document["nodes"]).len() == 1 && document["verdict"] != "unknown";
     let headline_says = |loss: &Value, phrase: &str| {
-        is_single_drain && first.contains(&format!("but {} {phrase}", text(&loss["name"])))
+        is_single_drain && first.contains(&format!("drained, {} {phrase}", text(&loss["name"])))
     };
     let replicas =
         |loss: &Value| format!("runs {} of {} replicas", loss["after"]["most"], loss["before"]);
@@ -338,7 +340,7 @@ fn verify_claims(document: &Value, page: &str) -> Claims {
 
 /// Returns whether a duration that the first line gives for a workload is near its range.
 fn duration_agrees(loss: &Value, first: &str) -> bool {
-    let prefix = format!("but {} has no Ready pod for about ", text(&loss["name"]));
+    let prefix = format!("drained, {} has no Ready pod for about ", text(&loss["name"]));
     let Some((_, rest)) = first.split_once(&prefix) else { return true };
     let mut words = rest.split([' ', '.']);
     let count: usize = words.next().and_then(|count| count.parse().ok()).unwrap_or(usize::MAX);

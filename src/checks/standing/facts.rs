@@ -353,7 +353,8 @@ fn why_pending(pod: &Pod) -> Option<String> {
             format!("waits behind {}", gates.join(", "))
         }
         (reason, "") => reason.to_owned(),
-        (_, message) => message.to_owned(),
+        // The later sentences only say that preemption did not help.
+        (_, message) => message.split(". ").next().unwrap_or(message).to_owned(),
     })
 }
 

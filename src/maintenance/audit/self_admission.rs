@@ -9,7 +9,7 @@ use crate::document::risk::{Cause, Cure, Risk};
 use crate::fixes::{FixContext, exemption};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::risks::causes::{self, EventInfo};
-use crate::remediation::risks::text::ONE_EVENT;
+use crate::remediation::risks::text::NO_EVENT;
 use crate::remediation::risks::{self, Hazard, Part};
 use crate::what_if;
 
@@ -51,5 +51,5 @@ fn risk(context: FixContext<'_>, key: &WorkloadKey, kubectl: &CommandBuilder) ->
         causes::problem(context.snapshot, EventInfo::new(EventKind::NodeFailure, &[]), finding);
     let hazard =
         Hazard { cause: problem.cause, subject: workload_ref(key), problems: vec![problem] };
-    risks::build(Part::new(vec![&hazard], cure), ONE_EVENT)
+    risks::build(Part::new(vec![&hazard], cure), NO_EVENT)
 }

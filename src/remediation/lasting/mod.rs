@@ -17,6 +17,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::Problem;
 use crate::document::finding::Finding;
 use crate::document::findings::Findings;
+use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::document::risk::Risk;
 use crate::document::view::View;
 use crate::fixes::FixContext;
@@ -24,7 +25,7 @@ use crate::gpustack::install::Install;
 use crate::remediation::repaired::Faults;
 use crate::remediation::repairs;
 
-use super::risks::text::{MANY_EVENTS, ONE_EVENT};
+use super::risks::text::{MANY_EVENTS, Occasion};
 use super::risks::{causes, notes, postpone_inevitable};
 use super::{proposed, write_remedies};
 use events::{Depth, Evaluator, Event, Outcomes, ViewChecks};
@@ -42,10 +43,17 @@ pub(crate) fn advise_on_event(
     findings: &mut Findings,
 ) -> Vec<Risk> {
     let problems = events::problems(snapshot, &event, findings.to_vec());
+    let occasion = match &event {
+        Event::Failure(nodes) => Occasion::One(&format!(
+            "if {} {}",
+            describe_nodes(nodes),
+            singular_or_plural(nodes.len(), "fails", "fail")
+        )),
+        _ => MANY_EVENTS,
+    };
     let mut simulation =
         Simulation::new(evaluator, snapshot, Outcomes::from([(event, problems.clone())]));
-    let (risks, _) =
-        cures::find(&mut simulation, &Vec::from_iter(&problems), ONE_EVENT, &|_| false);
+    let (risks, _) = cures::find(&mut simulation, &Vec::from_iter(&problems), occasion, &|_| false);
     write_remedies(findings, &risks, &evaluator.options.kubectl);
     risks
 }

@@ -133,3 +133,33 @@ fn symptoms_rank_by_severity_and_then_by_reach() {
     ];
     assert!(ascending.is_sorted_by(|lower, higher| symptom_rank(lower) < symptom_rank(higher)));
 }
+
+#[test]
+fn every_risk_of_one_event_names_that_event() {
+    let single = |name| problem(name, Cause::OneReplica, Severity::AtRisk, HarmClass::Outage);
+    let full = problem("d", Cause::NoRoom, Severity::Unsafe, HarmClass::Outage);
+    let risks = advise(
+        &[single("a"), single("b"), single("c"), full],
+        text::Occasion::One("if n1 and n2 are drained"),
+        &mut Advised,
+    );
+    let effects: Vec<&str> = risks.iter().map(|risk| risk.text.effect.as_str()).collect();
+    assert_eq!(
+        effects,
+        ["if n1 and n2 are drained, d is down", "3 workloads go down if n1 and n2 are drained"]
+    );
+}
+
+#[test]
+fn the_cause_of_a_problem_is_its_weakness_or_else_its_evidence() {
+    let why = |cause, certainty| {
+        let mut problem = problem("web", cause, Severity::AtRisk, HarmClass::Outage);
+        problem.finding.certainty = certainty;
+        problem.finding.evidence = vec!["Web is down".to_owned(), "its disk is full".to_owned()];
+        problem_text::describe(&problem).why.unwrap()
+    };
+    assert_eq!(why(Cause::SharedNode, Certainty::Certain), "it runs all its replicas on one node");
+    assert_eq!(why(Cause::NoRoom, Certainty::Certain), "it fits on no other node");
+    assert!(why(Cause::NoRoom, Certainty::Possible).starts_with("it may not fit"));
+    assert_eq!(why(Cause::Other(Code::SingleReplica), Certainty::Certain), "its disk is full");
+}

@@ -18,18 +18,42 @@ use super::Hazard;
 use super::causes::workload_key;
 use super::problem_text;
 
-/// Names the event of a problem, such as `if n1 fails`, unless the answer is about only one event.
-pub(crate) type Occasion<'a> = &'a dyn Fn(&Problem) -> Option<String>;
+/// The way in which a risk names its event, such as `if n1 fails`.
+#[derive(Clone, Copy)]
+pub(crate) enum Occasion<'a> {
+    /// The answer is about this one event.
+    One(&'a str),
+    /// Each problem has its own event, or none if it exists now.
+    PerProblem(&'a dyn Fn(&Problem) -> Option<String>),
+}
 
-pub(crate) const ONE_EVENT: Occasion<'static> = &|_| None;
+pub(crate) const NO_EVENT: Occasion<'static> = Occasion::PerProblem(&|_| None);
 
-pub(crate) const MANY_EVENTS: Occasion<'static> = &Problem::describe_event;
+pub(crate) const MANY_EVENTS: Occasion<'static> = Occasion::PerProblem(&Problem::describe_event);
+
+impl Occasion<'_> {
+    fn of(self, problem: &Problem) -> Option<String> {
+        match self {
+            Self::One(event) => problem.describe_event().map(|_| event.to_owned()),
+            Self::PerProblem(describe) => describe(problem),
+        }
+    }
+}
 
 /// Returns the words before the message of a problem, such as `if n1 fails, `.
 pub(crate) fn describe_occasion(problem: &Problem, occasion: Occasion<'_>) -> String {
-    match (problem.code, occasion(problem)) {
+    match (problem.code, occasion.of(problem)) {
         // The messages of these codes name their event.
-        (Code::RolloutStalls | Code::NotAssessed, _) | (_, None) => String::new(),
+        (
+            Code::RolloutStalls
+            | Code::RolloutRejected
+            | Code::ChangeDeletes
+            | Code::ChangeNotSimulated
+            | Code::NotAssessed,
+            _,
+        )
+        | (_, None) => String::new(),
+        (Code::NodeNotResponding, _) if problem.event == EventKind::NodeFailure => String::new(),
         (Code::RolloutBreaksSpread, Some(_)) => "after a rollout, ".to_owned(),
         (_, Some(event)) => format!("{event}, "),
     }
@@ -105,7 +129,7 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> Statement
         Cause::ControlPlaneLost => "Workloads",
         _ if others.is_empty() => "Also affected",
         _ if others.iter().any(|hazard| hazard.lead().node != lead.node)
-            && occasion(lead).is_some() =>
+            && matches!(occasion, Occasion::PerProblem(describe) if describe(lead).is_some()) =>
         {
             "Same cause, on this or another node"
         }
@@ -141,12 +165,13 @@ fn describe_shared(hazards: &[&Hazard], occasion: Occasion<'_>) -> Option<Statem
         return None;
     }
 
-    let when = match lead.event {
-        EventKind::CurrentState => return None,
-        _ if occasion(lead).is_none() => "",
-        EventKind::Drain => " if their node is drained",
-        EventKind::NodeFailure => " if their node fails",
-        EventKind::Rollout => " in a rollout",
+    let when = match (lead.event, occasion) {
+        (EventKind::CurrentState, _) => return None,
+        _ if occasion.of(lead).is_none() => "",
+        (_, Occasion::One(event)) => &format!(" {event}"),
+        (EventKind::Drain, _) => " if their node is drained",
+        (EventKind::NodeFailure, _) => " if their node fails",
+        (EventKind::Rollout, _) => " in a rollout",
     };
     let why = match lead.cause {
         Cause::OneReplica => "each has one replica",
@@ -157,7 +182,11 @@ fn describe_shared(hazards: &[&Hazard], occasion: Occasion<'_>) -> Option<Statem
     };
     let durations: Option<Vec<_>> = outages
         .iter()
-        .map(|problem| problem.finding.harm.downtime.filter(|_| problem.event == lead.event))
+        .map(
+            |problem| {
+                if problem.event == lead.event { problem.finding.harm.downtime } else { None }
+            },
+        )
         .collect();
     let (verb, period) = match durations.into_iter().flatten().max() {
         _ if lead.cause == Cause::NeedsFencing => ("stay", ", until you act".to_owned()),
