@@ -20,18 +20,34 @@
 pub mod catalog;
 pub mod checks;
 pub mod cli;
+#[allow(
+    clippy::disallowed_methods,
+    reason = "it follows Kubernetes, which reads the Ready condition"
+)]
 pub mod cluster;
 pub mod commands;
 pub mod document;
 pub(crate) mod fixes;
 pub mod gpustack;
+#[allow(
+    clippy::disallowed_methods,
+    reason = "it follows Kubernetes, which reads the Ready condition"
+)]
 pub(crate) mod inference;
+#[allow(
+    clippy::disallowed_methods,
+    reason = "it follows Kubernetes, which reads the Ready condition"
+)]
 pub mod kubernetes;
 #[cfg(test)]
 mod layers;
 pub mod maintenance;
 pub mod remediation;
 pub mod render;
+#[allow(
+    clippy::disallowed_methods,
+    reason = "it follows Kubernetes, which reads the Ready condition"
+)]
 pub mod simulation;
 #[cfg(test)]
 #[path = "../tests/support/switches.rs"]

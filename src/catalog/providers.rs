@@ -8,6 +8,7 @@ use crate::cluster::objects::{PersistentVolume, Pod, Service, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::autoscaling::{self, NodeAutoscaler};
 use crate::kubernetes::endpoints::PodRoute;
+use crate::kubernetes::health;
 use crate::kubernetes::{host_ports, inference_pools};
 
 const NFS_PORT: i64 = 2049;
@@ -322,7 +323,7 @@ impl ProviderIndex {
 /// Returns the Ready pods that mount a claim whose volume was not read.
 pub(crate) fn users_of_unread_volumes(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
     let pods = snapshot.volumes.all().err().into_iter().flat_map(|_| snapshot.pods.loaded().iter());
-    pods.filter(|pod| pod.is_ready()).filter(|pod| {
+    pods.filter(|pod| health::has_worked(pod)).filter(|pod| {
         pod.spec.claim_names().any(|claim| {
             let claim = snapshot.claims.find(&pod.metadata.namespace, claim);
             claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name)).is_none()
@@ -336,7 +337,7 @@ pub(crate) fn users_of_nfs(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
         snapshot.volumes.loaded().iter().filter(|volume| server_address(volume).is_some());
     let claims = volumes.filter_map(|volume| volume.spec.claim_ref.as_ref());
     let claims = BTreeSet::from_iter(claims.map(|it| (it.namespace.as_str(), it.name.as_str())));
-    snapshot.pods.loaded().iter().filter(|pod| pod.is_ready()).filter(move |pod| {
+    snapshot.pods.loaded().iter().filter(|pod| health::has_worked(pod)).filter(move |pod| {
         inline_nfs_addresses(pod).next().is_some()
             || pod.spec.claim_names().any(|claim| claims.contains(&(pod.key().0, claim)))
     })

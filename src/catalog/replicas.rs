@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::objects::PodTemplate;
 use crate::cluster::objects::{Lease, Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::WaitCondition;
@@ -176,7 +177,8 @@ impl<'a> Replicas<'a> {
 impl<'a> LeaderOnly<'a> {
     /// Returns `None` if several pods of the workload can be Ready.
     pub(crate) fn of(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<Self> {
-        let is_known = has_unready_standbys(snapshot, key);
+        let is_known = workloads::pod_template(snapshot, key)
+            .is_some_and(|template| has_unready_standbys(key, template));
         if !is_known && snapshot.leases.loaded_in_namespace(&key.namespace).is_empty() {
             return None;
         }
@@ -184,14 +186,14 @@ impl<'a> LeaderOnly<'a> {
         pods.retain(|pod| replica_set::is_active(pod));
         let lease = readiness::lease_needed_for_readiness(snapshot, &pods);
         if is_known {
-            return (pods.iter().filter(|pod| pod.is_ready()).count() <= 1)
+            return (pods.iter().filter(|pod| health::is_serving(snapshot, pod)).count() <= 1)
                 .then_some(Self { lease, is_known });
         }
 
         let lease = Some(lease?);
         let are_starting = pods
             .iter()
-            .filter(|pod| !pod.is_ready())
+            .filter(|pod| !health::has_worked(pod))
             .all(|pod| health::is_overdue(snapshot, pod, 0) == Some(false));
         // The standbys of GPUStack's components are Ready.
         let component = snapshot
@@ -199,6 +201,27 @@ impl<'a> LeaderOnly<'a> {
             .find(&key.namespace, &key.name)
             .and_then(ComponentId::from_deployment);
         (!are_starting && component.is_none()).then_some(Self { lease, is_known })
+    }
+
+    /// Returns the election that a new pod of a rollout has to win in order to become Ready.
+    pub(crate) fn in_rollout(
+        snapshot: &'a Snapshot,
+        key: &WorkloadKey,
+        [old, new]: [&PodTemplate; 2],
+        replicas: i64,
+    ) -> Option<Self> {
+        match [old, new].map(|template| has_unready_standbys(key, template)) {
+            [false, false] => Self::of(snapshot, key),
+            [true, false] => None,
+            _ if startup::is_ready_once_started(&new.spec) => None,
+            [true, true] => Self::of(snapshot, key),
+            // No old pod holds the Lease, so the first new one leads.
+            [false, true] => (replicas > 1).then_some(Self { lease: None, is_known: true }),
+        }
+    }
+
+    pub(crate) fn lease_name(&self) -> Option<&'a str> {
+        Some(&self.lease?.metadata.name)
     }
 
     /// Returns the most seconds until a standby leads, if the leader stops without a release.
@@ -212,12 +235,10 @@ impl<'a> LeaderOnly<'a> {
 
 /// Recognizes the leader of GPUStack's KV cache (gpustack/gpustack-operator: `docs/modules/kv-cache/leader.md`),
 /// and an endpoint picker with an election (kubernetes-sigs/gateway-api-inference-extension#1619).
-fn has_unready_standbys(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
-    let (WorkloadKind::Deployment, Some(template)) =
-        (&key.kind, workloads::pod_template(snapshot, key))
-    else {
+fn has_unready_standbys(key: &WorkloadKey, template: &PodTemplate) -> bool {
+    if key.kind != WorkloadKind::Deployment {
         return false;
-    };
+    }
     let label = |name| template.metadata.labels.get_str(name);
     let is_cache = label("app.kubernetes.io/name") == Some("kv-cache-backend")
         || label(PART_OF_LABEL) == Some("gpustack-operator-worker")

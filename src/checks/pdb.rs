@@ -9,6 +9,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::gap::Gap;
 use crate::gpustack::install::Install;
+use crate::kubernetes::health;
 use crate::kubernetes::pdb_analysis::{BestCase, PdbAnalysis};
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -69,7 +70,7 @@ pub fn assess(
             let entry = by_pod.entry(pod.key()).or_insert_with(|| PodBudgets {
                 pod: pod.metadata.name.clone(),
                 namespace: pod.metadata.namespace.to_string(),
-                healthy: budgets::counts_as_healthy(pod),
+                healthy: health::counts_for_budget(pod),
                 budgets: Vec::new(),
             });
             entry.budgets.push(analysis.budget.metadata.name.clone());

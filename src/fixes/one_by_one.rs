@@ -11,6 +11,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::action::WaitCondition;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{EvictionRow, WorkloadLoss};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::text::shell::shell_quote;
@@ -244,7 +245,8 @@ fn ready_count_to_wait_for(
     let pods =
         Vec::from_iter(groups.iter().flat_map(|group| &group.pods).map(|it| cluster.pod(it.index)));
     let unready = Vec::from_iter(
-        pods.iter().filter(|pod| !pod.is_ready() && !has_ready_sibling(pod, drained, &pods)),
+        pods.iter()
+            .filter(|pod| !health::has_worked(pod) && !has_ready_sibling(pod, drained, &pods)),
     );
     let ready = i64::try_from(pods.len() - unready.len()).unwrap_or(i64::MAX);
     if *kind == WorkloadKind::StatefulSet {
@@ -268,7 +270,9 @@ fn ready_count_to_wait_for(
 /// The prediction for the next drain then assumes a Ready replacement, so it must be waited for.
 fn has_ready_sibling(pod: &Pod, drained: &[String], siblings: &[&Pod]) -> bool {
     pod.node().is_some_and(|node| drained.iter().any(|name| name == node))
-        && siblings.iter().any(|other| other.is_ready() && workloads::same_template(pod, other))
+        && siblings
+            .iter()
+            .any(|other| health::has_worked(other) && workloads::same_template(pod, other))
 }
 
 #[cfg(test)]

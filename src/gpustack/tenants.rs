@@ -4,6 +4,7 @@ use crate::catalog::models::Member;
 use crate::cluster::objects::{OwnerReference, Pod, PodSpec, StringMap, Toleration};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::health;
 
 /// The finalizer that Kueue sets on the pods that it admits.
 pub(crate) const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
@@ -159,9 +160,8 @@ pub(crate) fn is_kueue(labels: &StringMap) -> bool {
 
 /// Returns whether Kueue is known to have no Ready pod.
 pub(crate) fn is_kueue_down(snapshot: &Snapshot) -> bool {
-    let is_working = |pod: &Pod| {
-        is_kueue(&pod.metadata.labels) && pod.is_ready() && snapshot.is_pod_running(pod)
-    };
+    let is_working =
+        |pod: &Pod| is_kueue(&pod.metadata.labels) && health::is_serving(snapshot, pod);
     snapshot.pods.all().is_ok() && !snapshot.pods.loaded().iter().any(is_working)
 }
 

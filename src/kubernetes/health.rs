@@ -50,7 +50,20 @@ pub(crate) fn is_down(node: &Node) -> bool {
     conditions.any(|condition| condition.kind == "Ready" && condition.status != "True")
 }
 
-/// Returns whether the pod is Ready, is not terminating, and is on a responsive node.
+/// Returns whether a PDB counts the pod as healthy (`pkg/controller/disruption/disruption.go`,
+/// countHealthyPods).
+pub(crate) fn counts_for_budget(pod: &Pod) -> bool {
+    pod.is_ready() && !pod.metadata.is_terminating()
+}
+
+/// Returns whether the pod was Ready at its last report. That makes it a victim of an event, or
+/// evidence that its template runs, but no survivor.
+pub(crate) fn has_worked(pod: &Pod) -> bool {
+    pod.is_ready()
+}
+
+/// Returns whether the pod can stand in for a lost one. The Ready condition lags on a pod that is
+/// terminating, or whose node is unreachable.
 pub(crate) fn is_serving(snapshot: &Snapshot, pod: &Pod) -> bool {
     pod.is_ready() && snapshot.is_pod_running(pod)
 }

@@ -37,6 +37,7 @@ use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
 use crate::gpustack::install::{self, Installations};
 use crate::gpustack::models::MODEL_KIND;
 use crate::kubernetes::drain::{self, FilterResult};
+use crate::kubernetes::health;
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::{control_plane, workloads};
 use crate::remediation;
@@ -546,8 +547,9 @@ fn all_election_nodes(snapshot: &Snapshot) -> Vec<ElectionNodes> {
 fn leader_and_candidate_nodes(snapshot: &Snapshot, holder: &Pod) -> Option<ElectionNodes> {
     let key = workloads::workload_key(snapshot, holder);
     let namespace = snapshot.pods.loaded_in_namespace(&holder.metadata.namespace).iter();
-    let candidates =
-        namespace.filter(|pod| pod.is_ready() && workloads::workload_key(snapshot, pod) == key);
+    let candidates = namespace.filter(|pod| {
+        health::is_serving(snapshot, pod) && workloads::workload_key(snapshot, pod) == key
+    });
     let nodes = candidates.filter_map(|pod| pod.node()).map(str::to_owned);
     Some((holder.node()?.to_owned(), nodes.collect()))
 }

@@ -15,6 +15,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::fixes::admission::pods_added_by_scale_up;
 use crate::fixes::{Cost, budget, restart};
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod};
 use crate::kubernetes::workloads;
 use crate::simulation::apply::budgets::with_recomputed_status;
@@ -241,7 +242,7 @@ pub(super) fn nodes_cordoned_together<'r>(
 
 /// Explains why a new pod does not become Ready while the `drained` nodes are cordoned.
 fn why_new_pod_not_ready(baseline: &Baseline<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
-    if pod.is_ready() {
+    if health::has_worked(pod) {
         return None;
     }
     let nodes = baseline.snapshot().nodes.loaded().iter();

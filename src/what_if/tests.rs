@@ -1,4 +1,5 @@
 use super::*;
+use crate::kubernetes::health;
 use crate::kubernetes::testing::snapshot;
 
 /// A cluster with two nodes. web has two replicas on n1, and a PDB that requires both.
@@ -41,7 +42,9 @@ fn apply_changes(changes: &[&str]) -> Result<Snapshot, String> {
 /// Returns the Ready pods on each node, and the evictions that the PDB of web allows.
 fn web_pods_and_allowed_disruptions(changes: &[&str]) -> (usize, usize, i64) {
     let snapshot = apply_changes(changes).unwrap();
-    let on = |node: &str| snapshot.pods.loaded_on_node(node).filter(|pod| pod.is_ready()).count();
+    let on = |node: &str| {
+        snapshot.pods.loaded_on_node(node).filter(|pod| health::has_worked(pod)).count()
+    };
     let budget = snapshot.budgets.find("app", "web");
     (on("n1"), on("n2"), budget.map_or(-1, |budget| budget.status.disruptions_allowed))
 }
@@ -464,7 +467,7 @@ fn a_chart_directory_is_applied_without_its_secrets_and_hooks() {
     let after = Invocation::default()
         .apply(snapshot(&CLUSTER.replace("pods: '9'", "pods: '99'")), &[path.to_owned()], 0)
         .unwrap();
-    assert_eq!(after.pods.loaded().filter(|pod| pod.is_ready()).count(), 27);
+    assert_eq!(after.pods.loaded().filter(|pod| health::has_worked(pod)).count(), 27);
     assert_eq!(after.pods.loaded().len(), 27);
     assert_eq!(
         after.assumptions.last().unwrap().what,

@@ -12,6 +12,7 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::coverage::{Coverage, Reason};
 use crate::document::gap::Gap;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::apply::edit::array_items;
 
@@ -242,7 +243,7 @@ impl<'a> Remaining<'a> {
         let mut pods = self.before.pods.loaded_in_namespace(&key.namespace);
         pods.any(|pod| {
             let own = workloads::workload_key(self.before, pod);
-            pod.is_ready() && own.map_or(key.name == pod.metadata.name, |own| own == *key)
+            health::has_worked(pod) && own.map_or(key.name == pod.metadata.name, |own| own == *key)
         })
     }
 

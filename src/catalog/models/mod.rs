@@ -17,6 +17,7 @@ use crate::catalog::operators;
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::tenants;
+use crate::kubernetes::health;
 use crate::kubernetes::startup::{self, StartupRange};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 
@@ -154,11 +155,11 @@ impl<'a> ModelPods<'a> {
     /// Leaves out the unready pods of each role that has no complete group. Its Ready pods may
     /// serve nevertheless, so their loss must not pass as harmless.
     pub(crate) fn assume_ready_pods_serve(mut self) -> Self {
-        let complete = self.groups.iter().filter(|group| group.is_complete(Pod::is_ready));
+        let complete = self.groups.iter().filter(|group| group.is_complete(health::has_worked));
         let serving_roles: BTreeSet<_> = complete.map(|group| group.role).collect();
         for group in self.groups.iter_mut().filter(|group| !serving_roles.contains(&group.role)) {
             let ready: Vec<&Pod> =
-                group.pods.iter().copied().filter(|pod| pod.is_ready()).collect();
+                group.pods.iter().copied().filter(|pod| health::has_worked(pod)).collect();
             if !ready.is_empty() && ready.len() < group.pods.len() {
                 group.counted = group.counted.clamp(1, i64::try_from(ready.len()).unwrap_or(1));
                 group.pods = ready;
@@ -172,7 +173,7 @@ impl<'a> ModelPods<'a> {
     /// or nothing is Ready.
     pub(super) fn ready_count(&self, pod: &Pod) -> Option<ReadyCount> {
         let (member, field) = (self.system.member(pod)?, self.system.ready_field.as_ref()?);
-        let is_complete = |group: &&Group<'_>| group.is_complete(Pod::is_ready);
+        let is_complete = |group: &&Group<'_>| group.is_complete(health::has_worked);
         let complete = self.groups.iter().filter(is_complete);
         let mut path = field.name.to_owned();
         let count = match field.counts {
@@ -199,7 +200,7 @@ impl<'a> ModelPods<'a> {
             Counted::ReadyPodsOfRole(role) => {
                 let has_role =
                     |pod: &Pod| self.system.member(pod).is_some_and(|other| other.role == role);
-                self.pods().filter(|pod| has_role(pod) && pod.is_ready()).count()
+                self.pods().filter(|pod| has_role(pod) && health::has_worked(pod)).count()
             }
         };
         let resource = format!("{}/{}", field.resource, member.model);

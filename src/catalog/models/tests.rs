@@ -1,4 +1,5 @@
 use super::*;
+use crate::kubernetes::health;
 use crate::kubernetes::testing::snapshot;
 
 fn pod(name: &str, owner: &str, labels: &str) -> String {
@@ -25,7 +26,7 @@ fn serving(pods: &[String], asked: &str, lost: &[&str]) -> i64 {
     let cluster = snapshot(&pods.concat());
     let pod = cluster.pods.find("n", asked).unwrap();
     let model = ModelPods::of(&cluster, pod).unwrap().assume_ready_pods_serve();
-    let is_up = |pod: &Pod| pod.is_ready() && !lost.contains(&pod.metadata.name.as_str());
+    let is_up = |pod: &Pod| health::has_worked(pod) && !lost.contains(&pod.metadata.name.as_str());
     model.count_serving(model.role_of(pod), is_up)
 }
 

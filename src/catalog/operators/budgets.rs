@@ -2,6 +2,7 @@
 
 use crate::cluster::objects::{OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::health;
 use crate::kubernetes::readiness;
 use crate::kubernetes::selectors;
 
@@ -188,9 +189,9 @@ impl<'a> ManagedBudget<'a> {
     /// Returns the step that makes a peer usable for a switchover, if none is.
     fn peer_step(&self, primary: &'a Pod) -> Option<RemedyStep> {
         let peers = self.unusable_peers(primary)?;
-        let peer = peers.iter().max_by_key(|peer| peer.is_ready())?;
+        let peer = peers.iter().max_by_key(|peer| health::is_serving(self.snapshot, peer))?;
         let ((namespace, name), node) = (peer.key(), peer.node()?);
-        let (text, words) = if peer.is_ready() {
+        let (text, words) = if health::is_serving(self.snapshot, peer) {
             (
                 format!(
                     "uncordon {node} once its maintenance is over, so that {name} can take over"
@@ -288,8 +289,13 @@ impl<'a> ManagedBudget<'a> {
     fn repair_step(&self, blocked_pod: &Pod) -> Option<RemedyStep> {
         let pods = selected_pods(self.snapshot, self.budget).into_iter();
         let mut peers = pods.filter(|it| it.key() != blocked_pod.key() && !it.is_finished());
-        let (namespace, name) =
-            peers.find(|it| !it.is_ready() && it.node().is_some() && blocked_pod.is_ready())?.key();
+        let (namespace, name) = peers
+            .find(|it| {
+                !health::is_serving(self.snapshot, it)
+                    && it.node().is_some()
+                    && health::is_serving(self.snapshot, blocked_pod)
+            })?
+            .key();
         Some(RemedyStep {
             text: format!(
                 "repair {name}, which is not Ready and uses up PDB {}",

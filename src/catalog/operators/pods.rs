@@ -3,6 +3,7 @@
 use crate::catalog::models::{self, ModelPods};
 use crate::cluster::objects::{OwnerReference, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::kubernetes::health;
 
 use super::entry::{
     AdviceCondition, CustomResource, Operator, PodClass, Recreation, ScalingMethod, labels_match,
@@ -309,8 +310,9 @@ impl<'a> OperatorInfo<'a> {
 
     /// Returns the placeholder values for texts about this pod.
     pub(super) fn placeholders(&self) -> Placeholders<'_> {
-        let other =
-            self.peers().ok().and_then(|others| others.into_iter().find(|other| other.is_ready()));
+        let other = self.peers().ok().and_then(|others| {
+            others.into_iter().find(|other| health::is_serving(self.snapshot, other))
+        });
         Placeholders {
             name: self.name,
             namespace: &self.pod.metadata.namespace,

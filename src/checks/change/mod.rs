@@ -32,6 +32,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
 use crate::document::harm::HarmClass;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use diff::{OpenField, Remainder};
@@ -222,11 +223,12 @@ impl<'a> ChangeFacts<'a> {
     }
 
     fn has_ready_pod(&self, key: &WorkloadKey) -> bool {
-        workloads::pods_of(self.before, key).iter().any(|pod| pod.is_ready())
+        workloads::pods_of(self.before, key).iter().any(|pod| health::has_worked(pod))
     }
 
     fn running_in(&self, namespace: &str) -> Vec<Running<'a>> {
-        let pods = self.before.pods.loaded_in_namespace(namespace).filter(|pod| pod.is_ready());
+        let pods =
+            self.before.pods.loaded_in_namespace(namespace).filter(|pod| health::has_worked(pod));
         let keys: BTreeSet<_> =
             pods.filter_map(|pod| workloads::workload_key(self.before, pod)).collect();
         let with_templates =

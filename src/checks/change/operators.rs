@@ -8,6 +8,7 @@ use crate::cluster::objects::Pod;
 use crate::document::codes::Code;
 use crate::document::finding::Remedy;
 use crate::document::harm::HarmClass;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 
@@ -80,7 +81,7 @@ fn workloads_of(
             && info.peers().is_ok_and(|peers| peers.iter().all(|peer| peer.key() == pod.key()));
         Some((key, (name, is_alone)))
     };
-    facts.before.pods.loaded().filter(|pod| pod.is_ready()).filter_map(describe).collect()
+    facts.before.pods.loaded().filter(|pod| health::has_worked(pod)).filter_map(describe).collect()
 }
 
 /// Names the custom resources that own pods, and whose API group the change defines or may write,

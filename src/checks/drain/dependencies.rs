@@ -2,6 +2,7 @@
 
 use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
 use crate::document::control_plane::Reboot;
+use crate::kubernetes::health;
 use crate::simulation::apply::pods::pending_copy;
 
 use super::{CheckContext, workloads};
@@ -21,7 +22,7 @@ pub(super) fn circumstances(context: &CheckContext<'_>) -> Circumstances {
     let (snapshot, model) = (context.snapshot, &context.trace.model);
     let providers = model.baseline.providers();
     let removed = model.candidates.with_ids().filter(|(id, candidate)| {
-        candidate.pod.is_ready()
+        health::has_worked(candidate.pod)
             && providers.may_concern(snapshot, candidate.pod)
             && context.may_be_removed(*id)
     });

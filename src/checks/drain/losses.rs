@@ -6,6 +6,7 @@ use crate::catalog::replicas::LeaderOnly;
 use crate::checks::saturating_i64;
 use crate::document::preflight::{CountRange, OutageImpact, ReadyCounts, WorkloadLoss};
 use crate::gpustack::serving::{self, ServingComponent};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
@@ -130,7 +131,7 @@ fn ready_bounds_per_uncordon(
     }
     let terminating = entry.members.iter().filter(|pod| end.fates[**pod].is_terminating());
     let may_be_replaced = saturating_i64(
-        terminating.filter(|id| trace.model.candidates[**id].pod.is_ready()).count(),
+        terminating.filter(|id| health::has_worked(trace.model.candidates[**id].pod)).count(),
     );
     let not_evicted = count_not_evicted(trace, end, workload, true);
     let mut ready = Vec::new();
@@ -143,7 +144,7 @@ fn ready_bounds_per_uncordon(
                     match new.map(|(new, _)| uncordoned.replacements[new]) {
                         Some(after) => after.ready || is_hopeful && after.gated,
                         None if end.fates[id].is_in_place() => {
-                            trace.model.candidates[id].pod.is_ready()
+                            health::has_worked(trace.model.candidates[id].pod)
                         }
                         None => is_hopeful && end.fates[id].is_terminating(),
                     }

@@ -14,6 +14,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::fixes::repair;
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
+use crate::kubernetes::health;
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::model::Budget;
 use crate::simulation::eviction::state::PodFate;
@@ -233,7 +234,7 @@ fn check_lost_work(context: &CheckContext<'_>) -> Vec<Finding> {
             trace.model.workloads[workload].role.is_none()
                 && trace.final_states.iter().any(|end| end.workload_lows[workload].possible == 0)
         };
-        if !candidate.pod.is_ready()
+        if !health::has_worked(candidate.pod)
             || !context.may_be_removed(index)
             || candidate.workload.is_none_or(down)
         {
@@ -285,7 +286,7 @@ pub(crate) fn pods_needing_manual_action<'a>(
 fn is_replaced(context: &CheckContext<'_>, id: CandidateId) -> bool {
     let trace = context.trace;
     let candidate = &trace.model.candidates[id];
-    candidate.pod.is_ready()
+    health::has_worked(candidate.pod)
         && context.may_be_removed(id)
         && !candidate.is_victim
         && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
@@ -298,7 +299,11 @@ fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
         .filter_map(|(pod, precondition)| {
             let info = operators::identify_operator(context.snapshot, pod)?;
             let others = info.peers().unwrap_or_default();
-            let others = match others.iter().filter(|other| other.is_ready()).count() {
+            let others = match others
+                .iter()
+                .filter(|other| health::is_serving(context.snapshot, other))
+                .count()
+            {
                 0 => String::new(),
                 1 => ". The other one stays Ready".to_owned(),
                 several => format!(". The other {several} stay Ready"),

@@ -3,6 +3,7 @@
 use crate::checks::saturating_i64;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::preflight::CountRange;
+use crate::kubernetes::health;
 use crate::simulation::eviction::ids::WorkloadId;
 use crate::simulation::eviction::model::Workload;
 use crate::simulation::eviction::state::SimulatedPod;
@@ -39,7 +40,8 @@ pub(super) fn count_not_evicted(
     };
     let in_place = entry.members.iter().filter(|index| {
         end.fates[**index].is_in_place()
-            && (trace.model.candidates[**index].pod.is_ready() || !ready_only)
+            && (health::is_serving(trace.model.snapshot, trace.model.candidates[**index].pod)
+                || !ready_only)
     });
     staying + saturating_i64(in_place.count())
 }

@@ -19,6 +19,7 @@ use crate::fixes::lasting::for_host_port;
 use crate::fixes::lasting::shared_port_step;
 use crate::fixes::repair;
 use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::{NodeSet, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
@@ -351,7 +352,7 @@ fn unready_updated_pods<'a>(
     context.snapshot.pods.loaded_in_namespace(&set.metadata.namespace).iter().filter(|pod| {
         pod.metadata.controller().is_some_and(|owner| owner.name == set.metadata.name)
             && stateful_set::has_revision(set, stateful_set::Revision::Update, pod)
-            && !pod.is_ready()
+            && !health::has_worked(pod)
     })
 }
 

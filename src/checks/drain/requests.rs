@@ -6,6 +6,7 @@ use crate::checks::impact::requests::RequestCheck;
 use crate::cluster::objects::Pod;
 use crate::document::finding::Finding;
 use crate::document::gap::Gap;
+use crate::kubernetes::health;
 use crate::simulation::eviction::model::Controller;
 
 use super::{CheckContext, DrainCheck};
@@ -19,7 +20,9 @@ fn check_failed_requests(context: &CheckContext<'_>) -> Vec<Finding> {
     // A declared port is the sign of a server whose Service was not read.
     let may_serve = model.candidates.ids_where(|candidate| {
         let pod = candidate.pod;
-        check.lacks_services(&pod.metadata.namespace) && pod.is_ready() && declares_port(pod)
+        check.lacks_services(&pod.metadata.namespace)
+            && health::has_worked(pod)
+            && declares_port(pod)
     });
     let evicted = serving
         .chain(&may_serve)
@@ -40,7 +43,10 @@ pub(super) fn unread_services_gaps(context: &CheckContext<'_>) -> Vec<Gap> {
     let mut gaps = Vec::new();
     for (id, candidate) in model.candidates.with_ids() {
         let (Some(workload), pod) = (candidate.workload, candidate.pod) else { continue };
-        if !check.lacks_services(pod.key().0) || !pod.is_ready() || !context.may_be_removed(id) {
+        if !check.lacks_services(pod.key().0)
+            || !health::has_worked(pod)
+            || !context.may_be_removed(id)
+        {
             continue;
         }
         let key = &model.workloads[workload].key;

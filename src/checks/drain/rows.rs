@@ -10,6 +10,7 @@ use crate::document::preflight::{
     self, EvictionRow, NodeReason, OwnerInfo, PodAction, ReplacementOutcome,
 };
 use crate::kubernetes::drain::{FilterResult, KeepReason};
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::NodeSet;
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::eviction::ids::{CandidateId, ReplacementId};
@@ -132,7 +133,7 @@ fn pod_per_final_state<'b, 'a>(
 /// match different PDBs and webhooks.
 fn are_interchangeable(one: &Candidate<'_>, other: &Candidate<'_>) -> bool {
     one.drain_position == other.drain_position
-        && one.pod.is_ready() == other.pod.is_ready()
+        && health::has_worked(one.pod) == health::has_worked(other.pod)
         && one.pod.metadata.is_terminating() == other.pod.metadata.is_terminating()
         && one.deletion_blockers.len() == other.deletion_blockers.len()
         && one.budgets == other.budgets

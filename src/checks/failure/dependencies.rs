@@ -4,6 +4,7 @@ use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
 use crate::cluster::objects::Pod;
 use crate::document::finding::Certainty;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
+use crate::kubernetes::health;
 use crate::simulation::apply::pods::pending_copy;
 
 use super::FailureContext;
@@ -21,7 +22,7 @@ pub(super) fn circumstances(context: &FailureContext<'_>, rows: &[RecoveryRow]) 
     let mut stopped = Vec::new();
     for row in rows {
         let pods = lost_pods(context, row)
-            .filter(|pod| pod.is_ready() && providers.may_concern(snapshot, pod));
+            .filter(|pod| health::has_worked(pod) && providers.may_concern(snapshot, pod));
         stopped.extend(pods.map(|pod| StoppedPod { pod, outage: impact(row, true, false).outage }));
     }
     let waiting = rows.iter().filter(|RecoveryRow { recovery, .. }| {

@@ -7,6 +7,7 @@ use crate::document::finding::Finding;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::phrasing::{self};
 use crate::fixes::emergency;
+use crate::kubernetes::health;
 use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
 use crate::kubernetes::workloads::replica_set;
 use crate::simulation::eviction::model::{Candidate, Model};
@@ -73,7 +74,7 @@ pub(super) fn emergency_steps(
     // Whatever starts a bare pod again, such as a notebook hub, needs its name and its volume.
     let holds_volume = context.model.candidates.iter().any(|it| {
         it.pod.metadata.controller().is_none()
-            && it.pod.is_ready()
+            && health::has_worked(it.pod)
             && it.pod.spec.claim_names().next().is_some()
     });
     if !helps && !restores_some && !holds_volume {

@@ -15,6 +15,7 @@ use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::gap::Gap;
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::admission;
+use crate::kubernetes::health;
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::failure::replacement_key;
@@ -255,7 +256,8 @@ pub(super) fn unread_services_gaps(context: &FailureContext<'_>) -> Vec<Gap> {
     let mut gaps = Vec::new();
     for workload in context.model.workloads.iter() {
         let members = workload.members.iter().map(|id| &context.model.candidates[*id]);
-        let mut failed = members.filter(|member| !member.is_victim && member.pod.is_ready());
+        let mut failed =
+            members.filter(|member| !member.is_victim && health::has_worked(member.pod));
         gaps.extend(failed.find_map(|member| check.only_endpoint_gap(workload, member.pod)));
     }
     gaps

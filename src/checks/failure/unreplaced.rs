@@ -11,6 +11,7 @@ use crate::document::finding::Certainty;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::preflight::CountRange;
 use crate::gpustack::models::{self, MODEL_KIND};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::simulation::frequency::Frequency;
 
@@ -31,7 +32,7 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
                 if owner.kind == WorkloadKind::DaemonSet && owner.group() == "apps" =>
             {
                 *daemon_sets.entry(workload_key(&owner.kind, pod, &owner.name)).or_default() +=
-                    i64::from(pod.is_ready());
+                    i64::from(health::has_worked(pod));
             }
             (Some(_), _) => {}
             (None, Some(model)) => {
@@ -44,7 +45,7 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
             (None, None) => {
                 let (key, before) = (
                     workload_key(&WorkloadKind::Pod, pod, &pod.metadata.name),
-                    i64::from(pod.is_ready()),
+                    i64::from(health::has_worked(pod)),
                 );
                 rows.push(row(context, key, [before, 0], RecoveryCause::NotRecreated));
             }

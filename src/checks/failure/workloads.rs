@@ -65,7 +65,9 @@ fn count_survivors<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) 
     let workload = &model.workloads[id];
     let spared = workload.members.iter().filter(|member| {
         let candidate = &model.candidates[**member];
-        candidate.is_victim && state.fates[**member].is_in_place() && candidate.pod.is_ready()
+        candidate.is_victim
+            && state.fates[**member].is_in_place()
+            && health::is_serving(model.snapshot, candidate.pod)
     });
     workload.ready_staying + saturating_i64(spared.count())
 }

@@ -6,6 +6,7 @@ use crate::cluster::objects::{Node, NodePool, Pod};
 use crate::document::finding::{Finding, Remedy};
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::kubernetes::autoscaling::{AutoscalerProduct, NodeAutoscaler, node_pools};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::node_pool::fits_on_new_node;
 use crate::simulation::frequency::Frequency;
@@ -165,7 +166,7 @@ impl Event<'_> {
         let Some(key) = &autoscaler.workload else { return possible(false) };
         let is_own = |pod: &Pod| key_of(self.snapshot, pod) == *key;
         let mut pods = self.snapshot.pods.loaded_in_namespace(&key.namespace);
-        if !pods.any(|pod| pod.is_ready() && is_own(pod)) {
+        if !pods.any(|pod| health::is_serving(self.snapshot, pod) && is_own(pod)) {
             return blocked("it has no Ready pod");
         }
         let outage = self.stopped.iter().find(|stopped| is_own(stopped.pod)).map(|it| it.outage);

@@ -10,6 +10,7 @@ use crate::document::finding::{Finding, Remedy};
 use crate::document::gap::Gap;
 use crate::document::harm::HarmClass;
 use crate::gpustack::install::Install;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::ids::BackendId;
 use crate::simulation::eviction::model::Model;
@@ -69,7 +70,8 @@ impl Event<'_> {
     }
 
     pub(super) fn is_up(&self, pod: &Pod) -> bool {
-        pod.is_ready() && !self.stopped.iter().any(|stopped| stopped.pod.key() == pod.key())
+        health::is_serving(self.snapshot, pod)
+            && !self.stopped.iter().any(|stopped| stopped.pod.key() == pod.key())
     }
 }
 

@@ -19,6 +19,7 @@ use crate::document::gap::{Gap, GapSubjects};
 use crate::gpustack::{accelerators, models};
 use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::kubernetes::{inference_pools, routes, selectors, startup};
 use crate::simulation::eviction::model::Workload;
@@ -43,7 +44,8 @@ impl<'a> RequestCheck<'a> {
 
     /// Returns the findings for a restart of a workload.
     pub(crate) fn of_restart(&self, key: &WorkloadKey) -> Vec<Finding> {
-        let pod = workloads::pods_of(self.snapshot, key).into_iter().find(|it| it.is_ready());
+        let pod =
+            workloads::pods_of(self.snapshot, key).into_iter().find(|it| health::has_worked(it));
         pod.map(|pod| self.of_replacement(key, pod)).unwrap_or_default()
     }
 
@@ -150,7 +152,7 @@ impl<'a> RequestCheck<'a> {
             return None;
         }
         let has_stand_in = workload.staying.iter().any(|other| {
-            other.is_ready()
+            health::is_serving(self.snapshot, other)
                 && selectors::contains_labels(&lost.metadata.labels, &other.metadata.labels)
         });
         if has_stand_in {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::checks::budgets::budget_finding;
-use crate::checks::standing::budgets::{counts_as_healthy, explain_allowance};
+use crate::checks::standing::budgets::explain_allowance;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{join_names, saturating_i64};
 use crate::cluster::objects::Pod;
@@ -12,6 +12,7 @@ use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
 use crate::document::phrasing::describe_nodes;
 use crate::kubernetes::eviction::{self, Allowance, EvictionResponse};
+use crate::kubernetes::health;
 use crate::kubernetes::pdb_analysis::PdbAnalysis;
 
 use super::diagnosis::WorkloadState;
@@ -57,7 +58,7 @@ fn report(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Option<Findin
             .with_fact(explain_allowance(analysis))
             .with_fact(format!("holds {}", join_names(&names)))
             .with_consequence("a drain hangs on any node that runs one of these pods");
-    if held.iter().all(|pod| !pod.is_ready()) {
+    if held.iter().all(|pod| !health::counts_for_budget(pod)) {
         finding = finding.with_fact("unhealthyPodEvictionPolicy: AlwaysAllow would release them");
     }
     Some(cause.explain(finding, &keys))
@@ -67,7 +68,8 @@ fn report(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Option<Findin
 fn held_pods<'a>(analysis: &PdbAnalysis<'a>) -> Vec<&'a Pod> {
     let status = &analysis.budget.status;
     // The status may lag behind the pods.
-    let healthy = saturating_i64(analysis.pods().filter(|pod| counts_as_healthy(pod)).count());
+    let healthy =
+        saturating_i64(analysis.pods().filter(|pod| health::counts_for_budget(pod)).count());
     let allowance = Allowance {
         healthy: healthy.min(status.current_healthy),
         desired: status.desired_healthy,
@@ -76,6 +78,9 @@ fn held_pods<'a>(analysis: &PdbAnalysis<'a>) -> Vec<&'a Pod> {
     let budgets = [(analysis.budget, allowance)];
     let guarded = analysis.pods().filter(|pod| !eviction::ignores_budgets(pod));
     guarded
-        .filter(|pod| eviction::respond(pod.is_ready(), &budgets) != EvictionResponse::Accepted)
+        .filter(|pod| {
+            eviction::respond(health::counts_for_budget(pod), &budgets)
+                != EvictionResponse::Accepted
+        })
         .collect()
 }

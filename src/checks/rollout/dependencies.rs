@@ -3,6 +3,7 @@
 use crate::checks::impact::Outage;
 use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
 use crate::cluster::objects::OwnerReference;
+use crate::kubernetes::health;
 use crate::simulation::apply::pods::from_template;
 use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{GroupSet, Predicted, Prediction, Rollout, Stall, Workload};
@@ -24,7 +25,9 @@ impl Assessment<'_> {
                 self.downtime(rollout, result).filter(|_| stays_down == Frequency::Never);
             let outage = Outage { goes_down, stays_down, duration };
             let pods = self.simulator.pods_in(rollout).into_iter();
-            stopped.extend(pods.filter(|pod| pod.is_ready()).map(|pod| StoppedPod { pod, outage }));
+            stopped.extend(
+                pods.filter(|pod| health::has_worked(pod)).map(|pod| StoppedPod { pod, outage }),
+            );
         }
         // A DaemonSet's pod needs room on its own node.
         let waiting = results.filter(|(rollout, result)| {

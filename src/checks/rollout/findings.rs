@@ -120,8 +120,9 @@ fn orphan_of<'s>(snapshot: &'s Snapshot, workload: &Workload) -> Option<&'s str>
     };
     let prefix = format!("{}-", meta.name);
     let mut pods = snapshot.pods.loaded_in_namespace(&meta.namespace).iter();
-    let orphan =
-        pods.find(|pod| pod.is_ready() && pod.metadata.name.starts_with(&prefix) && !is_owned(pod));
+    let orphan = pods.find(|pod| {
+        health::has_worked(pod) && pod.metadata.name.starts_with(&prefix) && !is_owned(pod)
+    });
     orphan.map(|pod| pod.metadata.name.as_str())
 }
 

@@ -50,6 +50,7 @@ use crate::document::seconds::DurationRange;
 use crate::fixes::strategy;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::kubernetes::api_extensions::{self, ExtensionBackends};
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
@@ -380,7 +381,7 @@ impl<'a> Assessment<'a> {
         let is_leader =
             |pod: &Pod| rollout.workload.groups().is_none_or(|set| set.leader.has_label(pod));
         let mut deleted = deleted.filter(|pod| is_leader(pod));
-        if let Some(old) = deleted.find(|pod| pod.is_ready())
+        if let Some(old) = deleted.find(|pod| health::has_worked(pod))
             && rollout.replaces_pods()
         {
             let new = &rollout.workload.template().spec;
@@ -439,7 +440,7 @@ impl<'a> Assessment<'a> {
     /// it down since.
     fn ready_pod_nodes_before_change(&self, key: &WorkloadKey) -> Vec<String> {
         let pods = workloads::pods_of(self.original, key).into_iter();
-        let ready = pods.filter(|pod| pod.is_ready() && self.original.is_pod_running(pod));
+        let ready = pods.filter(|pod| health::is_serving(self.original, pod));
         ready.map(|pod| pod.node_name.to_string()).collect()
     }
 

@@ -15,6 +15,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::harm::{Harm, Importance};
 use crate::gpustack::models;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::daemon_set::selects;
@@ -66,7 +67,7 @@ impl Assessment<'_> {
             let namespace = rollout.key().namespace;
             let old =
                 predicted.deleted.iter().filter_map(|pod| self.original.pods.find(&namespace, pod));
-            let workers = old.filter(|pod| pod.is_ready() && models::is_worker(pod));
+            let workers = old.filter(|pod| health::has_worked(pod) && models::is_worker(pod));
             WorkerRollout {
                 rollout,
                 predicted,

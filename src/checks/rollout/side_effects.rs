@@ -16,6 +16,7 @@ use crate::document::gap::Gap;
 use crate::document::harm::Harm;
 use crate::kubernetes::api_extensions;
 use crate::kubernetes::endpoints::PodRoute;
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::stateful_set::IDENTITY_LABELS;
@@ -208,7 +209,9 @@ impl Assessment<'_> {
         let serves = |route: PodRoute<'_>, pod: &Pod| {
             route.selects(namespace, &pod.metadata.labels, &pod.spec) && route.is_serving(pod)
         };
-        let pods = || self.original.pods.loaded_in_namespace(namespace).filter(|it| it.is_ready());
+        let pods = || {
+            self.original.pods.loaded_in_namespace(namespace).filter(|it| health::has_worked(it))
+        };
         let pod = pods().find(|it| serves(old, it))?;
         let key = workloads::workload_key(self.original, pod)?;
         let mut callers = api_extensions::all_extensions(self.snapshot);

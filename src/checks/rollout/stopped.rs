@@ -16,6 +16,7 @@ use crate::document::harm::Harm;
 use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::api_extensions::{self, ExtensionBackends};
+use crate::kubernetes::health;
 use crate::kubernetes::health::is_serving;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::kubernetes::{new_pod, startup};
@@ -90,7 +91,7 @@ impl Assessment<'_> {
             .simulator
             .pods_of(key)
             .into_iter()
-            .filter(|pod| pod.is_ready() && old.contains(&pod.key()))
+            .filter(|pod| health::has_worked(pod) && old.contains(&pod.key()))
             .count();
 
         let rollout = Rollout::scale_up(workload);

@@ -10,7 +10,7 @@ use crate::checks::budgets::{self, format_threshold};
 use crate::checks::drain::operators;
 use crate::checks::{join_names, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
+use crate::cluster::objects::{IntOrPercent, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
@@ -545,11 +545,6 @@ pub(crate) fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding>
         .with_consequence("a drain at a quiet hour hangs");
         Some(with_eviction_fixes(facts, analysis, finding))
     })
-}
-
-/// Returns whether PDBs count the pod as healthy.
-pub(crate) fn counts_as_healthy(pod: &Pod) -> bool {
-    pod.is_ready() && !pod.metadata.is_terminating()
 }
 
 /// Returns the highest `minAvailable` that allows an eviction. Finished pods are never healthy, so

@@ -239,7 +239,7 @@ impl<'a> ClusterFacts<'a> {
                 Some(format!("node {} does not answer", pod.node().unwrap_or_default())),
             );
         }
-        if pod.is_ready() {
+        if health::has_worked(pod) {
             return (ReplicaState::Ready, None);
         }
         let unready = pod.status.container_statuses.iter().find(|status| !status.ready);

@@ -71,7 +71,8 @@ fn fingerprint(snapshot: &Snapshot) -> u64 {
         }
     }
     for pod in snapshot.pods.loaded() {
-        (pod.key(), pod.node(), pod.is_ready(), pod.metadata.is_terminating()).hash(&mut hasher);
+        (pod.key(), pod.node(), health::has_worked(pod), pod.metadata.is_terminating())
+            .hash(&mut hasher);
         health::fault(snapshot, pod, 0)
             .map(|fault| std::mem::discriminant(&fault))
             .hash(&mut hasher);

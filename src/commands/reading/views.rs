@@ -14,6 +14,7 @@ use crate::commands::common::view_failures::FailureCache;
 use crate::commands::reading::all_kinds;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::{self, Installations};
+use crate::kubernetes::health;
 use crate::kubernetes::{host_ports, surge};
 
 use crate::commands::reading::{
@@ -177,7 +178,7 @@ fn port_conflict_lists(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Ve
     }
     let pods = snapshot.pods.loaded().iter().filter(|pod| {
         namespaces.contains(pod.metadata.namespace.as_str())
-            && !pod.is_ready()
+            && !health::has_worked(pod)
             && !pod.is_finished()
             && !host_ports::bound_ports(&pod.spec).is_empty()
     });

@@ -14,6 +14,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::NodeResult;
 use crate::fixes::repair;
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult, KeepReason};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads;
 
 use super::{BatchDrain, RunOptions};
@@ -95,7 +96,7 @@ pub(super) fn reboot_outage_findings(
     let flags = &options.request.flags;
     let pods = batch.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let mut seen = BTreeSet::new();
-    pods.filter(|pod| pod.is_ready() && is_pod_skipped(snapshot, pod, flags))
+    pods.filter(|pod| health::has_worked(pod) && is_pod_skipped(snapshot, pod, flags))
         .filter(|pod| !pod_serves_only_its_node(snapshot, pod))
         .filter(|pod| workloads::workload_key(snapshot, pod).is_none_or(|key| seen.insert(key)))
         .filter(|pod| !has_ready_replica_outside_nodes(snapshot, pod, &batch.nodes))
@@ -120,8 +121,7 @@ fn pod_serves_only_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
 fn has_ready_replica_outside_nodes(snapshot: &Snapshot, pod: &Pod, nodes: &[String]) -> bool {
     let Some(key) = workloads::workload_key(snapshot, pod) else { return false };
     snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).any(|other| {
-        other.is_ready()
-            && !other.metadata.is_terminating()
+        health::is_serving(snapshot, other)
             && other.node().is_some_and(|name| nodes.iter().all(|node| node != name))
             && workloads::workload_key(snapshot, other).as_ref() == Some(&key)
     })

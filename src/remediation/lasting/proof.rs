@@ -15,6 +15,7 @@ use crate::document::finding::{ObjectRef, Severity};
 use crate::document::fix::FixId;
 use crate::document::risk::Cause;
 use crate::fixes::{Cost, Fix, FixKind, lasting};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::remediation::risks::Hazard;
 use crate::remediation::risks::causes::workload_key;
@@ -278,7 +279,7 @@ impl<'a> Simulation<'a> {
         }
         // A replica that stays Pending, or that crashes, helps nobody.
         let unready = |cluster: &Snapshot, key: &WorkloadKey| {
-            lasting::pods_of(cluster, key).filter(|it| !it.is_ready()).count()
+            lasting::pods_of(cluster, key).filter(|it| !health::is_serving(cluster, it)).count()
         };
         let mut workloads = candidate.fix.workload.iter();
         let changes_template = candidate.fix.restarts_pods();
@@ -298,7 +299,7 @@ impl<'a> Simulation<'a> {
             PlanAction::Scale { targets: key.into(), replicas, current: None },
         );
         let grown = what_if::apply_actions(cluster.clone(), [&scale], 0).ok()?;
-        Some(lasting::pods_of(&grown, key).filter(|pod| pod.is_ready()).count())
+        Some(lasting::pods_of(&grown, key).filter(|pod| health::is_serving(&grown, pod)).count())
     }
 
     /// Returns the events of the hazards, and those that stop a pod of a changed workload.

@@ -16,6 +16,7 @@ use crate::fixes::recommended::Recommended;
 use crate::fixes::{Fix, FixContext, FixKind, lasting};
 use crate::gpustack::install::Install;
 use crate::gpustack::values::Field;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::remediation::risks::notes;
 use crate::what_if;
@@ -75,7 +76,9 @@ impl ReleasePlan {
         let cluster =
             what_if::apply_actions(snapshot.clone(), &plan.commands(evaluator), 0).ok()?;
         let mut keys = plan.fixes.iter().filter_map(|chosen| chosen.fix.workload.as_ref());
-        let all_start = keys.all(|key| lasting::pods_of(&cluster, key).all(|pod| pod.is_ready()));
+        let all_start = keys.all(|key| {
+            lasting::pods_of(&cluster, key).all(|pod| health::is_serving(&cluster, pod))
+        });
         if !all_start
             || !plan.finishes(evaluator, snapshot)
             || !plan.is_harmless(evaluator, [snapshot, &cluster], known)

@@ -13,6 +13,7 @@ use crate::document::harm::HarmClass;
 use crate::document::risk::Cause;
 use crate::fixes::{Blocker, FixContext, exemption, lasting};
 use crate::gpustack::serving::{self, ServingComponent};
+use crate::kubernetes::health;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -205,7 +206,9 @@ fn cause_of_outage(snapshot: &Snapshot, event: EventInfo<'_>, problem: &Problem)
             _ => Cause::RolloutStrategy,
         };
     }
-    let ready = Vec::from_iter(pods.iter().filter(|it| it.is_ready()).filter_map(|it| it.node()));
+    let ready = Vec::from_iter(
+        pods.iter().filter(|it| health::is_serving(snapshot, it)).filter_map(|it| it.node()),
+    );
     let is_stopped = |node: &&str| event.nodes.iter().any(|it| it == node);
     match BTreeSet::from_iter(&ready).len() {
         _ if is_single => Cause::OneReplica,

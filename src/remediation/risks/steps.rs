@@ -12,6 +12,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, CureKind};
 use crate::document::script::Script;
 use crate::fixes::{Applicability, Fix, FixContext, emergency, lasting, node_label, repair};
+use crate::kubernetes::health;
 use crate::remediation::remedies;
 
 use super::Hazard;
@@ -247,7 +248,7 @@ fn missing_nodes<'a>(context: FixContext<'a>, hazard: &Hazard) -> Vec<&'a Node> 
     }
 
     let unready: Vec<Option<&str>> = lasting::pods_of(snapshot, &key)
-        .filter(|pod| !pod.is_ready())
+        .filter(|pod| !health::has_worked(pod))
         .map(|pod| pod.node())
         .collect();
     let mut nodes: Vec<&Node> = snapshot.nodes.loaded().iter().collect();

@@ -399,7 +399,8 @@ impl<'a> Search<'a> {
         let base = self.clusters.base;
         let info = row.find_pod(base).and_then(|pod| operators::identify_operator(base, pod));
         info.filter(|info| info.ready_precondition().is_some()).is_some_and(|info| {
-            info.peers().is_ok_and(|others| others.iter().any(|other| !other.is_ready()))
+            info.peers()
+                .is_ok_and(|others| others.iter().any(|other| !health::is_serving(base, other)))
         })
     }
 
@@ -410,7 +411,7 @@ impl<'a> Search<'a> {
         let started = pod.status.start_time.get();
         let age = snapshot.observed_at.zip(started).map(|(now, then)| (now - then).get_seconds());
         let is_new = age.is_some_and(|age| age <= health::MIN_PATIENCE_SECONDS.into());
-        !pod.is_ready() && (!is_new || health::fault(snapshot, pod, 0).is_some())
+        !health::has_worked(pod) && (!is_new || health::fault(snapshot, pod, 0).is_some())
     }
 
     /// Runs the full simulation with these changes. Returns `None` if one cannot be applied.

@@ -4,6 +4,7 @@ use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::eviction;
+use crate::kubernetes::health;
 
 pub(super) fn recompute_all(snapshot: &mut Snapshot) {
     let budgets = snapshot.budgets.loaded().iter();
@@ -23,7 +24,7 @@ pub(crate) fn with_recomputed_status(
             namespace: &pod.metadata.namespace,
             name: &pod.metadata.name,
             controller: pod.metadata.controller(),
-            healthy: pod.is_ready() && !pod.metadata.is_terminating(),
+            healthy: health::counts_for_budget(pod),
         })
         .collect();
     let status = disruption::compute_status(snapshot, &budget, &counted);

@@ -7,6 +7,7 @@ use fastrand::Rng;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Pod;
+use crate::kubernetes::health;
 use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
 use crate::kubernetes::workloads::stateful_set;
 
@@ -68,7 +69,7 @@ impl Controller {
                     }
                 }
                 let is_ready =
-                    |pod: usize| super::model::is_ready(model.snapshot(), model.pods[pod].pod);
+                    |pod: usize| health::is_serving(model.snapshot(), model.pods[pod].pod);
                 (controller.queue, controller.slots) =
                     nodes.into_values().partition(|slot| slot.old.is_some_and(is_ready));
                 rng.shuffle(&mut controller.queue);

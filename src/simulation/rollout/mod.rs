@@ -29,7 +29,9 @@ use std::ops::{Range, RangeInclusive};
 use crate::cluster::objects::Pod;
 use crate::document::gap::Gap;
 use crate::kubernetes::api_extensions::Extension;
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{BrokenSpread, depends_on_other_pods};
+use crate::kubernetes::scheduling::{Decision, NodeConstraints, could_ever_run};
 
 use super::frequency::Frequency;
 use super::parallel;
@@ -47,7 +49,10 @@ use model::{GroupModel, RolloutModel};
 use plan::Plan;
 use run::{Endpoints, GroupRun};
 
-/// Number of nodes above which a cluster gets fewer runs, because each takes longer.
+/// Budget of a contended rollout on many nodes, in runs times pods times nodes.
+const MAX_PLACEMENTS: usize = 100_000;
+
+/// Number of usable nodes above which a rollout gets fewer runs, because each takes longer.
 const SMALL_CLUSTER: usize = 120;
 
 /// Number of simulated pods above which the runs are spread across the CPUs.
@@ -188,13 +193,19 @@ impl<'a> Simulator<'a> {
     pub(crate) fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
         let plans = self.plans(rollouts);
         let model = GroupModel::new(self, &plans);
-        let is_small = self.placement.node_count() <= SMALL_CLUSTER;
+        let is_small = self.has_few_usable_nodes(&plans);
         let is_roomy = model.is_roomy();
         let (min_runs, max_runs) = match (is_small, is_roomy) {
             (true, true) => (6, 6),
             (true, false) => (16, 96),
             (false, true) => (1, 1),
-            (false, false) => (4, 12),
+            // Rollouts that compete can stall in a rare order, however many nodes there are.
+            (false, false) if plans.len() > 1 => (4, 96),
+            (false, false) => (
+                4,
+                (MAX_PLACEMENTS / (model.pods.len() * self.placement.node_count()).max(1))
+                    .clamp(12, 96),
+            ),
         };
         let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
         let max_runs = self.run_limit.map_or(max_runs, |limit| max_runs.min(limit));
@@ -251,6 +262,24 @@ impl<'a> Simulator<'a> {
         Prediction { outages: outages.collect(), rollouts, gaps, is_contended }
     }
 
+    fn has_few_usable_nodes(&self, plans: &[Plan<'_>]) -> bool {
+        if self.placement.node_count() <= SMALL_CLUSTER {
+            return true;
+        }
+        let snapshot = self.placement.snapshot();
+        let parts = plans.iter().flat_map(Plan::parts);
+        let constraints: Vec<_> = parts
+            .map(|part| NodeConstraints::from_spec(&part.rollout.workload.template().spec))
+            .collect();
+        let mut usable = snapshot.nodes.loaded().iter().filter(|node| {
+            !node.spec.unschedulable
+                && constraints
+                    .iter()
+                    .any(|own| could_ever_run(snapshot, node, own) == Decision::Fits)
+        });
+        usable.nth(SMALL_CLUSTER).is_none()
+    }
+
     /// Returns whether a rollout certainly finishes, and keeps its spread. This is much cheaper than
     /// [`Self::predict`], but returns false if in doubt.
     pub(crate) fn is_trouble_free(&self, rollout: &Rollout) -> bool {
@@ -259,7 +288,7 @@ impl<'a> Simulator<'a> {
         let is_healthy = |it: &RolloutModel<'_>| {
             it.refusal.is_none()
                 && it.never_ready.is_none()
-                && it.plan.old.iter().all(|pod| model::is_ready(model.snapshot(), pod))
+                && it.plan.old.iter().all(|pod| health::is_serving(model.snapshot(), pod))
         };
         !rollout.workload.is_paused() && model.rollouts.iter().all(is_healthy) && model.is_roomy()
     }

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 use crate::catalog::drainers::current_hold;
+use crate::catalog::replicas::LeaderOnly;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Pod, Webhook};
 use crate::cluster::snapshot::{NotRead, Snapshot};
@@ -16,6 +17,7 @@ use crate::gpustack::tenants;
 use crate::kubernetes::admission;
 use crate::kubernetes::api_extensions::{self, Extension};
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
+use crate::kubernetes::health;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::{Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
@@ -180,8 +182,8 @@ fn backends(snapshot: &Snapshot) -> Vec<Backend<'_>> {
             match endpoints::resolve_route(snapshot, namespace, name, caller.port) {
                 Route::Pods(route) => {
                     let Ok(pods) = snapshot.pods.in_namespace(namespace) else { continue };
-                    let serving =
-                        pods.filter(|pod| route.is_serving(pod) && is_ready(snapshot, pod));
+                    let serving = pods
+                        .filter(|pod| route.is_serving(pod) && health::is_serving(snapshot, pod));
                     let endpoints = serving.count();
                     (Some(route), endpoints)
                 }
@@ -192,11 +194,6 @@ fn backends(snapshot: &Snapshot) -> Vec<Backend<'_>> {
         backends.push(Backend { callers: vec![caller], route, endpoints });
     }
     backends
-}
-
-/// Returns whether a pod serves. One on a dead node stays Ready until the node controller notices.
-pub(super) fn is_ready(snapshot: &Snapshot, pod: &Pod) -> bool {
-    pod.is_ready() && replica_set::is_active(pod) && snapshot.is_kubelet_responsive(pod)
 }
 
 /// Some rollouts and all pods that they affect.
@@ -239,7 +236,7 @@ pub(super) enum ReadinessDoubt {
     /// A probe newly allows less time than the old pods took, which this describes.
     ShortProbe(String),
     /// Only the holder of the Lease with this name is Ready.
-    NeedsLease(String),
+    NeedsLease(Option<String>),
 }
 
 /// A pod that exists or may be created.
@@ -548,7 +545,7 @@ impl<'a> GroupModel<'a> {
         };
         matches!(rollout.plan.rollout.workload, Workload::DaemonSet(_))
             && rollout.old.len() == rollout.new.len()
-            && rollout.plan.old.iter().all(|pod| is_ready(self.snapshot(), pod))
+            && rollout.plan.old.iter().all(|pod| health::is_serving(self.snapshot(), pod))
             && self.pods.iter().all(is_isolated)
     }
 
@@ -596,17 +593,23 @@ fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoub
         return Some(ReadinessDoubt::ShortProbe(why));
     }
 
-    if pods.iter().all(|pod| pod.is_ready()) {
-        return None;
-    }
-    let (current, _) = revision::split_by_revision(snapshot, previous, &pods);
     // Another image may well be the repair.
-    let keeps_images = images(previous).eq(images(&plan.rollout.workload));
-    let failing = readiness::failing_template(&current).filter(|_| keeps_images);
-    failing.map(ReadinessDoubt::Failing).or_else(|| {
-        let lease = readiness::lease_needed_for_readiness(snapshot, &current)?;
-        Some(ReadinessDoubt::NeedsLease(lease.metadata.name.clone()))
-    })
+    let workload = &plan.rollout.workload;
+    if !pods.iter().all(|pod| pod.is_ready()) && images(previous).eq(images(workload)) {
+        let (current, _) = revision::split_by_revision(snapshot, previous, &pods);
+        if let Some(why) = readiness::failing_template(&current) {
+            return Some(ReadinessDoubt::Failing(why));
+        }
+    }
+
+    let templates = [previous.template(), workload.template()];
+    let election = LeaderOnly::in_rollout(
+        snapshot,
+        &plan.rollout.key(),
+        templates,
+        workload.replicas().unwrap_or(1),
+    )?;
+    Some(ReadinessDoubt::NeedsLease(election.lease_name().map(str::to_owned)))
 }
 
 fn images(workload: &Workload) -> impl Iterator<Item = &str> {

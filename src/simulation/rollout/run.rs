@@ -6,12 +6,13 @@ use fastrand::Rng;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, Pod};
+use crate::kubernetes::health;
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::pod_admission::quota::QuotaUsage;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
 use super::controllers::Controller;
-use super::model::{self, GroupModel, PodModel, RolloutModel};
+use super::model::{GroupModel, PodModel, RolloutModel};
 use super::plan::{REVISION_HASH, Workload};
 use super::{RunResult, Stall, Step, daemon_set};
 
@@ -515,7 +516,7 @@ fn initial_state(model: &GroupModel<'_>, PodModel { pod, exists, .. }: &PodModel
     let phase = match pod.node() {
         _ if !exists => Phase::Planned,
         _ if pod.metadata.is_terminating() => Phase::Terminating,
-        _ if model::is_ready(model.snapshot(), pod) => Phase::Ready,
+        _ if health::is_serving(model.snapshot(), pod) => Phase::Ready,
         None => Phase::Pending,
         Some(_) if pod.is_starting() && model.snapshot().is_kubelet_responsive(pod) => {
             Phase::Starting

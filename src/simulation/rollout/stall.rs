@@ -52,7 +52,7 @@ pub(crate) enum Stall {
     /// A probe restarts a new container before it is up, which this describes.
     ShortProbe(String),
     /// A new pod is Ready only once it holds the Lease with this name, which an old pod keeps.
-    NeedsLease(String),
+    NeedsLease(Option<String>),
     /// No kubelet confirms that an old pod has stopped.
     DeadNode {
         pod: String,
@@ -122,7 +122,8 @@ impl fmt::Display for Stall {
             }
             Self::NotRunning(why) => write!(out, "a new pod does not become Ready ({why})"),
             Self::ShortProbe(why) => write!(out, "{why}"),
-            Self::NeedsLease(lease) => {
+            Self::NeedsLease(None) => write!(out, "only the leader becomes Ready"),
+            Self::NeedsLease(Some(lease)) => {
                 write!(out, "only the leader, which holds Lease {lease}, becomes Ready")
             }
             Self::DeadNode { pod, node } => {

@@ -8,6 +8,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::coverage::Coverage;
 use crate::document::gap::Gap;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, singular_or_plural};
+use crate::kubernetes::health;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads;
 use crate::simulation::apply::edit::array_items;
@@ -143,13 +144,13 @@ fn is_in_use(snapshot: &Snapshot, remaining: &Remaining<'_>, deleted: &Deleted) 
             }
             _ => workloads::pods_of(snapshot, &deletions::key_of_id(&deleted.id))
                 .iter()
-                .any(|pod| pod.is_ready()),
+                .any(|pod| health::has_worked(pod)),
         },
         Ok(_) | Err(Coverage::Unchecked(_)) => true,
         Err(Coverage::Simulated) => snapshot.services.find(namespace, name).is_none_or(|service| {
             let mut pods = snapshot.pods.loaded_in_namespace(namespace);
             pods.any(|pod| {
-                pod.is_ready()
+                health::has_worked(pod)
                     && selectors::contains_labels(&service.spec.selector, &pod.metadata.labels)
             })
         }),

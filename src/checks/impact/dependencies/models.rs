@@ -8,6 +8,7 @@ use crate::checks::workload_ref;
 use crate::cluster::objects::{InferencePool, Pod};
 use crate::document::finding::{Finding, Remedy};
 use crate::document::gap::{Gap, GapSubjects};
+use crate::kubernetes::health;
 use crate::kubernetes::inference_pools;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
@@ -73,7 +74,8 @@ impl Event<'_> {
     fn servers_of(&self, pool: &InferencePool) -> BTreeMap<WorkloadKey, &Pod> {
         let service = inference_pools::as_service(pool);
         let pods = self.snapshot.pods.loaded_in_namespace(&pool.metadata.namespace).iter();
-        let servers = pods.filter(|pod| pod.is_ready() && providers::selects(&service, pod));
+        let servers =
+            pods.filter(|pod| health::has_worked(pod) && providers::selects(&service, pod));
         servers.map(|pod| (key_of(self.snapshot, pod), pod)).collect()
     }
 

@@ -10,6 +10,7 @@ use crate::cluster::snapshot::NotRead;
 use crate::document::finding::Finding;
 use crate::document::gap::{Gap, GapSubjects};
 use crate::kubernetes::autoscaling;
+use crate::kubernetes::health;
 use crate::simulation::frequency::Frequency;
 
 use super::users::Cause;
@@ -67,7 +68,7 @@ impl Event<'_> {
         let mut mounts = self.mounts_of(|volume| {
             providers::server_address(volume).is_some_and(|it| addresses.contains(it))
         });
-        for pod in self.snapshot.pods.loaded().iter().filter(|pod| pod.is_ready()) {
+        for pod in self.snapshot.pods.loaded().iter().filter(|pod| health::has_worked(pod)) {
             let address = providers::inline_nfs_addresses(pod).find(|it| addresses.contains(*it));
             mounts.extend(address.map(|address| (pod, format!("an export of {address}"))));
         }

@@ -4,6 +4,7 @@ use crate::catalog::providers::Provider;
 use crate::checks::impact::Outage;
 use crate::checks::impact::event::{Circumstances, Event, key_of};
 use crate::document::finding::Remedy;
+use crate::kubernetes::health;
 use crate::simulation::frequency::Frequency;
 
 use super::users::describe_duration;
@@ -57,7 +58,9 @@ impl Event<'_> {
         let mut down = None;
         for operator in deployments.filter(|it| is_operator(&it.spec.template.metadata.labels)) {
             let mut pods = self.snapshot.pods.in_namespace(&operator.metadata.namespace).ok()?;
-            if pods.any(|pod| is_operator(&pod.metadata.labels) && pod.is_ready()) {
+            if pods.any(|pod| {
+                is_operator(&pod.metadata.labels) && health::is_serving(self.snapshot, pod)
+            }) {
                 return None;
             }
             down = Some(&operator.metadata.name);

@@ -12,6 +12,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::harm::{Harm, Importance};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, singular_or_plural};
+use crate::kubernetes::health;
 use crate::kubernetes::workloads;
 use crate::simulation::frequency::Frequency;
 
@@ -39,7 +40,11 @@ impl<'a> Event<'a> {
         }
         let mut mounts = Vec::new();
         for (namespace, names) in claims {
-            for pod in self.snapshot.pods.loaded_in_namespace(namespace).filter(|it| it.is_ready())
+            for pod in self
+                .snapshot
+                .pods
+                .loaded_in_namespace(namespace)
+                .filter(|it| health::has_worked(it))
             {
                 let claim = pod.spec.claim_names().find(|claim| names.contains(claim));
                 mounts.extend(claim.map(|claim| (pod, format!("claim {claim}"))));

@@ -9,6 +9,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::finding::Verdict;
 use crate::document::kubectl::CommandBuilder;
+use crate::kubernetes::health;
 use crate::kubernetes::testing::{snapshot, snapshot_without};
 use crate::what_if::Invocation;
 
@@ -419,7 +420,7 @@ fn a_restart_moves_the_pod_off_a_cordoned_node() {
     let restart = "kubectl rollout restart deploy/web -n app".to_owned();
     let after = Invocation::default().apply(before, &[restart], 0).unwrap();
     assert_eq!(
-        Vec::from_iter(after.pods.loaded().map(|pod| (pod.node(), pod.is_ready()))),
+        Vec::from_iter(after.pods.loaded().map(|pod| (pod.node(), health::has_worked(pod)))),
         [(Some("n1"), true)]
     );
 }

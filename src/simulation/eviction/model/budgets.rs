@@ -8,6 +8,7 @@ use crate::cluster::snapshot::{NotRead, Scope};
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::disruption::{self, BudgetPod};
 use crate::kubernetes::eviction::{self, Allowance};
+use crate::kubernetes::health;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::SYNCS_ALL_MATCHING_PDBS;
 
@@ -226,6 +227,6 @@ pub(in crate::simulation) fn to_budget_pod(pod: &Pod) -> BudgetPod<'_> {
         namespace: &pod.metadata.namespace,
         name: &pod.metadata.name,
         controller: pod.metadata.controller(),
-        healthy: pod.is_ready() && !pod.metadata.is_terminating(),
+        healthy: health::counts_for_budget(pod),
     }
 }
