@@ -68,6 +68,7 @@ fn build_document(
                 Ok(Some(lease)) => {
                     let row = lease_row(&facts, lease, Some(workload), Some(election));
                     alone.extend(standby_finding(&facts, workload, &row));
+                    alone.extend(present::restarts::of_candidates(&facts, workload));
                     rows.push(row);
                 }
                 Ok(None) if workload.desired != Some(0) => missing.push(MissingLease {
@@ -84,7 +85,10 @@ fn build_document(
     for lease in facts.other_leases() {
         let workload = if is_alone { workload_of_holder(&cluster, lease) } else { None };
         let row = lease_row(&facts, lease, workload, None);
-        alone.extend(workload.and_then(|workload| standby_finding(&facts, workload, &row)));
+        if let Some(workload) = workload {
+            alone.extend(standby_finding(&facts, workload, &row));
+            alone.extend(present::restarts::of_candidates(&facts, workload));
+        }
         rows.push(row);
     }
     // `verify` has a check of its own for the replicas.

@@ -146,6 +146,11 @@ impl Snapshot {
         self.source == SnapshotSource::Live || self.complete
     }
 
+    /// Like [`Self::is_authoritative`], but also true for a snapshot with a time, which was read from a server.
+    pub(crate) fn has_whole_lists(&self) -> bool {
+        self.is_authoritative() || self.observed_at.is_some()
+    }
+
     /// Returns why the Services of a namespace were not read, even if an assumption replaces them.
     pub(crate) fn unread_services(&self, namespace: &str) -> Option<NotRead> {
         let assumed = self.assumed_services.as_ref();

@@ -122,7 +122,8 @@ codes! {
     HpaBudget "hpa-budget": "A PDB allows no eviction while an autoscaler runs its minimum of \
         replicas.";
     WorkloadDown "workload-down": "A workload has no Ready pod now, and is stuck.";
-    WebhookDown "webhook-down": "An admission or conversion webhook has no ready endpoint now.";
+    PodRestarts "pod-restarts": "A pod keeps restarting, although it is Ready now.";
+    WebhookDown "webhook-down": "An admission or conversion webhook does not answer now.";
     ApiServiceDown "apiservice-down": "An aggregated API does not answer now.";
     NodeNotReady "node-not-ready": "A node is NotReady now.";
     PdbHoldsPods "pdb-holds-pods": "A PDB allows no eviction now, because pods are stuck.";

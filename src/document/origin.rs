@@ -7,6 +7,10 @@ use crate::document::finding::ObjectRef;
 pub enum Fault {
     NodeDown,
     Cordon,
+    /// A node lacks disk space, memory or process ids.
+    NodePressure,
+    /// The kubelet does not admit the pods.
+    Rejected,
     Image,
     Config,
     Crash,
@@ -28,6 +32,8 @@ impl Fault {
         match self {
             Self::NodeDown => "node-not-ready",
             Self::Cordon => "node-cordoned",
+            Self::NodePressure => "node-under-pressure",
+            Self::Rejected => "pod-rejected",
             Self::Image => "image-not-pulled",
             Self::Config => "container-not-created",
             Self::Crash => "crash-loop",

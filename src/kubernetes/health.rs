@@ -3,8 +3,10 @@
 //! The waiting reasons are those of `pkg/kubelet/images/types.go` and
 //! `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
+use crate::cluster::objects::Meta;
 use crate::cluster::objects::{ContainerStatus, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::crash_loops;
 
 use super::host_ports::{self, BoundPort};
 use super::{clock, probes, startup};
@@ -12,12 +14,9 @@ use super::{clock, probes, startup};
 /// The time that any pod may take to start or to stop. It is the default `progressDeadlineSeconds`.
 pub(crate) const MIN_PATIENCE_SECONDS: u32 = 600;
 
-/// The restarts from which a container that is not in its back-off may count as crash-looping.
-const MIN_RESTARTS: i64 = 3;
-
 pub(super) const IMAGE_ERRORS: [&str; 4] =
     ["ErrImageNeverPull", "ErrImagePull", "ImagePullBackOff", "InvalidImageName"];
-pub(super) const CRASH_LOOP: &str = "CrashLoopBackOff";
+
 const CONFIG_ERRORS: [&str; 3] =
     ["CreateContainerConfigError", "CreateContainerError", "RunContainerError"];
 
@@ -72,7 +71,7 @@ pub(crate) fn is_serving(snapshot: &Snapshot, pod: &Pod) -> bool {
 pub(crate) fn has_process(snapshot: &Snapshot, pod: &Pod) -> bool {
     let statuses = &pod.status.container_statuses;
     snapshot.is_pod_running(pod)
-        && (statuses.is_empty() || statuses.iter().any(|status| status.state.waiting.is_none()))
+        && (statuses.is_empty() || statuses.iter().any(ContainerStatus::is_running))
 }
 
 /// Returns the fault of a pod, or `None` if it works, starts, stops or waits in a queue.
@@ -88,7 +87,7 @@ pub(crate) fn fault<'a>(
     // The status of a pod on a silent node is older than that silence, and its replacement fails, too.
     let failed_before = !snapshot.is_kubelet_responsive(pod)
         && !pod.metadata.is_terminating()
-        && [&IMAGE_ERRORS[..], &CONFIG_ERRORS, &[CRASH_LOOP]]
+        && [&IMAGE_ERRORS[..], &CONFIG_ERRORS, &[crash_loops::BACK_OFF]]
             .iter()
             .any(|reasons| find_waiting(pod, reasons).is_some());
     if !failed_before
@@ -116,37 +115,99 @@ pub(crate) fn fault<'a>(
     if taken_host_port(snapshot, pod).is_some() {
         return Some(PodFault::HostPort);
     }
-    if let Some((container, _)) = find_waiting(pod, &[CRASH_LOOP]) {
-        return Some(PodFault::Crash { container });
+    if let Some(status) = crash_loops::find(snapshot, pod)
+        .or_else(|| find_unexplained_restarts(snapshot, pod, peer_seconds))
+    {
+        return Some(PodFault::Crash { container: &status.name });
     }
+    (is_overdue(snapshot, pod, peer_seconds) == Some(true)).then_some(PodFault::Unready)
+}
 
-    // Between two back-offs, a crash-looping container is running or has terminated.
-    let is_late = is_overdue(snapshot, pod, peer_seconds) == Some(true);
-    let times = pod.status.times;
-    let has_exited = pod.status.phase == "Running"
-        && times.unready.is_some()
-        && times.containers_started.is_none();
-    match statuses(pod).find(|status| !status.ready && status.restart_count >= MIN_RESTARTS) {
-        Some(status) if is_late || has_exited => Some(PodFault::Crash { container: &status.name }),
-        _ => is_late.then_some(PodFault::Unready),
-    }
+/// Returns the container of a serving pod that is Ready only between two crashes.
+pub(crate) fn restarting_container<'a>(
+    snapshot: &Snapshot,
+    pod: &'a Pod,
+) -> Option<&'a ContainerStatus> {
+    let status = crash_loops::find(snapshot, pod)?;
+    is_serving(snapshot, pod).then_some(status)
+}
+
+/// Finds a loop without the last run of its container. The kubelet may have removed that, and older
+/// snapshots lack it.
+fn find_unexplained_restarts<'a>(
+    snapshot: &Snapshot,
+    pod: &'a Pod,
+    peer_seconds: u32,
+) -> Option<&'a ContainerStatus> {
+    let unready_since = i64::from(pod.status.times.unready?.get());
+    let status = crash_loops::unfinished_containers(pod).find(|status| {
+        !status.ready
+            && status.restart_count >= ContainerStatus::MIN_LOOP_RESTARTS
+            && status.last_exit().is_none()
+            && status.state.waiting.is_none()
+    })?;
+
+    let is_looping = match status.times.running_since.get() {
+        Some(start) => {
+            start.as_second() > unready_since
+                && clock::now(snapshot)?.as_second() - unready_since
+                    > start_patience(pod, peer_seconds)
+        }
+        // An older snapshot has no state for a container that has exited.
+        None => pod.status.phase == "Running" && pod.status.times.containers_started.is_none(),
+    };
+    is_looping.then_some(status)
+}
+
+/// Returns whether the kubelet has refused to run a pod (`pkg/kubelet/kubelet.go`, rejectPod). The
+/// reason differs for each of its checks, so only the message tells.
+pub(crate) fn was_rejected(pod: &Pod) -> bool {
+    pod.status.phase == "Failed"
+        && (pod.status.message.starts_with("Pod was rejected")
+            || pod.status.reason == "UnexpectedAdmissionError")
 }
 
 /// Returns whether a pod has not been Ready for longer than its probes and its peers allow for a
 /// start, or `None` if the times are not known.
 pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> Option<bool> {
-    let since = match pod.status.times.unready {
+    let unready: Vec<&ContainerStatus> =
+        crash_loops::unfinished_containers(pod).filter(|status| !status.ready).collect();
+    // A pod is never Ready again once one of its containers has finished, as a step of a Tekton task does.
+    if unready.is_empty() && pod.status.container_statuses.iter().any(|status| !status.ready) {
+        return Some(false);
+    }
+
+    let since: i64 = match pod.status.times.unready {
         Some(second) => second.get().into(),
         // Older snapshots lack that time. Only a Pending pod is known to have never been Ready.
         None if pod.status.phase == "Pending" => pod.status.start_time.get()?.as_second(),
         None => return None,
     };
-    let limits = pod.spec.containers.iter().filter_map(probes::start_limit);
-    let patience = limits
-        .map(|(_, seconds)| seconds)
+    let patience = start_patience(pod, peer_seconds);
+    // A startup probe counts from the start of its container, and ends once it has passed
+    // (`pkg/kubelet/prober/worker.go`).
+    let deadlines = unready.iter().map(|status| {
+        let start =
+            status.times.running_since.get().map_or(since, |start| start.as_second().max(since));
+        let has_probe =
+            crash_loops::spec_of(pod, status).is_some_and(|spec| spec.startup_probe.is_some());
+        if has_probe && status.started == Some(true) && start == since {
+            start + i64::from(MIN_PATIENCE_SECONDS)
+        } else {
+            start + patience
+        }
+    });
+    Some(clock::now(snapshot)?.as_second() > deadlines.max().unwrap_or(since + patience))
+}
+
+/// Returns the seconds that the probes and the peers of a pod allow for its start.
+fn start_patience(pod: &Pod, peer_seconds: u32) -> i64 {
+    let limits =
+        pod.spec.all_containers().filter_map(probes::start_limit).map(|(_, seconds)| seconds);
+    limits
         .chain([peer_seconds, startup::initial_delay(&pod.spec)])
-        .fold(MIN_PATIENCE_SECONDS, u32::max);
-    Some(clock::now(snapshot)?.as_second() - since > patience.into())
+        .fold(MIN_PATIENCE_SECONDS, u32::max)
+        .into()
 }
 
 fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
@@ -189,6 +250,30 @@ pub(crate) fn taken_host_port<'a>(
     })
 }
 
+/// The taints that keep new pods off a node under pressure, each with its condition
+/// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`).
+pub(crate) const PRESSURE_TAINTS: [(&str, &str); 3] = [
+    ("node.kubernetes.io/disk-pressure", "DiskPressure"),
+    ("node.kubernetes.io/memory-pressure", "MemoryPressure"),
+    ("node.kubernetes.io/pid-pressure", "PIDPressure"),
+];
+
+/// Returns the condition of a node under pressure, such as `DiskPressure`.
+pub(crate) fn pressure(node: &Node) -> Option<&'static str> {
+    let (_, condition) = PRESSURE_TAINTS
+        .iter()
+        .find(|(key, _)| node.spec.taints.iter().any(|taint| taint.key == *key))?;
+    Some(condition)
+}
+
+/// Returns whether an object was created so recently that its pods may still be missing.
+pub(crate) fn is_new(snapshot: &Snapshot, meta: &Meta) -> bool {
+    let times = clock::now(snapshot).zip(meta.creation_timestamp.get());
+    times.is_some_and(|(now, created)| {
+        now.as_second() - created.as_second() < MIN_PATIENCE_SECONDS.into()
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -218,6 +303,68 @@ mod tests {
         assert_eq!(fault_in(&unready_for(11, "", ""), 900), None);
         assert_eq!(fault_in(&unready_for(29, probe, ""), 0), None);
         assert_eq!(fault_in(&unready_for(31, probe, ""), 0), Some(PodFault::Unready));
+    }
+
+    /// Formats a finished run between two minutes of the first hour.
+    fn run(code: u8, reason: &str, [start, end]: [u8; 2]) -> String {
+        format!(
+            "{{terminated: {{exitCode: {code}, reason: {reason}, startedAt: '2026-01-01T00:{start:02}:00Z', finishedAt: '2026-01-01T00:{end:02}:00Z'}}}}"
+        )
+    }
+
+    fn running(minute: u8) -> String {
+        format!("{{running: {{startedAt: '2026-01-01T00:{minute:02}:00Z'}}}}")
+    }
+
+    #[test]
+    fn the_last_run_tells_a_loop_from_a_reboot_and_from_a_recovery() {
+        let none = || "{}".to_owned();
+        for (what, restarts, state, last, loops) in [
+            ("has just crashed", 3, run(1, "Error", [8, 9]), none(), true),
+            ("runs again", 3, running(8), run(137, "OOMKilled", [2, 3]), true),
+            ("was killed by its liveness probe", 3, running(8), run(0, "Completed", [6, 8]), true),
+            ("has lost its lease", 3, running(8), run(255, "Error", [2, 7]), true),
+            ("has crashed twice", 2, running(8), run(1, "Error", [2, 3]), false),
+            ("has outlasted its last run", 9, running(4), run(1, "Error", [2, 3]), false),
+            (
+                "was stopped by a reboot",
+                3,
+                run(255, "Unknown", [1, 9]),
+                run(1, "Error", [0, 1]),
+                false,
+            ),
+            ("runs after a reboot", 4, running(8), run(255, "Unknown", [1, 7]), false),
+        ] {
+            let cluster = unready_for(
+                9,
+                "",
+                &format!("restartCount: {restarts}, state: {state}, lastState: {last}"),
+            );
+            assert_eq!(
+                fault_in(&cluster, 0),
+                loops.then_some(PodFault::Crash { container: "c" }),
+                "{what}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_start_is_timed_from_its_container_until_its_probe_has_passed() {
+        let probe = "startupProbe: {periodSeconds: 60, failureThreshold: 30}";
+        for (minute, container, status, expected) in [
+            (40, probe, format!("started: false, state: {}", running(20)), None),
+            (51, probe, format!("started: false, state: {}", running(20)), Some(PodFault::Unready)),
+            (11, probe, format!("started: true, state: {}", running(0)), Some(PodFault::Unready)),
+            (40, "restartPolicy: Never", format!("state: {}", run(0, "Completed", [0, 1])), None),
+            (
+                11,
+                "",
+                format!("restartCount: 5, state: {}", running(10)),
+                Some(PodFault::Crash { container: "c" }),
+            ),
+        ] {
+            assert_eq!(fault_in(&unready_for(minute, container, &status), 0), expected, "{status}");
+        }
     }
 
     #[test]

@@ -25,6 +25,7 @@ pub(crate) mod autoscaling;
 pub(crate) mod cache;
 pub(crate) mod clock;
 pub(crate) mod control_plane;
+pub(crate) mod crash_loops;
 pub(crate) mod disruption;
 pub mod drain;
 pub(crate) mod endpoints;

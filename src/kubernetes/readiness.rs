@@ -5,7 +5,8 @@
 
 use crate::cluster::objects::{Deployment, Lease, Pod, PodSpec, ReadinessGate};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::health::{CRASH_LOOP, IMAGE_ERRORS};
+use crate::kubernetes::crash_loops;
+use crate::kubernetes::health::IMAGE_ERRORS;
 use crate::kubernetes::leases::{self, HolderFormat};
 
 /// Prefixes of known gate conditions, each with the Deployment that sets it
@@ -88,13 +89,16 @@ fn waiting_reasons(pod: &Pod) -> impl Iterator<Item = &str> {
 
 /// Returns why a new pod may fail, if no pod of its template is Ready, and one of them crashes or
 /// cannot pull its image.
-pub(crate) fn failing_template(template_pods: &[&Pod]) -> Option<String> {
-    if template_pods.iter().any(|pod| pod.is_ready()) {
+pub(crate) fn failing_template(snapshot: &Snapshot, template_pods: &[&Pod]) -> Option<String> {
+    if template_pods.iter().any(|pod| pod.is_ready() && crash_loops::find(snapshot, pod).is_none())
+    {
         return None;
     }
     template_pods.iter().find_map(|pod| {
-        let reason = waiting_reasons(pod)
-            .find(|reason| *reason == CRASH_LOOP || IMAGE_ERRORS.contains(reason))?;
+        let reason = match crash_loops::find(snapshot, pod) {
+            Some(_) => "a crash loop",
+            None => waiting_reasons(pod).find(|reason| IMAGE_ERRORS.contains(reason))?,
+        };
         Some(format!("it has the image of {}, which is in {reason}", pod.metadata.name))
     })
 }

@@ -29,7 +29,9 @@ use crate::simulation::eviction::model::Effort;
 use crate::simulation::independent::evaluate_each;
 
 /// The findings of a failure that are no outage. `node-failure` and `audit` report them.
-const NO_OUTAGE: [Code; 5] = [
+const NO_OUTAGE: [Code; 7] = [
+    Code::PodRestarts,
+    Code::LeaseStale,
     Code::FailureFewerReplicas,
     Code::FailureCallsTimeOut,
     Code::JobInterrupted,

@@ -68,7 +68,12 @@ impl Faults {
                 }
                 // These have a fix.
                 Fault::Cordon | Fault::HostPort | Fault::ScaledToZero => {}
-                Fault::Unschedulable | Fault::NotCreated | Fault::NoBackend | Fault::NoLeader => {}
+                Fault::NodePressure
+                | Fault::Rejected
+                | Fault::Unschedulable
+                | Fault::NotCreated
+                | Fault::NoBackend
+                | Fault::NoLeader => {}
             }
         }
         let fixes = self.0.iter().filter_map(|finding| finding.fix.as_deref());

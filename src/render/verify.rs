@@ -41,6 +41,7 @@ fn describe_unmet(check: &VerifyCheck) -> String {
     let problem = match code {
         Code::ReplicasNotReady => "not all replicas are Ready",
         Code::WorkloadDown => "is down",
+        Code::PodRestarts => "keeps restarting",
         Code::WebhookDown => "its webhooks are down",
         Code::ApiServiceDown => "its API is down",
         Code::NodeNotReady => "is NotReady",

@@ -181,7 +181,7 @@ impl<'a> ManagedBudget<'a> {
             let node = peer.node().and_then(|name| self.snapshot.nodes.find("", name));
             let is_cordoned = node.is_some_and(|node| node.spec.unschedulable);
             is_cordoned && peer.node() != primary.node()
-                || readiness::failing_template(&[peer]).is_some()
+                || readiness::failing_template(self.snapshot, &[peer]).is_some()
         };
         (!peers.is_empty() && peers.iter().all(is_unusable)).then_some(peers)
     }

@@ -8,6 +8,7 @@
 use crate::checks::impact::workload::{Unavoidable, WorkloadImpact};
 use crate::checks::impact::{Grade, Outage};
 use crate::checks::object_ref;
+use crate::checks::present::restarts;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -30,7 +31,11 @@ use super::leaders::{self, DrainedLeader};
 use super::remaining::{count_running, ready_after_drain};
 use super::{CheckContext, DrainCheck, operators, preemption};
 
-pub(super) const CHECKS: &[DrainCheck] = &[check_workload_losses];
+pub(super) const CHECKS: &[DrainCheck] = &[check_workload_losses, check_restarting_survivors];
+
+fn check_restarting_survivors(context: &CheckContext<'_>) -> Vec<Finding> {
+    restarts::of_survivors(&context.trace.model, context.kubectl)
+}
 
 /// Returns whether a replacement is gated but schedulable, or is Ready on the drained node again.
 /// Either may or may not restore the workload.

@@ -24,6 +24,7 @@ use std::time::Duration;
 use foldhash::HashMap;
 
 use crate::checks::impact::routers;
+use crate::checks::present;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
@@ -102,6 +103,7 @@ impl<'a> FailureContext<'a> {
         findings.extend(workloads::lost_data_findings(self));
         findings.extend(services::findings(self, &facts, accept));
         findings.extend(control_plane::findings(self));
+        findings.extend(present::restarts::of_survivors(self.model, self.kubectl));
         let lost = self.nodes.iter().flat_map(|node| self.snapshot.pods.loaded_on_node(node));
         findings.extend(routers::findings(self.snapshot, lost));
         findings.append(&mut facts.dependent_outages);

@@ -155,9 +155,7 @@ impl<'a> DeadBackend<'_, 'a> {
 
     /// Returns false if the files may merely omit the Service or its pods.
     fn is_proven(&self) -> bool {
-        let snapshot = self.facts.snapshot;
-        // A snapshot with a time was read from a server, so its lists are whole.
-        let is_authoritative = snapshot.is_authoritative() || snapshot.observed_at.is_some();
+        let is_authoritative = self.facts.snapshot.has_whole_lists();
         match (&self.symptom, &self.server) {
             (Symptom::Unavailable(_), _) => true,
             (_, Some(server)) => {

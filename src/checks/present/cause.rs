@@ -4,10 +4,12 @@ use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{object_ref, workload_ref};
 use crate::cluster::objects::{Node, Pod};
 use crate::document::finding::{Advice, Finding, ObjectRef, Remedy};
+use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::{Fault, Origin};
 use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::document::risk::Cause;
 use crate::fixes::{lasting, repair, scale};
+use crate::kubernetes::crash_loops;
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -97,14 +99,48 @@ impl RootCause {
         Self::in_workload(state, Fault::ScaledToZero, "is scaled to 0", advice)
     }
 
-    pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: &str) -> Self {
+    pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&str>) -> Self {
         let remedy = inspect(
             state.facts,
             format!("fix what rejects the pods of {}", state.key.name),
             &["get", "events", "-n", &state.key.namespace, "--field-selector=reason=FailedCreate"],
         );
-        let cause = Self::in_workload(state, Fault::NotCreated, "cannot create its pods", remedy);
-        Self { evidence: Some(error.to_owned()), ..cause }
+        // The start of the message only names the rejected pod.
+        let reason = error
+            .map(|error| error.split_once(" is forbidden: ").map_or(error, |(_, reason)| reason));
+        let predicate = reason.map_or_else(
+            || "has not created its pods".to_owned(),
+            |reason| format!("cannot create its pods ({reason})"),
+        );
+        Self::in_workload(state, Fault::NotCreated, predicate, remedy)
+    }
+
+    /// Returns the cause of a workload whose pods the kubelet does not admit.
+    pub(super) fn rejected(state: &WorkloadState<'_, '_>, pod: &Pod) -> Self {
+        let node = pod.node().unwrap_or("its node");
+        let remedy = describe_pod(
+            state.facts,
+            format!("fix what makes {node} reject the pods of {}", state.key.name),
+            pod,
+        );
+        let predicate =
+            format!("is rejected by the kubelet of {node} ({})", pod.status.reason.as_str());
+        let evidence = Some(pod.status.message.to_string()).filter(|message| !message.is_empty());
+        Self { evidence, ..Self::in_workload(state, Fault::Rejected, predicate, remedy) }
+    }
+
+    pub(super) fn pressure(state: &WorkloadState<'_, '_>, node: &Node, condition: &str) -> Self {
+        let name = node.metadata.name.as_str();
+        let remedy = inspect(
+            state.facts,
+            format!("end the {condition} of {name}"),
+            &["describe", "node", name],
+        );
+        let predicate = format!("has a Pending pod, because {name} has {condition}");
+        Self {
+            subject: state.key.name.clone(),
+            ..Self::new(Fault::NodePressure, object_ref("Node", "", name), predicate, remedy)
+        }
     }
 
     /// Returns the cause of a workload whose pods show no fault.
@@ -139,10 +175,18 @@ impl RootCause {
             PodFault::NodeDown { node } => return Self::node_down(facts, node),
             PodFault::HostPort => return Self::host_port(state, pod),
             PodFault::Crash { container } => {
-                let (namespace, pod) = pod.key();
-                let logs = ["logs", pod, "-n", namespace, "-c", container, "--previous"];
-                let remedy = inspect(facts, format!("fix what makes {name} crash"), &logs);
-                return Self::in_workload(state, Fault::Crash, "crash-loops", remedy);
+                let exit = crash_loops::find(facts.snapshot, pod)
+                    .and_then(crash_loops::describe_last_exit);
+                let predicate = exit.map_or_else(
+                    || "crash-loops".to_owned(),
+                    |exit| format!("crash-loops ({exit})"),
+                );
+                return Self::in_workload(
+                    state,
+                    Fault::Crash,
+                    predicate,
+                    crash_remedy(facts.kubectl, name, pod, container),
+                );
             }
             PodFault::Image { container } => {
                 let mut containers = pod.spec.containers.iter().chain(&pod.spec.init_containers);
@@ -235,4 +279,31 @@ impl RootCause {
 fn describe_pod(facts: &ClusterFacts<'_>, text: impl Into<String>, pod: &Pod) -> Remedy {
     let (namespace, name) = pod.key();
     inspect(facts, text, &["describe", "pod", name, "-n", namespace])
+}
+
+pub(super) fn crash_remedy(
+    kubectl: &CommandBuilder,
+    workload: &str,
+    pod: &Pod,
+    container: &str,
+) -> Remedy {
+    let mut statuses =
+        pod.status.container_statuses.iter().chain(&pod.status.init_container_statuses);
+    let exit =
+        statuses.find(|status| status.name == container).and_then(|status| status.last_exit());
+    let text = if exit.is_some_and(|exit| exit.reason == crash_loops::OUT_OF_MEMORY) {
+        format!("raise the memory limit of container {container} in {workload}, or fix its leak")
+    } else {
+        format!("fix what makes {workload} crash")
+    };
+    let (namespace, name) = pod.key();
+    Remedy::new(text).with_command(kubectl.read_only_script([
+        "logs",
+        name,
+        "-n",
+        namespace,
+        "-c",
+        container,
+        "--previous",
+    ]))
 }

@@ -148,10 +148,17 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
             }
             Some((PodFault::Unschedulable, pod)) => Some(self.why_unschedulable(pod)),
             Some((fault, pod)) => Some(RootCause::of_pod(self, pod, fault)),
-            None => Some(match self.creation_error() {
-                Some(error) => RootCause::not_created(self, error),
-                None => RootCause::starting(self),
-            }),
+            None if let Some(error) = self.creation_error() => {
+                Some(RootCause::not_created(self, Some(error)))
+            }
+            None if let Some(pod) = self.rejected_pod() => Some(RootCause::rejected(self, pod)),
+            // A DaemonSet records no error. `desired` counts only the pods that it has lacked for long.
+            None if self.key.kind == WorkloadKind::DaemonSet
+                && saturating_i64(self.pods.len()) < self.desired =>
+            {
+                Some(RootCause::not_created(self, None))
+            }
+            None => Some(RootCause::starting(self)),
         }
     }
 
@@ -165,6 +172,19 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
         pods.filter_map(|pod| Some((health::fault(snapshot, pod, peer_seconds)?, pod)))
             .filter(|(fault, _)| !(has_standbys && *fault == PodFault::Unready))
             .min_by_key(|(fault, _)| *fault)
+    }
+
+    /// Returns the last pod that a kubelet has rejected, if none has accepted a pod.
+    fn rejected_pod(&self) -> Option<&'a Pod> {
+        if self
+            .pods
+            .iter()
+            .any(|pod| pod.status.phase != "Pending" || pod.status.start_time.get().is_some())
+        {
+            return None;
+        }
+        let pods = workloads::pods_of(self.facts.snapshot, &self.key).into_iter();
+        pods.filter(|pod| health::was_rejected(pod)).max_by_key(|pod| pod.status.start_time.get())
     }
 
     fn creation_error(&self) -> Option<&'a str> {
@@ -187,6 +207,8 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
 
         let (down, mut cordoned): (Vec<&Node>, Vec<&Node>) =
             self.closed_nodes_with_room(pod).into_iter().partition(|node| health::is_down(node));
+        let pressed = cordoned.iter().find_map(|node| Some((*node, health::pressure(node)?)));
+        cordoned.retain(|node| health::pressure(node).is_none());
         // The emptiest node is the one whose drain has finished.
         cordoned
             .sort_by_cached_key(|node| snapshot.pods.loaded_on_node(&node.metadata.name).count());
@@ -194,6 +216,9 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
         let cause = match (cordoned.as_slice(), down.first()) {
             ([first, ..], _) => RootCause::cordon(self, first, &cordoned),
             (_, Some(node)) => RootCause::node_down(self.facts, &node.metadata.name),
+            _ if let Some((node, condition)) = pressed => {
+                RootCause::pressure(self, node, condition)
+            }
             _ => {
                 let cause = RootCause::of_pod(self, pod, PodFault::Unschedulable);
                 // Batch schedulers such as Volcano keep their queue as unschedulable pods.
@@ -210,19 +235,27 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
         RootCause { is_stuck: is_overdue || !may_get_node, ..cause }
     }
 
-    /// Returns the cordoned and NotReady nodes that would otherwise accept the pod.
+    /// Returns the nodes that would accept the pod if they were not cordoned, NotReady or under pressure.
     fn closed_nodes_with_room(&self, pod: &Pod) -> Vec<&'a Node> {
         let mut spec = (*pod.spec).clone();
-        spec.tolerations.extend(OUT_OF_SERVICE_TAINTS.map(|key| Toleration {
-            key: key.to_owned(),
-            operator: "Exists".to_owned(),
-            ..Toleration::default()
-        }));
+        spec.tolerations.extend(
+            OUT_OF_SERVICE_TAINTS
+                .into_iter()
+                .chain(health::PRESSURE_TAINTS.map(|(key, _)| key))
+                .map(|key| Toleration {
+                    key: key.to_owned(),
+                    operator: "Exists".to_owned(),
+                    ..Toleration::default()
+                }),
+        );
         let incoming = IncomingPod { spec: &spec, ..IncomingPod::from_pod(pod) };
 
         let nodes = self.facts.snapshot.nodes.loaded().iter();
-        let mut closed: Vec<&Node> =
-            nodes.filter(|node| node.spec.unschedulable || health::is_down(node)).collect();
+        let mut closed: Vec<&Node> = nodes
+            .filter(|node| {
+                node.spec.unschedulable || health::is_down(node) || health::pressure(node).is_some()
+            })
+            .collect();
         closed.retain(|node| {
             let placement = self.facts.placement();
             placement.node_id(&node.metadata.name).is_some_and(|id| {

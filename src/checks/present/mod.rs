@@ -11,6 +11,7 @@ mod cause;
 mod diagnosis;
 pub(super) mod leases;
 pub(super) mod nodes;
+pub(super) mod restarts;
 pub(crate) mod workloads;
 
 use std::collections::BTreeSet;
@@ -40,8 +41,10 @@ pub(crate) fn findings(
 pub(crate) fn outages(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Vec<Finding> {
     let kubectl = CommandBuilder::default();
     let facts = ClusterFacts::new(snapshot, install, &kubectl, false);
-    let components = workloads::check(&facts).into_iter();
-    let components = components.filter(|finding| finding.code == Code::WorkloadDown);
+    let components =
+        workloads::check(&facts).into_iter().chain(workloads::check_daemon_sets(&facts));
+    let components =
+        components.filter(|finding| matches!(finding.code, Code::WorkloadDown | Code::PodRestarts));
 
     let (mut seen, mut outages) = (BTreeSet::new(), Vec::new());
     for finding in backends::critical_outages(&facts).into_iter().chain(components) {

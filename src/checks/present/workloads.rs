@@ -1,11 +1,14 @@
 //! Workloads that lack working pods: `workload-down`, `replicas-not-ready`, `stuck-terminating`.
 
+use std::collections::BTreeSet;
 use std::slice;
 
 use crate::catalog::replicas::Replicas;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref, saturating_i64, workload_ref};
+use crate::cluster::objects::DaemonSet;
 use crate::cluster::objects::{Pod, WorkloadKind};
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
@@ -14,10 +17,12 @@ use crate::document::placement::ReplicaState;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::models;
 use crate::kubernetes::health::{self, PodFault};
+use crate::kubernetes::scheduling::{Decision, NodeConstraints, could_ever_run};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::cause::RootCause;
 use super::diagnosis::WorkloadState;
+use super::restarts;
 
 /// Reports workloads that are down, or that have fewer Ready pods than replicas.
 pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
@@ -26,6 +31,7 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         let state =
             WorkloadState::new(facts, &workload.key, workload.pods.clone(), workload.desired);
         findings.extend(report(&state, workload.desired.is_some()));
+        findings.extend(restarts::report(&state));
         findings.extend(state.pods.iter().filter_map(|pod| terminating_finding(&state, pod)));
     }
     findings
@@ -37,14 +43,43 @@ pub(crate) fn check_daemon_sets(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     for set in facts.daemon_sets() {
         let key = WorkloadKey::new("DaemonSet", &set.metadata.namespace, &set.metadata.name);
         let mut pods = workloads::pods_of(facts.snapshot, &key);
-        pods.retain(|pod| {
-            !pod.is_finished() && facts.node_of(pod).is_some_and(|node| node.is_ready())
-        });
-        let state = WorkloadState::new(facts, &key, pods, None);
+        pods.retain(|pod| !pod.is_finished());
+        let missing = count_missing_daemons(facts.snapshot, set, &pods);
+        pods.retain(|pod| facts.node_of(pod).is_some_and(|node| node.is_ready()));
+        let mut state = WorkloadState::new(facts, &key, pods, None);
+        state.desired += missing;
         findings.extend(report(&state, false));
+        findings.extend(restarts::report(&state));
         findings.extend(cut_off_models(&state));
     }
     findings
+}
+
+/// Counts the pods that a DaemonSet has had time to create, and that do not exist.
+fn count_missing_daemons(snapshot: &Snapshot, set: &DaemonSet, pods: &[&Pod]) -> i64 {
+    let missing = set
+        .status
+        .desired_number_scheduled
+        .saturating_sub(saturating_i64(pods.len()).max(set.status.number_ready));
+    let has_all_pods =
+        snapshot.has_whole_lists() && snapshot.pods.in_namespace(&set.metadata.namespace).is_ok();
+    if missing <= 0
+        || !has_all_pods
+        || set.metadata.is_terminating()
+        || health::is_new(snapshot, &set.metadata)
+    {
+        return 0;
+    }
+
+    let occupied: BTreeSet<&str> = pods.iter().filter_map(|pod| pod.node()).collect();
+    let constraints = NodeConstraints::from_spec(&set.spec.template.spec);
+    let empty = snapshot.nodes.loaded().iter().filter(|node| {
+        node.is_ready()
+            && !occupied.contains(node.metadata.name.as_str())
+            && !health::is_new(snapshot, &node.metadata)
+            && could_ever_run(snapshot, node, &constraints) == Decision::Fits
+    });
+    missing.min(saturating_i64(empty.count()))
 }
 
 /// Reports the models that run only behind stuck workers of GPUStack.
@@ -86,7 +121,8 @@ pub(crate) fn check_single_pods(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         let (namespace, name) = pod.key();
         let owner = pod.metadata.controller().map(|owner| &owner.kind);
         let is_single = matches!(owner, None | Some(WorkloadKind::Job | WorkloadKind::Node));
-        if !is_single || facts.is_ready(pod) || !facts.covers_namespace(namespace) {
+        let works = facts.is_ready(pod) && !pod.status.has_restarted();
+        if !is_single || works || !facts.covers_namespace(namespace) {
             continue;
         }
 
@@ -97,6 +133,7 @@ pub(crate) fn check_single_pods(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         // A Job serves no client, and a dead node has its own finding.
         let should_serve = owner != Some(&WorkloadKind::Job) && !pod.is_finished();
         if should_serve && facts.node_of(pod).is_some_and(|node| node.is_ready()) {
+            findings.extend(restarts::report(&state));
             let outage =
                 report(&state, false).into_iter().find(|finding| !finding.repeats_outage());
             // It may have peers, as a member of the control plane does.

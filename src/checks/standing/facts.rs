@@ -17,6 +17,7 @@ use crate::gpustack::components::{
 use crate::gpustack::install::{Install, InstallMode};
 use crate::gpustack::serving;
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
+use crate::kubernetes::crash_loops;
 use crate::kubernetes::health;
 use crate::kubernetes::health::PodFault;
 use crate::kubernetes::leases::{self, Holder};
@@ -224,7 +225,12 @@ impl<'a> ClusterFacts<'a> {
             return (ReplicaState::CrashLoops, Some(why));
         }
         if let Some(PodFault::Crash { container }) = health::fault(self.snapshot, pod, 0) {
-            let why = format!("container {container}: CrashLoopBackOff");
+            let exit =
+                crash_loops::find(self.snapshot, pod).and_then(crash_loops::describe_last_exit);
+            let why = match exit {
+                Some(exit) => format!("container {container} last ended with {exit}"),
+                None => format!("container {container} keeps exiting"),
+            };
             return (ReplicaState::CrashLoops, Some(why));
         }
         if pod.status.phase == "Pending" || pod.node().is_none() {

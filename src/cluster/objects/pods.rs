@@ -23,6 +23,7 @@ slim! {
     struct WrittenStatus {
         phase: Shared<String>,
         reason: Shared<String>,
+        message: Shared<String>,
         conditions: TimedConditions,
         container_statuses: TimedContainers,
         init_container_statuses: TimedContainers,
@@ -39,6 +40,8 @@ slim! {
         phase: Shared<String>,
         /// Why the pod has failed, such as `Evicted`. Older snapshots lack it.
         reason: Shared<String>,
+        /// The same in words; untrusted text.
+        message: Shared<String>,
         conditions: Shared<Vec<Condition>>,
         /// State of the containers.
         container_statuses: Shared<Vec<ContainerStatus>>,
@@ -60,6 +63,11 @@ slim! {
         ready: bool,
         restart_count: i64,
         state: ContainerState,
+        last_state: ContainerState,
+        /// Whether the container has passed its startup probe.
+        started: Option<bool>,
+        /// Set only if [`Self::keeps_times`], because other statuses are shared between pods.
+        times: RunTimes,
         /// Requests and limits that the runtime applies. They can differ from the spec during an
         /// in-place resize.
         resources: Option<ResourceRequirements>,
@@ -67,9 +75,24 @@ slim! {
         allocated_resources: Shared<ResourceList>,
     }
 
-    /// The current state of a container. The rules read only the `waiting` state.
+    /// The state of a container, unless it runs. Older snapshots have only `waiting`.
     struct ContainerState {
         waiting: Option<ContainerWaiting>,
+        terminated: Option<ContainerExit>,
+    }
+
+    /// The end of a container's run.
+    struct ContainerExit {
+        exit_code: i64,
+        /// Such as `OOMKilled`, `Error` or `Completed`.
+        reason: String,
+    }
+
+    /// The start of a container's current run, and the span of its last finished one.
+    struct RunTimes {
+        running_since: Time,
+        last_start: Time,
+        last_end: Time,
     }
 
     /// The reason why a container is not running.
@@ -152,6 +175,25 @@ impl Pod {
     }
 }
 
+impl ContainerStatus {
+    /// The restarts from which a container that is not in its back-off may count as crash-looping.
+    pub(crate) const MIN_LOOP_RESTARTS: i64 = 3;
+
+    /// Returns the end of its last finished run.
+    pub(crate) fn last_exit(&self) -> Option<&ContainerExit> {
+        self.state.terminated.as_ref().or(self.last_state.terminated.as_ref())
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        self.state.waiting.is_none() && self.state.terminated.is_none()
+    }
+
+    /// Returns whether a rule needs its times, because it may loop or hang.
+    pub(super) fn keeps_times(&self) -> bool {
+        self.restart_count >= Self::MIN_LOOP_RESTARTS || !self.ready && self.is_running()
+    }
+}
+
 /// Returns whether a container has never restarted, and is not waiting because of an error.
 fn is_on_first_start(status: &ContainerStatus) -> bool {
     let reason = status.state.waiting.as_ref().map_or("", |waiting| waiting.reason.as_str());
@@ -212,6 +254,7 @@ impl From<WrittenStatus> for PodStatus {
             shared: Shared::new(SharedStatus {
                 phase: written.phase,
                 reason: written.reason,
+                message: written.message,
                 conditions: written.conditions.list,
                 container_statuses: written.container_statuses.list,
                 init_container_statuses: written.init_container_statuses.list,
@@ -229,6 +272,7 @@ impl From<PodStatus> for WrittenStatus {
         Self {
             phase: shared.phase,
             reason: shared.reason,
+            message: shared.message,
             conditions: TimedConditions { list: shared.conditions, times: status.times },
             container_statuses: TimedContainers {
                 list: shared.container_statuses,

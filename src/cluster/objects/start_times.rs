@@ -17,8 +17,8 @@ use crate::cluster::shared::Shared;
 
 use super::slim::slim;
 use super::{
-    Condition, ContainerState, ContainerStatus, ContainerWaiting, ResourceList,
-    ResourceRequirements, Time,
+    Condition, ContainerExit, ContainerState, ContainerStatus, ContainerWaiting, ResourceList,
+    ResourceRequirements, RunTimes, Time,
 };
 
 /// The newtype name by which the protobuf reader recognizes a list with times in it.
@@ -68,7 +68,7 @@ fn to_time(second: UnixSeconds) -> Time {
 }
 
 slim! {
-    /// A pod's condition in its serialized form.
+    /// A condition with the time of its last change.
     struct WrittenCondition {
         kind as "type": Shared<String>,
         status: Shared<String>,
@@ -90,6 +90,8 @@ slim! {
         ready: bool,
         restart_count: i64,
         state: WrittenState,
+        last_state: WrittenState,
+        started: Option<bool>,
         resources: Option<ResourceRequirements>,
         allocated_resources: Shared<ResourceList>,
     }
@@ -97,12 +99,22 @@ slim! {
     /// The fields of a container's status that are needed to record its time.
     struct ContainerTime {
         state: WrittenState,
+        last_state: WrittenState,
     }
 
     /// A container's state in its serialized form.
     struct WrittenState {
         waiting: Option<ContainerWaiting>,
         running: ContainerRunning,
+        terminated: Option<WrittenExit>,
+    }
+
+    /// The end of a container's run in its serialized form.
+    struct WrittenExit {
+        exit_code: i64,
+        reason: CompactString,
+        started_at: Time,
+        finished_at: Time,
     }
 
     /// The state of a running container.
@@ -161,24 +173,70 @@ fn last_start<'a>(states: impl Iterator<Item = &'a WrittenState>) -> UnixSeconds
     states.filter_map(|state| to_second(state.running.started_at)).max()
 }
 
+impl WrittenState {
+    fn new(state: &ContainerState, times: &RunTimes) -> Self {
+        let terminated = state.terminated.as_ref().map(|exit| WrittenExit {
+            exit_code: exit.exit_code,
+            reason: exit.reason.as_str().into(),
+            started_at: times.last_start,
+            finished_at: times.last_end,
+        });
+        Self { waiting: state.waiting.clone(), terminated, ..Self::default() }
+    }
+
+    fn without_times(self) -> ContainerState {
+        let terminated = self
+            .terminated
+            .map(|exit| ContainerExit { exit_code: exit.exit_code, reason: exit.reason.into() });
+        ContainerState { waiting: self.waiting, terminated }
+    }
+}
+
+fn run_times(state: &WrittenState, last_state: &WrittenState) -> RunTimes {
+    let exit = state.terminated.as_ref().or(last_state.terminated.as_ref());
+    let (last_start, last_end) =
+        exit.map(|exit| (exit.started_at, exit.finished_at)).unwrap_or_default();
+    RunTimes { running_since: state.running.started_at, last_start, last_end }
+}
+
+impl From<WrittenContainer> for ContainerStatus {
+    fn from(written: WrittenContainer) -> Self {
+        let times = run_times(&written.state, &written.last_state);
+        let status = Self {
+            name: written.name,
+            ready: written.ready,
+            restart_count: written.restart_count,
+            state: written.state.without_times(),
+            last_state: written.last_state.without_times(),
+            started: written.started,
+            times: RunTimes::default(),
+            resources: written.resources,
+            allocated_resources: written.allocated_resources,
+        };
+        if status.keeps_times() { Self { times, ..status } } else { status }
+    }
+}
+
 impl TimedList for TimedContainers {
     fn from_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let written = Vec::<WrittenContainer>::deserialize(deserializer)?;
         let started = last_start(written.iter().map(|container| &container.state));
-        let list = written.into_iter().map(|container| ContainerStatus {
-            name: container.name,
-            ready: container.ready,
-            restart_count: container.restart_count,
-            state: ContainerState { waiting: container.state.waiting },
-            resources: container.resources,
-            allocated_resources: container.allocated_resources,
-        });
+        let list = written.into_iter().map(ContainerStatus::from);
         Ok(Self { list: Shared::new(list.collect()), started })
     }
 
     fn from_protobuf<'de, A: SeqAccess<'de>>(mut passes: A) -> Result<Self, A::Error> {
-        let list = passes.next_element()?.unwrap_or_default();
+        let mut list: Shared<Vec<ContainerStatus>> = passes.next_element()?.unwrap_or_default();
         let times: Vec<ContainerTime> = passes.next_element()?.unwrap_or_default();
+        if list.iter().any(ContainerStatus::keeps_times) {
+            let mut own = list.to_vec();
+            for (status, written) in
+                own.iter_mut().zip(&times).filter(|(status, _)| status.keeps_times())
+            {
+                status.times = run_times(&written.state, &written.last_state);
+            }
+            list = Shared::new(own);
+        }
         Ok(Self { list, started: last_start(times.iter().map(|container| &container.state)) })
     }
 }
@@ -231,16 +289,22 @@ impl Serialize for TimedConditions {
 impl Serialize for TimedContainers {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(self.list.iter().cloned().map(|container| {
-            // A container that waits is not running.
-            let started = self.started.filter(|_| container.state.waiting.is_none());
+            let mut state = WrittenState::new(&container.state, &container.times);
+            if container.keeps_times() {
+                state.running.started_at = container.times.running_since;
+            } else if container.is_running() {
+                state.running.started_at = to_time(self.started);
+            }
+            // Only the times of the last finished run are kept.
+            let earlier =
+                if state.terminated.is_some() { RunTimes::default() } else { container.times };
             WrittenContainer {
                 name: container.name,
                 ready: container.ready,
                 restart_count: container.restart_count,
-                state: WrittenState {
-                    waiting: container.state.waiting,
-                    running: ContainerRunning { started_at: to_time(started) },
-                },
+                state,
+                last_state: WrittenState::new(&container.last_state, &earlier),
+                started: container.started,
                 resources: container.resources,
                 allocated_resources: container.allocated_resources,
             }

@@ -367,6 +367,7 @@ messages! {
     POD_STATUS = PodStatus {
         1 "phase": Text,
         2 "conditions": List(&Object(&CONDITION)),
+        3 "message": Text,
         4 "reason": Text,
         6 "podIP": Text,
         7 "startTime": Time,
@@ -386,14 +387,23 @@ messages! {
     CONTAINER_STATUS = ContainerStatus {
         1 "name": Text,
         2 "state": Object(&CONTAINER_STATE),
+        3 "lastState": Object(&CONTAINER_STATE),
         4 "ready": Flag,
         5 "restartCount": Number,
+        9 "started": Flag,
         10 "allocatedResources": Map(&Quantity),
         11 "resources": Object(&RESOURCES),
     }
     CONTAINER_STATE = ContainerState {
         1 "waiting": Object(&WAITING),
         2 "running": Object(&RUNNING),
+        3 "terminated": Object(&TERMINATED),
+    }
+    TERMINATED = ContainerStateTerminated {
+        1 "exitCode": Number,
+        3 "reason": Text,
+        5 "startedAt": Time,
+        6 "finishedAt": Time,
     }
     RUNNING = ContainerStateRunning {
         1 "startedAt": Time,

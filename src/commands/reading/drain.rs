@@ -194,7 +194,13 @@ fn namespaces_with_outages(snapshot: &Snapshot) -> BTreeSet<String> {
     let unknown = called.iter().filter(|namespace| {
         snapshot.deployments.in_namespace(namespace).is_ok_and(<[_]>::is_empty)
     });
+    let daemons = snapshot.daemon_sets.loaded().iter().filter(|set| {
+        set.status.number_ready == 0
+            && set.status.desired_number_scheduled > 0
+            && called.contains(set.metadata.namespace.as_str())
+    });
     down.map(|deployment| deployment.metadata.namespace.to_string())
+        .chain(daemons.map(|set| set.metadata.namespace.to_string()))
         .chain(unknown.cloned())
         .collect()
 }

@@ -56,9 +56,12 @@ fn ready_condition() -> Condition {
 }
 
 fn make_ready(mut pod: Pod) -> Pod {
+    let is_broken = !pod.is_ready() || pod.status.has_restarted();
     if !pod.is_ready() {
         pod.status.phase = "Running".into();
         pod.status.conditions = vec![ready_condition()].into();
+    }
+    if is_broken {
         pod.status.container_statuses = Vec::new().into();
         pod.status.init_container_statuses = Vec::new().into();
     }

@@ -595,9 +595,11 @@ fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoub
 
     // Another image may well be the repair.
     let workload = &plan.rollout.workload;
-    if !pods.iter().all(|pod| pod.is_ready()) && images(previous).eq(images(workload)) {
+    if pods.iter().any(|pod| !pod.is_ready() || pod.status.has_restarted())
+        && images(previous).eq(images(workload))
+    {
         let (current, _) = revision::split_by_revision(snapshot, previous, &pods);
-        if let Some(why) = readiness::failing_template(&current) {
+        if let Some(why) = readiness::failing_template(snapshot, &current) {
             return Some(ReadinessDoubt::Failing(why));
         }
     }

@@ -1,0 +1,91 @@
+//! Recognizes a crash loop at any moment of its cycle.
+//!
+//! A container that loops is `running`, then `terminated`, and only then in `CrashLoopBackOff`
+//! (`pkg/kubelet/kuberuntime/kuberuntime_manager.go`, doBackOff). Its `restartCount` covers the whole
+//! life of the pod, reboots included, so the length of its last run decides.
+
+use crate::cluster::objects::{Container, ContainerExit, ContainerStatus, Pod};
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::clock;
+
+pub(crate) const BACK_OFF: &str = "CrashLoopBackOff";
+pub(crate) const OUT_OF_MEMORY: &str = "OOMKilled";
+/// The length from which a run does not belong to a loop.
+const LONG_RUN_SECONDS: i64 = 3600;
+/// A container has recovered once it has run for twice as long as last time, plus this.
+const MARGIN_SECONDS: i64 = 60;
+
+/// Returns the first container of a pod that is in a crash loop. The pod may be Ready at this moment.
+pub(crate) fn find<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<&'a ContainerStatus> {
+    if pod.is_finished() || pod.metadata.is_terminating() {
+        return None;
+    }
+    unfinished_containers(pod).find(|status| loops(snapshot, status))
+}
+
+/// Returns the containers of a pod, except those that have succeeded and do not restart.
+pub(super) fn unfinished_containers(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
+    let restarts = pod.spec.restart_policy.as_deref().is_none_or(|policy| policy == "Always");
+    let init = pod
+        .status
+        .init_container_statuses
+        .iter()
+        .filter(|status| !has_finished(pod, status, false));
+    init.chain(
+        pod.status
+            .container_statuses
+            .iter()
+            .filter(move |status| !has_finished(pod, status, restarts)),
+    )
+}
+
+fn has_finished(pod: &Pod, status: &ContainerStatus, restarts_by_default: bool) -> bool {
+    if status.state.terminated.as_ref().is_none_or(|exit| exit.exit_code != 0) {
+        return false;
+    }
+    let own_policy = spec_of(pod, status).and_then(|spec| spec.restart_policy.as_deref());
+    !own_policy.map_or(restarts_by_default, |policy| policy == "Always")
+}
+
+pub(super) fn spec_of<'a>(pod: &'a Pod, status: &ContainerStatus) -> Option<&'a Container> {
+    pod.spec.all_containers().find(|spec| spec.name == status.name)
+}
+
+fn loops(snapshot: &Snapshot, status: &ContainerStatus) -> bool {
+    if status.state.waiting.as_ref().is_some_and(|waiting| waiting.reason == BACK_OFF) {
+        return true;
+    }
+    if status.restart_count < ContainerStatus::MIN_LOOP_RESTARTS
+        || status.last_exit().is_none_or(is_reboot)
+    {
+        return false;
+    }
+
+    let times = &status.times;
+    // A container that could not be started reports the epoch as its start.
+    let start = times.last_start.get().filter(|start| start.as_second() > 0);
+    let length = start
+        .zip(times.last_end.get())
+        .map_or(0, |(start, end)| end.as_second() - start.as_second());
+    if length >= LONG_RUN_SECONDS {
+        return false;
+    }
+    match times.running_since.get().zip(clock::now(snapshot)) {
+        Some((since, now)) => now.as_second() - since.as_second() < 2 * length + MARGIN_SECONDS,
+        None => !status.ready,
+    }
+}
+
+/// containerd reports this for a container that it finds dead after a reboot.
+fn is_reboot(exit: &ContainerExit) -> bool {
+    exit.exit_code == 255 && exit.reason == "Unknown"
+}
+
+/// Describes the end of a container's last run, such as `OOMKilled` or `exit code 1`.
+pub(crate) fn describe_last_exit(status: &ContainerStatus) -> Option<String> {
+    let exit = status.last_exit()?;
+    Some(match exit.reason.as_str() {
+        "" | "Error" | "Completed" => format!("exit code {}", exit.exit_code),
+        reason => reason.to_owned(),
+    })
+}
