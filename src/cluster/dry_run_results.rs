@@ -57,6 +57,8 @@ pub struct DryRunResults {
     /// The template of a rollout or a hook with its result, by kind, namespace and name.
     new_pods: BTreeMap<(WorkloadKind, String, String), (PodTemplate, CreationResult)>,
     pub skipped: BTreeSet<SkippedDryRun>,
+    /// The probed webhooks by name, each with the server's error if its call failed.
+    pub webhook_calls: BTreeMap<String, Result<(), String>>,
 }
 
 fn pod_key(pod: &Pod) -> PodKey {
@@ -104,5 +106,26 @@ impl DryRunResults {
     /// Returns the result of creating the pod's replacement, if there is one.
     pub fn replacement(&self, pod: &Pod) -> Option<&CreationResult> {
         self.replacements.get(&pod_key(pod))
+    }
+}
+
+/// The call of a webhook that ended a request, with the webhook's name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum WebhookCall<'a> {
+    Denied(&'a str),
+    Failed(&'a str),
+}
+
+impl<'a> WebhookCall<'a> {
+    /// Reads the message, since the status has no field for the webhook
+    /// (`k8s.io/apiserver/pkg/util/webhook/error.go`).
+    pub(crate) fn from_message(message: &'a str) -> Option<Self> {
+        let (prefix, rest) = message.split_once('"')?;
+        let (name, _) = rest.split_once('"')?;
+        match prefix {
+            "admission webhook " => Some(Self::Denied(name)),
+            "Internal error occurred: failed calling webhook " => Some(Self::Failed(name)),
+            _ => None,
+        }
     }
 }

@@ -136,6 +136,7 @@ impl DrainArgs {
         question.request.max_downtime = self.downtime.max_downtime;
         // Dry-run requests are acceptable here, because the command is about to write anyway.
         question.sends_dry_runs = self.drain.dry_run.is_none() || self.drain.is_server_dry_run();
+        question.asks_webhooks = Some(self.drain.allows_dry_runs());
         Ok(question)
     }
 }
@@ -155,7 +156,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         )?;
         return rbac::print_proxy_note();
     }
-    if args.drain.dry_run.is_some() {
+    if args.drain.dry_run.is_some() && args.drain.allows_dry_runs() {
         let document = question.ask().await?.document;
         print(&document, &args.output)?;
         return Ok(u8::from(document.findings.verdict() != Verdict::Safe));

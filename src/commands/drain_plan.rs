@@ -27,7 +27,6 @@ use crate::render::page::{Page, Report};
 
 use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::DryRunMode;
 use crate::commands::common::flags::{
     DowntimeFlags, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags, drain_fail_on_parser,
     parse_accept,
@@ -163,7 +162,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
         CommonFlags {
             source: &self.source,
             with: &self.with.with,
-            dry_run: self.drain.is_server_dry_run().then_some(DryRunMode::Server),
+            dry_run: self.drain.dry_run_mode(),
             release: self.install.release.as_deref(),
             output: &self.output,
             accept: &self.accept,

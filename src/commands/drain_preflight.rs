@@ -12,9 +12,11 @@ use crate::checks::results;
 use crate::checks::standing::facts::zone;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
+use crate::cluster::live::ApiReader;
 use crate::cluster::objects::LabelSelector;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::commands::reading::webhooks::{self, ProbeScope};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
@@ -35,7 +37,6 @@ use crate::render::prometheus::Gauge;
 
 use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::DryRunMode;
 use crate::commands::common::flags::{
     DowntimeFlags, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags,
     parse_accept,
@@ -236,7 +237,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         CommonFlags {
             source: &self.source,
             with: &self.with.with,
-            dry_run: self.drain.is_server_dry_run().then_some(DryRunMode::Server),
+            dry_run: self.drain.dry_run_mode(),
             release: self.install.release.as_deref(),
             output: &self.output,
             accept: &self.accept,
@@ -314,10 +315,26 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         let choose = |snapshot: &Snapshot| self.selected_nodes(snapshot);
         let (reader, mut snapshot, nodes) =
             reading::drain::read_with_reader(connection, &query, choose).await?;
+        self.probe_webhooks(&reader, &mut snapshot).await;
         if self.drain.is_server_dry_run() {
             reading::admission::dry_run_drain(&reader, &mut snapshot, &nodes, &flags).await;
         }
         Ok(snapshot)
+    }
+
+    async fn probe_webhooks(&self, reader: &ApiReader, snapshot: &mut Snapshot) {
+        // The assessment reports these errors.
+        if let (Ok(nodes), Ok(flags)) =
+            (&self.selected_nodes(snapshot), &self.drain.to_drain_flags())
+        {
+            webhooks::probe(
+                reader,
+                snapshot,
+                ProbeScope::Drain { nodes, flags },
+                self.drain.allows_dry_runs(),
+            )
+            .await;
+        }
     }
 
     fn namespace(&self, _: &Snapshot, connection: &ConnectionFlags) -> Option<String> {

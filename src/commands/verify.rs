@@ -6,8 +6,11 @@ use crate::checks::results::ViewOptions;
 use crate::checks::{placement, verify};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
+use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::flags::DryRunMode;
 use crate::commands::common::view_failures::FailureCache;
+use crate::commands::reading::webhooks::{self, ProbeScope};
 use crate::document::finding::Verdict;
 use crate::document::verify::Verification;
 use crate::gpustack::install::{self, Installations};
@@ -106,7 +109,19 @@ impl ReadOnlyCommand for VerifyArgs {
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        views::read(connection, self.view.install.release.as_deref(), &self.read_spec()).await
+        let (reader, mut snapshot) = views::read_with_reader(
+            connection,
+            self.view.install.release.as_deref(),
+            &self.read_spec(),
+        )
+        .await?;
+        self.probe_webhooks(&reader, &mut snapshot).await;
+        Ok(snapshot)
+    }
+
+    async fn probe_webhooks(&self, reader: &ApiReader, snapshot: &mut Snapshot) {
+        let allows_dry_runs = self.view.dry_run.dry_run != Some(DryRunMode::None);
+        webhooks::probe(reader, snapshot, ProbeScope::All, allows_dry_runs).await;
     }
 
     fn assess(

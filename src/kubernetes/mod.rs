@@ -54,4 +54,5 @@ pub(crate) mod surge;
 #[cfg(test)]
 pub(crate) mod testing;
 pub(crate) mod versions;
+pub(crate) mod webhook_failures;
 pub mod workloads;

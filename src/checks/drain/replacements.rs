@@ -209,6 +209,11 @@ pub(super) fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Ve
             why.extend(creation.gap.as_ref().map(|gap| format!("{}: {}", gap.what, gap.why)));
             why.extend(end.quota_rejection(&trace.model, replacement.controller));
             why.extend(end.unavailable_webhooks(&trace.model, creation).map(|hook| {
+                if let Some(failure) =
+                    hook.backend.and_then(|id| trace.model.backends[id].failure.as_ref())
+                {
+                    return failure.to_string();
+                }
                 format!(
                     "webhook {} has no ready endpoint, and its failurePolicy is Fail",
                     hook.configured.webhook.name

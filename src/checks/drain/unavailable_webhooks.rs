@@ -42,6 +42,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
     pub(super) fn describe_outage_period(&self) -> String {
         let names = join_names(&self.names());
         match self.first_already_down() {
+            Some((_, Backend { failure: Some(failure), .. })) => format!("while {failure}"),
             Some(_) => format!("while webhook {names} has no ready endpoint"),
             None => format!("once the drain has taken webhook {names} down"),
         }
@@ -55,6 +56,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
         let webhook = &hook.configured.webhook.name;
         let Backend { namespace, name, .. } = backend;
         let repair = match behind {
+            _ if let Some(failure) = &backend.failure => failure.repair(),
             Some(workload) => {
                 format!("repair {workload}, which serves webhook {webhook}")
             }

@@ -14,6 +14,7 @@ use crate::document::origin::Fault;
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
 use crate::kubernetes::api_extensions::{Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
+use crate::kubernetes::webhook_failures::{self, CallFailure};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::cause::{RootCause, inspect};
@@ -40,6 +41,8 @@ enum Symptom<'a> {
     NoRoute(String),
     /// The condition of an APIService that is unavailable for another reason.
     Unavailable(&'a Condition),
+    /// It has endpoints, but the calls to its webhooks fail.
+    CallsFail(CallFailure),
 }
 
 /// Reports the webhooks and APIs in the checked namespaces that are down.
@@ -104,6 +107,10 @@ fn symptom<'a>(
         ExtensionBackends::Pods(..) | ExtensionBackends::Unknown(_) => {}
     }
 
+    if extension.kind == ExtensionKind::Webhook {
+        return webhook_failures::of_service(snapshot, extension.service, extension.port)
+            .map(Symptom::CallsFail);
+    }
     if extension.kind != ExtensionKind::ApiService {
         return None;
     }
@@ -157,7 +164,7 @@ impl<'a> DeadBackend<'_, 'a> {
     fn is_proven(&self) -> bool {
         let is_authoritative = self.facts.snapshot.has_whole_lists();
         match (&self.symptom, &self.server) {
-            (Symptom::Unavailable(_), _) => true,
+            (Symptom::Unavailable(_) | Symptom::CallsFail(_), _) => true,
             (_, Some(server)) => {
                 !server.is_partly_read()
                     && (is_authoritative || server.desired == 0 || !server.pods.is_empty())
@@ -229,6 +236,24 @@ impl<'a> DeadBackend<'_, 'a> {
             inspect(facts, step, &["get", "services,pods", "-n", namespace, "-o", "wide"]);
 
         let (predicate, evidence, remedy) = match &self.symptom {
+            Symptom::CallsFail(failure) => {
+                let source = self
+                    .server
+                    .as_ref()
+                    .map_or_else(|| format!("service/{name}"), |server| server.key.kubectl_ref());
+                let remedy = inspect(
+                    facts,
+                    failure.repair(),
+                    &["logs", &source, "-n", namespace, "--tail=50"],
+                );
+                let cause =
+                    RootCause::new(Fault::NoBackend, self.service(), failure.predicate(), remedy);
+                return RootCause {
+                    subject: "the API server".to_owned(),
+                    evidence: Some(failure.message.clone()),
+                    ..cause
+                };
+            }
             Symptom::NoEndpoint => ("has no ready endpoint", None, restore),
             Symptom::NoRoute(why) => ("cannot be called", Some(why.clone()), restore),
             Symptom::Unavailable(condition) => {
@@ -293,10 +318,16 @@ impl<'a> DeadBackend<'_, 'a> {
         if let Some(rejection) =
             describe_rejection(snapshot, &self.webhooks, Certainty::Certain, "")
         {
-            finding = finding.with_statement(rejection.because(format!(
-                "the webhook that must admit them is down, because {}",
-                cause.describe(None)
-            )));
+            let why = match (&self.symptom, keys.first()) {
+                (Symptom::CallsFail(failure), Some(server)) => {
+                    format!("it {}, although {} is Ready", failure.predicate(), server.name)
+                }
+                _ => format!(
+                    "the webhook that must admit them is down, because {}",
+                    cause.describe(None)
+                ),
+            };
+            finding = finding.with_statement(rejection.because(why));
         }
         Some(finding)
     }

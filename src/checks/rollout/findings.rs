@@ -157,6 +157,7 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
 Stall::Webhook(name, _) => {
             format!("bring up the pods that serve webhook {name}, or exempt these pods from it")
         }
+        Stall::FailingWebhook(failure) => failure.repair(),
         Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),
         Stall::ShortProbe(_) => "give it a startup probe that allows its whole start".to_owned(),
         Stall::NeedsLease(_) => {

@@ -225,16 +225,7 @@ impl ApiReader {
 
     async fn is_allowed(&self, Endpoint { id, plural, .. }: &Endpoint, verb: &str) -> bool {
         let name = if verb == "create" { "" } else { &id.name };
-        let review = json!({
-            "apiVersion": "authorization.k8s.io/v1",
-            "kind": "SelfSubjectAccessReview",
-            "spec": {"resourceAttributes": {
-                "group": id.group, "resource": plural, "namespace": id.namespace, "name": name, "verb": verb,
-            }},
-        });
-        let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
-        let answer = self.send_dry_run(&DryRun::new(Method::POST, path, review)).await;
-        answer.is_ok_and(|it| it["status"]["allowed"] == true)
+        self.may(json!({"group": id.group, "resource": plural, "namespace": id.namespace, "name": name, "verb": verb})).await
     }
 }
 

@@ -7,6 +7,7 @@ use kube::client::Body;
 use serde_json::{Value, json};
 
 use crate::cluster::dry_run_results::Denial;
+use crate::cluster::dry_run_results::WebhookCall;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotReadReason, Scope};
 
@@ -160,27 +161,6 @@ pub(crate) enum DryRunOutcome {
     Skipped(String),
 }
 
-/// The call of a webhook that ended a request, with the webhook's name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum WebhookCall<'a> {
-    Denied(&'a str),
-    Failed(&'a str),
-}
-
-impl<'a> WebhookCall<'a> {
-    /// Reads the message, since the status has no field for the webhook
-    /// (`k8s.io/apiserver/pkg/util/webhook/error.go`).
-    pub(crate) fn from_denial(denial: &'a Denial) -> Option<Self> {
-        let (prefix, rest) = denial.message.split_once('"')?;
-        let (name, _) = rest.split_once('"')?;
-        match prefix {
-            "admission webhook " => Some(Self::Denied(name)),
-            "Internal error occurred: failed calling webhook " => Some(Self::Failed(name)),
-            _ => None,
-        }
-    }
-}
-
 impl ApiReader {
     /// Sends a dry run, and retries transient failures.
     pub(super) async fn send_dry_run(&self, dry_run: &DryRun) -> Result<Value, RequestError> {
@@ -217,6 +197,22 @@ impl ApiReader {
                 _ => "the server does not answer".to_owned(),
             }),
         }
+    }
+
+    /// Asks whether the user may create pods in a namespace. Unlike an attempt, this leaves no
+    /// forbidden request in the audit log.
+    pub(crate) async fn may_create_pods(&self, namespace: &str) -> bool {
+        self.may(json!({"verb": "create", "resource": "pods", "namespace": namespace})).await
+    }
+
+    pub(super) async fn may(&self, attributes: Value) -> bool {
+        let review = json!({"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {"resourceAttributes": attributes}});
+        let request = DryRun::new(
+            Method::POST,
+            "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
+            review,
+        );
+        self.send_dry_run(&request).await.is_ok_and(|answer| answer["status"]["allowed"] == true)
     }
 
     /// Fetches an object with all of its fields. Returns `None` if it cannot be read.
@@ -258,6 +254,8 @@ fn classify_refusal(refusal: &ErrorResponse) -> DryRunOutcome {
         500 if several_budgets => DryRunOutcome::TemporarilyBlocked,
         // `k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go`
         400 if message.contains("does not support dry run") => DryRunOutcome::Skipped(reason),
+        // A timeout or a storage error says nothing about the request.
+        500.. if WebhookCall::from_message(message).is_none() => DryRunOutcome::Skipped(reason),
         status => DryRunOutcome::Denied(Denial { status, message: reason }),
     }
 }

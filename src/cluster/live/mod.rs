@@ -60,7 +60,7 @@ impl ServerClock {
 
 /// Reads lists over a connection, and collects request statistics.
 #[derive(Debug)]
-pub(crate) struct ApiReader {
+pub struct ApiReader {
     connection: Connection,
     verbosity: u8,
     retry_backoff: Backoff,

@@ -2,6 +2,7 @@
 
 use crate::cluster::shared::Shared;
 
+use super::WrittenCondition;
 use super::slim::slim;
 use super::{
     Condition, DigestedTemplate, IntOrPercent, LabelSelector, Meta, PersistentVolumeClaimSpec,
@@ -85,7 +86,7 @@ slim! {
 
     /// The status of a ReplicaSet.
     struct ReplicaSetStatus {
-        conditions: Shared<Vec<Condition>>,
+        conditions: Vec<WrittenCondition>,
     }
 
     /// The spec of a ReplicaSet.

@@ -2,9 +2,11 @@
 
 use std::time::Duration;
 
+use clap::ValueEnum;
 use clap::{ArgAction, Args};
 
 use crate::cluster::objects::LabelSelector;
+use crate::commands::common::flags::DryRunMode;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::selectors;
 use crate::text::duration::parse_go_duration;
@@ -53,7 +55,9 @@ pub struct KubectlDrainFlags {
     /// Drain nothing. With =server, also ask the API server
     ///
     /// The API server then tries each eviction and each replacement, and stores nothing.
-    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_parser = ["client", "server"],
+    /// By default, only GPUStack's webhooks get a dry run of a pod. With =none, no dry run is sent,
+    /// and `drain` drains.
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_parser = ["client", "server", "none"],
           hide_possible_values = true, value_name = "HOW")]
     pub dry_run: Option<String>,
 
@@ -95,6 +99,15 @@ impl KubectlDrainFlags {
     /// Returns whether `--dry-run=server` was given.
     pub(crate) fn is_server_dry_run(&self) -> bool {
         self.dry_run.as_deref() == Some("server")
+    }
+
+    pub(crate) fn dry_run_mode(&self) -> Option<DryRunMode> {
+        DryRunMode::from_str(self.dry_run.as_deref()?, false).ok()
+    }
+
+    /// Returns false if `--dry-run=none` was given.
+    pub(crate) fn allows_dry_runs(&self) -> bool {
+        self.dry_run.as_deref() != Some("none")
     }
 
     /// Returns the flags as `kubectl drain` arguments, omitting those at kubectl's defaults.

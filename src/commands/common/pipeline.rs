@@ -10,6 +10,7 @@ use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::hint::Hint;
 use crate::cluster::input_error::InputError;
+use crate::cluster::live::ApiReader;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Snapshot};
 use crate::document::accepted::AcceptRule;
@@ -137,6 +138,15 @@ pub trait ReadOnlyCommand {
         &self,
         connection: &ConnectionFlags,
     ) -> impl Future<Output = Result<Snapshot, Failure>>;
+
+    /// Asks the webhooks that the answer depends on. [`Self::read_cluster`] has to call it, too.
+    fn probe_webhooks(
+        &self,
+        _reader: &ApiReader,
+        _snapshot: &mut Snapshot,
+    ) -> impl Future<Output = ()> {
+        async {}
+    }
 
     /// Returns the workloads whose restart the command assesses, so that their pods get a dry run.
     fn restarted_workloads(&self, _snapshot: &Snapshot, _namespace: &str) -> Vec<WorkloadKey> {
@@ -371,7 +381,7 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
             let restarted = |snapshot: &Snapshot, namespace: &str| {
                 command.restarted_workloads(snapshot, namespace)
             };
-            with::read_cluster(
+            let (reader, mut snapshot) = with::read_cluster(
                 connection,
                 with,
                 command.values_directory(),
@@ -379,7 +389,9 @@ pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
                 C::APPLIES_CHANGES,
                 restarted,
             )
-            .await?
+            .await?;
+            command.probe_webhooks(&reader, &mut snapshot).await;
+            snapshot
         }
         (false, _) => reading::from_incomplete_files(source, &what_if::named_objects(with))?,
     };

@@ -74,7 +74,7 @@ pub(super) async fn read_cluster(
     asks_server: bool,
     namespace_applies_to_commands: bool,
     restarted: impl Fn(&Snapshot, &str) -> Vec<WorkloadKey>,
-) -> Result<Snapshot, Failure> {
+) -> Result<(ApiReader, Snapshot), Failure> {
     let (reader, mut snapshot) = read_with_dry_runs(connection, changes, values_directory).await?;
     if asks_server {
         let mut invocation = invocation(&snapshot, connection);
@@ -92,7 +92,7 @@ pub(super) async fn read_cluster(
             new_pods::dry_run(&reader, &mut snapshot, &change, &manifests).await;
         }
     }
-    Ok(snapshot)
+    Ok((reader, snapshot))
 }
 
 /// Evaluates the changed cluster. With `predicts_drain`, the verdict is safe only if it is safe for

@@ -13,6 +13,7 @@ use crate::cluster::snapshot::{Scope, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::nodes;
 use crate::commands::reading;
+use crate::commands::reading::webhooks::{self, ProbeScope};
 use crate::document::drained_by::DrainedBy;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{DrainPreflight, PodAction};
@@ -46,6 +47,8 @@ pub(crate) struct Question {
     /// The drain as the flags describe it.
     pub request: DrainRequest,
     pub sends_dry_runs: bool,
+    /// Whether GPUStack's webhooks are asked, or assumed to answer. A drill has its own probes.
+    pub asks_webhooks: Option<bool>,
 }
 
 /// A fresh snapshot and its preflight result.
@@ -78,7 +81,13 @@ impl Question {
             release: None,
             namespace: connection.namespace.clone(),
         };
-        Self { connection: connection.clone(), selector: None, request, sends_dry_runs: false }
+        Self {
+            connection: connection.clone(),
+            selector: None,
+            request,
+            sends_dry_runs: false,
+            asks_webhooks: None,
+        }
     }
 
     pub(crate) async fn ask(mut self) -> Result<CurrentPreflight, Failure> {
@@ -90,6 +99,15 @@ impl Question {
         let (reader, mut snapshot, nodes) =
             reading::drain::read_with_reader(&self.connection, &query, choose).await?;
         reader.read(&records::required_lists(&snapshot), &mut snapshot).await?;
+        if let Some(asks) = self.asks_webhooks {
+            webhooks::probe(
+                &reader,
+                &mut snapshot,
+                ProbeScope::Drain { nodes: &nodes, flags },
+                asks,
+            )
+            .await;
+        }
         if self.sends_dry_runs {
             reading::admission::dry_run_drain(&reader, &mut snapshot, &nodes, flags).await;
         }

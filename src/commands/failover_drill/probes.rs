@@ -1,24 +1,15 @@
 //! Calls the aggregated APIs and the webhooks for new pods during a drill.
-//!
-//! A dry run of a pod reaches only the webhooks that select it, and stops at the first that denies
-//! it. So each webhook gets a pod with its labels, and a request counts for a webhook only if the
-//! response proves the call.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::time::Instant;
 
-use serde_json::json;
-
 use crate::cluster::live::ApiReader;
-use crate::cluster::live::dry_run::{DryRun, DryRunOutcome, WebhookCall};
-use crate::cluster::objects::{SelectorOperator, StringMap, Webhook};
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::execution::child::KubectlRunner;
+use crate::commands::reading::probe_pod::ProbePod;
 use crate::document::drill_report::ProbeResult;
-use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
-
-const POD_NAME: &str = "gpustack-ha-drill";
+use crate::kubernetes::admission::{self};
 
 pub(super) struct Probes {
     /// The path of each API, on the kept connection and on new ones.
@@ -26,14 +17,6 @@ pub(super) struct Probes {
     pods: Vec<ProbePod>,
     /// The webhooks for new pods, by name.
     webhooks: BTreeMap<String, Tally>,
-}
-
-#[derive(Debug, PartialEq, Eq)]
-struct ProbePod {
-    namespace: String,
-    labels: StringMap,
-    /// The webhooks that must have answered if the pod is admitted.
-    webhooks: BTreeSet<String>,
 }
 
 struct Tally {
@@ -84,39 +67,15 @@ impl Probes {
             });
         let mut probes = Self { apis: apis.collect(), pods: Vec::new(), webhooks: BTreeMap::new() };
 
-        let all: Vec<&Webhook> = admission::all_webhooks(snapshot)
-            .0
-            .iter()
-            .map(|configured| configured.webhook)
-            .collect();
-        let others = snapshot
-            .namespaces
-            .loaded()
-            .iter()
-            .filter(|namespace| !namespace.metadata.is_terminating());
-        let namespaces: Vec<&str> = [pod_namespace, "default"]
-            .into_iter()
-            .chain(others.map(|namespace| namespace.metadata.name.as_str()))
-            .collect();
-        for webhook in &all {
-            let labels = required_labels(webhook);
-            let Some(namespace) = namespaces.iter().find(|namespace| {
-                matches(snapshot, webhook, namespace, &labels) != WebhookMatch::No
-            }) else {
-                continue;
-            };
+        for webhook in
+            admission::all_webhooks(snapshot).0.iter().map(|configured| configured.webhook)
+        {
+            let Some(pod) = ProbePod::reaching(snapshot, webhook, pod_namespace) else { continue };
             probes.webhooks.insert(
                 webhook.name.clone(),
                 Tally::new(format!("webhook {}", webhook.name), "kept"),
             );
 
-            // The API server hides the failure of a webhook with `failurePolicy: Ignore`.
-            let called = all.iter().filter(|other| {
-                admission::fails_closed(other)
-                    && matches(snapshot, other, namespace, &labels) == WebhookMatch::Yes
-            });
-            let webhooks = called.map(|other| other.name.clone()).collect();
-            let pod = ProbePod { namespace: (*namespace).to_owned(), labels, webhooks };
             if admission::fails_closed(webhook) && !probes.pods.contains(&pod) {
                 probes.pods.push(pod);
             }
@@ -169,71 +128,6 @@ impl Probes {
             self.all().filter(|result| result.requests > 0).cloned().collect(),
             unreached.map(|(name, _)| name.clone()).collect(),
         )
-    }
-}
-
-fn matches(
-    snapshot: &Snapshot,
-    webhook: &Webhook,
-    namespace: &str,
-    labels: &StringMap,
-) -> WebhookMatch {
-    admission::matches_request(
-        snapshot,
-        webhook,
-        &AdmissionRequest::for_pod(Operation::Create, "", namespace, labels),
-    )
-}
-
-/// Returns the fewest labels with which a pod passes the object selector of a webhook.
-fn required_labels(webhook: &Webhook) -> StringMap {
-    let Some(selector) = &webhook.object_selector else { return StringMap::new() };
-    let mut labels = selector.match_labels.clone();
-    for requirement in &selector.match_expressions {
-        let value = match (requirement.operator, requirement.values.first()) {
-            (SelectorOperator::In, Some(value)) => value.as_str(),
-            (SelectorOperator::Exists, _) if !labels.contains_key(requirement.key.as_str()) => {
-                POD_NAME
-            }
-            _ => continue,
-        };
-        labels.insert(requirement.key.as_str().into(), value.into());
-    }
-    labels
-}
-
-impl ProbePod {
-    /// Builds a pod that passes the `restricted` Pod Security level, which is checked before the
-    /// validating webhooks.
-    fn request(&self) -> DryRun {
-        let security = json!({
-            "allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]},
-            "runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"},
-        });
-        let pod = json!({
-            "apiVersion": "v1", "kind": "Pod", "metadata": {"name": POD_NAME, "labels": self.labels},
-            "spec": {"restartPolicy": "Never", "containers": [{"name": "probe", "image": "none", "securityContext": security}]},
-        });
-        DryRun::creation(&self.namespace, pod)
-    }
-
-    /// Returns the webhooks that a response is about, and whether each has answered.
-    fn proven_calls<'a>(&'a self, outcome: &'a DryRunOutcome) -> Vec<(&'a str, bool)> {
-        let all =
-            |is_answered| self.webhooks.iter().map(|name| (name.as_str(), is_answered)).collect();
-        match outcome {
-            // A quota is checked after all webhooks.
-            DryRunOutcome::Admitted(_) | DryRunOutcome::TemporarilyBlocked => all(true),
-            DryRunOutcome::Denied(denial) => match WebhookCall::from_denial(denial) {
-                Some(WebhookCall::Denied(name)) => vec![(name, true)],
-                Some(WebhookCall::Failed(name)) => vec![(name, false)],
-                None if denial.status >= 500 => all(false),
-                None => Vec::new(),
-            },
-            DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => {
-                all(false)
-            }
-        }
     }
 }
 

@@ -48,7 +48,7 @@ pub(crate) async fn dry_run_drain(
         .filter(|pod| drain::filter_pod(snapshot, pod, flags, now) == FilterResult::Remove)
         .filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
         .collect();
-    let mut results = DryRunResults::default();
+    let mut results = DryRunResults::clone(&snapshot.dry_runs);
 
     let evictions = removed.iter().map(|pod| (*pod, removal_request(pod, flags))).collect();
     for (pod, outcome) in send_dry_runs(reader, evictions, "evictions", &mut results.skipped).await
@@ -160,7 +160,7 @@ async fn creation_requests<'a>(
             }
             _ => false,
         };
-        if is_predictable {
+        if is_predictable && !super::webhooks::needs_failing_webhook(snapshot, pod) {
             pods_by_replacement.entry(replacement_key(pod)).or_default().push(pod);
         }
     }

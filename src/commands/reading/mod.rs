@@ -10,7 +10,9 @@ pub(crate) mod all_kinds;
 pub(crate) mod control_plane;
 pub(crate) mod drain;
 pub(crate) mod new_pods;
+pub(crate) mod probe_pod;
 pub(crate) mod views;
+pub(crate) mod webhooks;
 
 use std::collections::BTreeSet;
 use std::io;

@@ -8,13 +8,15 @@ use serde_json::{Value, json};
 
 use crate::checks::rollout::{Change, Hook};
 use crate::cluster::dry_run_results::CreationResult;
+use crate::cluster::dry_run_results::WebhookCall;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
-use crate::cluster::live::dry_run::{DryRun, DryRunOutcome, WebhookCall};
+use crate::cluster::live::dry_run::{DryRun, DryRunOutcome};
 use crate::cluster::objects::{OwnerReference, PodSpec, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::object_change::{Field, FieldChange};
 use crate::kubernetes::new_pod::{self, Stage};
+use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::Rollout;
 
@@ -88,7 +90,10 @@ pub(crate) async fn dry_run(
         // The simulation knows when a webhook has an endpoint again.
         if let CreationResult::Denied(denial) = &result
             && (may_cure
-                || matches!(WebhookCall::from_denial(denial), Some(WebhookCall::Failed(_))))
+                || matches!(
+                    WebhookCall::from_message(&denial.message),
+                    Some(WebhookCall::Failed(_))
+                ))
         {
             continue;
         }
@@ -154,9 +159,17 @@ impl<'a> Candidate<'a> {
                 Stage::Workload if manifest.is_some() => continue,
                 Stage::Workload => self.workload_request()?,
                 Stage::Revision => self.revision_request(&object),
-                _ => self.pod_request(snapshot, object.clone()),
+                _ => DryRun::creation(namespace, self.pod(snapshot, object.clone())),
             };
-            match reader.dry_run(&request).await {
+            let mut outcome = reader.dry_run(&request).await;
+            // Kueue looks up the owner, and answers 404 for that of a new workload
+            // (`pkg/controller/jobframework/reconciler.go`, FindAncestorJobManagedByKueue).
+            if *stage == Stage::Creation && matches!(outcome, DryRunOutcome::Gone) {
+                let mut pod = self.pod(snapshot, object.clone());
+                json_patch::merge(&mut pod, &json!({"metadata": {"ownerReferences": null}}));
+                outcome = reader.dry_run(&DryRun::creation(namespace, pod)).await;
+            }
+            match outcome {
                 DryRunOutcome::Denied(denial) => return Some(CreationResult::Denied(denial)),
                 outcome if *stage == Stage::Creation => result = creation_result(outcome)?,
                 DryRunOutcome::Admitted(_) => {}
@@ -202,8 +215,15 @@ impl<'a> Candidate<'a> {
         DryRun::apps_creation("controllerrevisions", namespace, revision)
     }
 
-    fn pod_request(&self, snapshot: &Snapshot, workload: Value) -> DryRun {
+    fn pod(&self, snapshot: &Snapshot, workload: Value) -> Value {
         let (namespace, mut pod) = (&self.key.namespace, pod_of(&self.key, workload));
+        // A webhook may look up the owner, and a policy may require one.
+        if let Some(owner) = workloads::pods_of(snapshot, &self.key)
+            .iter()
+            .find_map(|peer| peer.metadata.controller())
+        {
+            json_patch::merge(&mut pod, &json!({"metadata": {"ownerReferences": [owner]}}));
+        }
         // The change may create the account. The rules report one that stays missing.
         if let Some(account) = &self.rollout.workload.template().spec.service_account_name
             && matches!(snapshot.service_accounts.get(namespace, account), Ok(None))
@@ -213,7 +233,7 @@ impl<'a> Candidate<'a> {
                 &json!({"spec": {"serviceAccountName": null, "serviceAccount": null}}),
             );
         }
-        DryRun::creation(namespace, pod)
+        pod
     }
 }
 

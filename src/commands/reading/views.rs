@@ -74,6 +74,15 @@ pub(crate) async fn read(
     release: Option<&str>,
     spec: &ReadSpec<'_>,
 ) -> Result<Snapshot, Failure> {
+    Ok(read_with_reader(connection, release, spec).await?.1)
+}
+
+/// Like [`read`], and also returns the reader for further requests.
+pub(crate) async fn read_with_reader(
+    connection: &ConnectionFlags,
+    release: Option<&str>,
+    spec: &ReadSpec<'_>,
+) -> Result<(ApiReader, Snapshot), Failure> {
     let mut first: Vec<(Kind, Scope)> =
         spec.cluster.iter().map(|kind| (*kind, Scope::Cluster)).collect();
     first.push((Kind::Deployment, Scope::Cluster));
@@ -109,7 +118,7 @@ pub(crate) async fn read(
         reader.read(&all, &mut snapshot).await?;
         read_for_failures(&reader, &mut snapshot, spec).await?;
         print_request_stats(&reader);
-        return Ok(snapshot);
+        return Ok((reader, snapshot));
     }
     let mut namespaces: BTreeSet<String> = match installations {
         Installations::One(install) => vec![install],
@@ -139,7 +148,7 @@ pub(crate) async fn read(
     }
     read_for_failures(&reader, &mut snapshot, spec).await?;
     print_request_stats(&reader);
-    Ok(snapshot)
+    Ok((reader, snapshot))
 }
 
 /// Reads the rest of the cluster for the simulation of node failures. If some of it is forbidden, the

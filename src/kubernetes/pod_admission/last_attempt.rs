@@ -5,8 +5,11 @@
 //! running pods do not prove that another one would be admitted.
 
 use super::AdmissionObstacle;
+use crate::cluster::dry_run_results::WebhookCall;
 use crate::cluster::objects::ReplicaSet;
+use crate::cluster::objects::WrittenCondition;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::admission;
 
 /// Fragments of the error messages of the admission plugins that are simulated here.
 const SIMULATED_ERRORS: [&str; 6] = [
@@ -20,12 +23,15 @@ const SIMULATED_ERRORS: [&str; 6] = [
 
 /// Returns the error that rejected the ReplicaSet's last pod.
 pub(crate) fn creation_error(set: &ReplicaSet) -> Option<&str> {
-    let failed = set.status.conditions.iter().find(|condition| {
+    Some(&failed_creation(set)?.message)
+}
+
+pub(in crate::kubernetes) fn failed_creation(set: &ReplicaSet) -> Option<&WrittenCondition> {
+    set.status.conditions.iter().find(|condition| {
         condition.kind == "ReplicaFailure"
             && condition.status == "True"
             && condition.reason == "FailedCreate"
-    })?;
-    Some(&failed.message)
+    })
 }
 
 /// Returns the error that rejected the ReplicaSet's last pod, unless the simulation re-evaluates
@@ -52,9 +58,17 @@ pub(in crate::kubernetes) fn obstacle(
             }
         });
     }
-    let no_webhooks = snapshot.mutating_webhooks.loaded().is_empty()
-        && snapshot.validating_webhooks.loaded().is_empty();
-    let transient = message.contains("failed calling webhook") && !no_webhooks;
+    let (webhooks, _) = admission::all_webhooks(snapshot);
+    // `webhook_failures` decides whether a webhook behind a Service still fails.
+    let transient = match WebhookCall::from_message(message) {
+        Some(WebhookCall::Failed(name)) => {
+            !webhooks.is_empty()
+                && webhooks.iter().all(|known| {
+                    known.webhook.name != name || known.webhook.client_config.service.is_some()
+                })
+        }
+        _ => false,
+    };
     (!transient).then(|| {
         AdmissionObstacle::Refused(format!("the last pod of {} was rejected: {message}", meta.name))
     })

@@ -11,6 +11,7 @@ use crate::kubernetes::endpoints::{self, Route};
 use crate::kubernetes::new_pod::{self, Cause, NewPod, Stage};
 use crate::kubernetes::node_plugins::{self, PluginOutage};
 use crate::kubernetes::scheduling::IncomingPod;
+use crate::kubernetes::webhook_failures;
 use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -168,6 +169,12 @@ fn check_request(
             && admission::matches_request(snapshot, configured.webhook, request)
                 != admission::WebhookMatch::No
     });
+    if let Some(failure) = required
+        .clone()
+        .find_map(|configured| webhook_failures::of_webhook(snapshot, configured.webhook))
+    {
+        return Err(failure.to_string());
+    }
     let without_endpoint = required.find(|configured| {
         let service = configured.webhook.client_config.service.as_ref();
         service.is_some_and(|service| {

@@ -22,6 +22,7 @@ use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::{Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, Placement, PreparedPod};
+use crate::kubernetes::webhook_failures::{self, CallFailure};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::kubernetes::{node_plugins, preemption, probes, readiness, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
@@ -61,6 +62,8 @@ pub(super) struct Backend<'a> {
     /// `None` if no pod can serve it.
     route: Option<PodRoute<'a>>,
     pub endpoints: usize,
+    /// Why the calls to its webhooks fail despite the endpoints.
+    pub failure: Option<CallFailure>,
 }
 
 impl<'a> Simulator<'a> {
@@ -191,7 +194,8 @@ fn backends(snapshot: &Snapshot) -> Vec<Backend<'_>> {
                 Route::Broken(_) => (None, 0),
                 Route::External | Route::Unknown(_) => continue,
             };
-        backends.push(Backend { callers: vec![caller], route, endpoints });
+        let failure = webhook_failures::of_service(snapshot, caller.service, caller.port);
+        backends.push(Backend { callers: vec![caller], route, endpoints, failure });
     }
     backends
 }
@@ -515,7 +519,10 @@ impl<'a> GroupModel<'a> {
                     .parts()
                     .iter()
                     .any(|part| scheduling::depends_on_other_pods(&part.template.spec))
-                && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))
+                && rollout.webhooks.iter().all(|call| {
+                    self.is_unaffected(call.backend)
+                        && self.simulator.backends[call.backend].failure.is_none()
+                })
                 && self.pods[rollout.new.clone()].iter().all(|pod| self.has_room(pod, unplaced))
         })
     }

@@ -426,6 +426,12 @@ impl<'a> GroupRun<'a> {
     pub(super) fn unavailable_webhook(&self, rollout: usize, stage: Stage) -> Option<Stall> {
         let mut called =
             self.model.rollouts[rollout].webhooks.iter().filter(|call| call.stage == stage);
+        let mut needed = called.clone().filter(|call| call.certain || self.luck == Luck::Worst);
+        if let Some(failure) =
+            needed.find_map(|call| self.model.simulator.backends[call.backend].failure.clone())
+        {
+            return Some(Stall::FailingWebhook(failure));
+        }
         let unavailable = called.find(|it| {
             let Endpoints { ready, terminating, .. } = self.endpoints[it.backend];
             // The API server may still hold a connection to a pod that is shutting down.

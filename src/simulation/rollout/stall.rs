@@ -11,6 +11,7 @@ use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::node_plugins::PluginOutage;
 use crate::kubernetes::scheduling::Obstacle;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
+use crate::kubernetes::webhook_failures::CallFailure;
 use crate::simulation::apply::admission::TerminationBlocker;
 
 use super::model::{ReadinessDoubt, RolloutModel};
@@ -53,6 +54,7 @@ pub(crate) enum Stall {
     ShortProbe(String),
     /// A new pod is Ready only once it holds the Lease with this name, which an old pod keeps.
     NeedsLease(Option<String>),
+    FailingWebhook(CallFailure),
     /// No kubelet confirms that an old pod has stopped.
     DeadNode {
         pod: String,
@@ -121,6 +123,7 @@ impl fmt::Display for Stall {
                 )
             }
             Self::NotRunning(why) => write!(out, "a new pod does not become Ready ({why})"),
+            Self::FailingWebhook(failure) => write!(out, "{failure}"),
             Self::ShortProbe(why) => write!(out, "{why}"),
             Self::NeedsLease(None) => write!(out, "only the leader becomes Ready"),
             Self::NeedsLease(Some(lease)) => {

@@ -128,6 +128,9 @@ fn webhook_outage_findings(
                 None => object_ref("Service", &entry.namespace, &entry.name),
             },
             match no_new_pods {
+                _ if let Some(failure) = &entry.failure => {
+                    format!("already before the drain, {failure}")
+                }
                 Some(place) => {
                     format!(
                         "{rejects} new pods{place} {}. {} until then",

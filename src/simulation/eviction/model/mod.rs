@@ -52,6 +52,7 @@ use crate::kubernetes::runnability::StartupObstacle;
 use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::startup::StartupRange;
+use crate::kubernetes::webhook_failures::CallFailure;
 use crate::kubernetes::workloads::{Owner, ReplacementTiming, WorkloadKey};
 
 use self::{
@@ -243,6 +244,8 @@ pub struct Backend<'a> {
     pub controllers: Vec<ControllerId>,
     /// Why the backend cannot work even with Ready pods.
     pub broken: Option<String>,
+    /// The failing calls that break it. The APIs behind the same Service have their own backend.
+    pub(crate) failure: Option<CallFailure>,
     pub unknown: Option<NotRead>,
 }
 

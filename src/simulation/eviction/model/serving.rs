@@ -12,6 +12,7 @@ use crate::kubernetes::admission::{self, WebhookTarget};
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports;
 use crate::kubernetes::scheduling::IncomingPod;
+use crate::kubernetes::webhook_failures::{self, CallFailure};
 use crate::kubernetes::workloads::stateful_set::IDENTITY_LABELS;
 
 use super::super::ids::{BackendId, WebhookId};
@@ -65,7 +66,8 @@ impl<'p, 'a> BackendPass<'p, 'a> {
             let (backend, url) = match admission::webhook_target(&configured.webhook.client_config)
             {
                 WebhookTarget::Service { namespace, name, port } => {
-                    let backend = self.service_backend(namespace, name, port);
+                    let failure = webhook_failures::of_webhook(self.scope.snapshot, webhook);
+                    let backend = self.service_backend(namespace, name, port, failure);
                     // Unknown endpoints do not matter if the webhook fails open, or only matches
                     // resources that a drain does not touch.
                     if admission::fails_closed(webhook) && admission::affects_drains(webhook) {
@@ -115,8 +117,12 @@ impl<'p, 'a> BackendPass<'p, 'a> {
             Ok(apis) => {
                 for api in apis {
                     if let Some(service) = &api.spec.service {
-                        let backend =
-                            self.service_backend(&service.namespace, &service.name, service.port);
+                        let backend = self.service_backend(
+                            &service.namespace,
+                            &service.name,
+                            service.port,
+                            None,
+                        );
                         self.record_backend_gap(backend);
                         self.apis.push((api, backend));
                     }
@@ -139,8 +145,12 @@ impl<'p, 'a> BackendPass<'p, 'a> {
                     if definition.spec.conversion.strategy == "Webhook"
                         && let Some(service) = service
                     {
-                        let backend =
-                            self.service_backend(&service.namespace, &service.name, service.port);
+                        let backend = self.service_backend(
+                            &service.namespace,
+                            &service.name,
+                            service.port,
+                            None,
+                        );
                         self.record_backend_gap(backend);
                         self.conversions.push((definition, backend));
                     }
@@ -156,9 +166,18 @@ impl<'p, 'a> BackendPass<'p, 'a> {
     }
 
     /// Returns the backend for a Service port, adding it on first use.
-    fn service_backend(&mut self, namespace: &str, name: &str, port: Option<i64>) -> BackendId {
+    fn service_backend(
+        &mut self,
+        namespace: &str,
+        name: &str,
+        port: Option<i64>,
+        failure: Option<CallFailure>,
+    ) -> BackendId {
         if let Some(known) = self.backends.find(|backend| {
-            backend.namespace == namespace && backend.name == name && backend.port == port
+            backend.namespace == namespace
+                && backend.name == name
+                && backend.port == port
+                && backend.failure == failure
         }) {
             return known;
         }
@@ -168,6 +187,13 @@ impl<'p, 'a> BackendPass<'p, 'a> {
             port,
             ..Backend::default()
         };
+        if let Some(failure) = failure {
+            return self.backends.add(Backend {
+                broken: Some(failure.to_string()),
+                failure: Some(failure),
+                ..backend
+            });
+        }
         match endpoints::resolve_route(self.scope.snapshot, namespace, name, port) {
             Route::Pods(route) => self.fill_endpoints(&mut backend, &route),
             Route::Slices(ready) => {
