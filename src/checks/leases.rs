@@ -83,7 +83,10 @@ fn build_document(
     }
     let cluster = LazyCell::new(|| ClusterFacts::new(snapshot, install, &request.kubectl, true));
     for lease in facts.other_leases() {
-        let workload = if is_alone { workload_of_holder(&cluster, lease) } else { None };
+        let holder =
+            if is_alone { leases::holder_in_any_namespace(snapshot, lease).pod() } else { None };
+        let static_pods = holder.and_then(|pod| WorkloadFacts::of_static_pod(snapshot, pod));
+        let workload = static_pods.as_ref().or_else(|| workload_of_holder(&cluster, holder?));
         let row = lease_row(&facts, lease, workload, None);
         if let Some(workload) = workload {
             alone.extend(standby_finding(&facts, workload, &row));
@@ -124,9 +127,8 @@ fn build_document(
 /// Returns the workload whose pod holds a Lease. Its other pods are taken to be candidates.
 fn workload_of_holder<'f, 'a>(
     facts: &'f ClusterFacts<'a>,
-    lease: &'a Lease,
+    pod: &Pod,
 ) -> Option<&'f WorkloadFacts<'a>> {
-    let pod = leases::holder_in_any_namespace(facts.snapshot, lease).pod()?;
     let key = workloads::workload_key(facts.snapshot, pod)?;
     facts.workloads.iter().find(|workload| workload.key == key && workload.unread.is_none())
 }
@@ -158,6 +160,13 @@ fn standby_finding(
     .with_consequence("its controllers stop for minutes, where a standby would need seconds");
     finding.harm.class = class;
     finding.evidence.extend(row.others.iter().map(|other| format!("{}: {}", other.pod, other.why)));
+    // Only another control-plane node adds a static pod, and `control-plane` grades the lack of one.
+    if let [only] = workload.pods[..]
+        && only.is_mirror()
+    {
+        finding.severity = Severity::Info;
+        return Some(finding.with_remedy(Remedy::new("add a control-plane node")));
+    }
     if workload.desired == Some(1) {
         return Some(standing::replicas::with_standby_fixes(facts, workload, finding));
     }

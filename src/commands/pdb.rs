@@ -10,6 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::named;
 use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
+use crate::document::header::Header;
 use crate::gpustack::install::{Install, Installations};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::lasting::{self, SimulatedProblems};
@@ -85,6 +86,12 @@ impl ReadOnlyCommand for PdbArgs {
 
     fn repeat_args(&self) -> Vec<String> {
         self.filter().to_args().chain(self.all.then(|| "-A".to_owned())).collect()
+    }
+
+    fn prediction_header(document: &mut BudgetView) -> Option<&mut Header> {
+        // A PDB without healthy pods holds no drain, so no finding would name their outage.
+        let names_fault = document.findings.iter().any(|finding| finding.is_present());
+        (!names_fault).then_some(&mut document.header)
     }
 
     fn needs_install(&self) -> bool {

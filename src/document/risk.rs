@@ -196,6 +196,7 @@ impl Problem {
         let has_failed = origin
             .is_some_and(|origin| origin.fault == Fault::NodeDown && origin.object.name == node);
         match self.event {
+            _ if self.finding.is_present() => None,
             EventKind::NodeFailure if has_failed => None,
             EventKind::Drain => Some(format!("if {node} is drained")),
             EventKind::NodeFailure => Some(format!("if {node} fails")),

@@ -12,6 +12,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::WorkloadKey;
+use std::collections::BTreeMap;
 
 use super::owner::Owner;
 use super::{Blocker, Fix, FixContext};
@@ -168,20 +169,30 @@ fn is_held_by_hand(snapshot: &Snapshot, node: &Node) -> bool {
     !node.metadata.is_terminating() && drainer.is_none_or(|name| name == "kubectl")
 }
 
-/// Returns whether a node is cordoned or down, and no controller is about to remove or release it.
+/// Returns whether a node is cordoned, down or under pressure, and no controller is about to remove or release it.
 pub(crate) fn can_return(snapshot: &Snapshot, node: &Node) -> bool {
-    (node.spec.unschedulable || health::is_down(node)) && is_held_by_hand(snapshot, node)
+    (node.spec.unschedulable || health::is_down(node) || health::pressure(node).is_some())
+        && is_held_by_hand(snapshot, node)
 }
 
-/// Advises to bring back nodes that are cordoned or down. Returns `None` without a node.
+/// Advises to bring back such nodes. Returns `None` without a node.
 pub(crate) fn return_of_nodes(nodes: &[&Node], kubectl: &CommandBuilder) -> Option<Remedy> {
     let (mut down, mut cordoned) = (Vec::new(), Vec::new());
+    let mut pressed: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for node in nodes {
-        let names = if health::is_down(node) { &mut down } else { &mut cordoned };
+        let names = match health::pressure(node) {
+            _ if health::is_down(node) => &mut down,
+            Some(condition) => pressed.entry(condition).or_default(),
+            None => &mut cordoned,
+        };
         names.push(node.metadata.name.clone());
     }
 
-    let (mut steps, mut command) = (Vec::new(), None);
+    let mut command = None;
+    let mut steps: Vec<String> = pressed
+        .iter()
+        .map(|(condition, names)| format!("end the {condition} of {}", describe_nodes(names)))
+        .collect();
     if !down.is_empty() {
         let is = singular_or_plural(down.len(), "is", "are");
         steps.push(format!("bring {} back, which {is} NotReady", describe_nodes(&down)));

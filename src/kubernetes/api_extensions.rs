@@ -90,9 +90,7 @@ pub(crate) fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
         }
     }
     for definition in snapshot.custom_resources.loaded() {
-        let conversion = &definition.spec.conversion;
-        let webhook = conversion.webhook.as_ref().filter(|_| conversion.strategy == "Webhook");
-        if let Some(service) = webhook.and_then(|webhook| webhook.client_config.service.as_ref()) {
+        if let Some(service) = definition.conversion_service() {
             extensions.push(new_extension(
                 ExtensionKind::Conversion,
                 &definition.metadata.name,

@@ -274,6 +274,16 @@ pub(crate) fn is_new(snapshot: &Snapshot, meta: &Meta) -> bool {
     })
 }
 
+/// Returns whether a node has just registered, and has not run a pod yet.
+pub(crate) fn is_joining(snapshot: &Snapshot, node: &Node) -> bool {
+    !node.is_ready()
+        && is_new(snapshot, &node.metadata)
+        && snapshot
+            .pods
+            .loaded_on_node(&node.metadata.name)
+            .all(|pod| pod.status.phase == "Pending")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

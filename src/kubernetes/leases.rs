@@ -203,6 +203,17 @@ pub(crate) fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<Worklo
         .or_else(|| workload_of_pod_name(snapshot, namespace, strip_uuid_suffix(identity)?))
 }
 
+/// Returns whether a pod of a workload renews a Lease of this namespace.
+pub(crate) fn leads_any_election(snapshot: &Snapshot, key: &WorkloadKey, namespace: &str) -> bool {
+    let fresh = snapshot
+        .leases
+        .loaded_in_namespace(namespace)
+        .iter()
+        .filter(|lease| is_expired(snapshot, lease) == Some(false));
+    let mut holders = fresh.filter_map(|lease| holder_in_any_namespace(snapshot, lease).pod());
+    holders.any(|pod| workloads::workload_key(snapshot, pod).as_ref() == Some(key))
+}
+
 /// Infers a workload with replicas from a pod name: `<StatefulSet>-<ordinal>` or
 /// `<Deployment>-<hash>-<suffix>`.
 fn workload_of_pod_name(snapshot: &Snapshot, namespace: &str, pod: &str) -> Option<WorkloadKey> {
@@ -326,6 +337,12 @@ fn strip_uuid_suffix(identity: &str) -> Option<&str> {
     identity.rsplit_once('_').map(|(name, _)| name).filter(|name| !name.is_empty())
 }
 
+/// Strips the ten random characters that Cilium's operator appends to its hostname (`operator/cmd/root.go`).
+fn strip_random_suffix(identity: &str) -> Option<&str> {
+    let (name, suffix) = identity.rsplit_once('-')?;
+    (suffix.len() == 10 && suffix.bytes().all(|byte| byte.is_ascii_alphanumeric())).then_some(name)
+}
+
 fn identity_host(identity: &str) -> Option<&str> {
     let (host, _) = identity.rsplit_once(':')?;
     Some(host.trim_matches(['[', ']'])).filter(|host| !host.is_empty())
@@ -341,8 +358,12 @@ impl HolderIndex {
         let mut positions: HashMap<String, Vec<usize>> = HashMap::new();
         for (index, lease) in leases.iter().enumerate() {
             let identity = lease.spec.holder_identity.to_ascii_lowercase();
-            let parts =
-                [Some(identity.as_str()), strip_uuid_suffix(&identity), identity_host(&identity)];
+            let parts = [
+                Some(identity.as_str()),
+                strip_uuid_suffix(&identity),
+                identity_host(&identity),
+                strip_random_suffix(&identity),
+            ];
             for part in parts.into_iter().flatten() {
                 positions.entry(part.to_owned()).or_default().push(index);
             }
@@ -407,6 +428,11 @@ fn match_any_format<'a>(
             Err(missing) if matches.is_empty() => return Err(missing),
             Err(_) => {}
         }
+    }
+    if matches.is_empty() {
+        let host = strip_random_suffix(identity);
+        matches.extend(pods_named(snapshot, namespace, host)?);
+        matches.extend(nodes_named(snapshot, host, str::eq_ignore_ascii_case)?);
     }
     Ok(matches)
 }

@@ -55,7 +55,7 @@ impl Faults {
         let (mut nodes, mut keys) = (BTreeSet::new(), BTreeSet::new());
         for Origin { fault, object, .. } in self.origins() {
             match fault {
-                Fault::NodeDown => {
+                Fault::NodeDown | Fault::NodePressure => {
                     nodes.insert(object.name.as_str());
                 }
                 Fault::Image
@@ -68,8 +68,7 @@ impl Faults {
                 }
                 // These have a fix.
                 Fault::Cordon | Fault::HostPort | Fault::ScaledToZero => {}
-                Fault::NodePressure
-                | Fault::Rejected
+                Fault::Rejected
                 | Fault::Unschedulable
                 | Fault::NotCreated
                 | Fault::NoBackend

@@ -37,7 +37,8 @@ impl view::ViewContent for BudgetRows {
 
             (0, _) => "No PDB blocks a drain".to_owned(),
             (_, 0) => "No PDB selects a pod".to_owned(),
-            (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),
+            (all, _) if open == all => "Every PDB allows an eviction now".to_owned(),
+            (_, all) if open == all => "No PDB blocks a drain".to_owned(),
             (_, all) => format!(
                 "No eviction is allowed by {} of {} until more pods are Ready",
                 all - open,

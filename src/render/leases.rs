@@ -74,8 +74,9 @@ impl view::ViewContent for LeaseRows {
 
 /// Counts the leaders without a standby, and all whose candidates are known.
 fn count_leaders(doc: &LeaseStatus) -> (usize, usize) {
-    let leaders =
-        doc.leases.iter().filter(|lease| lease.component.is_some() && lease.holder.is_some());
+    let leaders = doc.leases.iter().filter(|lease| {
+        lease.component.is_some() && lease.holder.is_some() && lease.stale != Some(true)
+    });
     (leaders.clone().filter(|lease| lease.successors.is_empty()).count(), leaders.count())
 }
 

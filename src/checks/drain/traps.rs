@@ -1,5 +1,6 @@
 //! Says how a drain gets past GPUStack's two traps: Kueue's webhook, and the host port of the NFS controller.
 
+use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
@@ -16,7 +17,7 @@ pub(super) fn avoided(drain: &DrainPreflight, install: &Install<'_>) -> Vec<Stri
 }
 
 fn kueue_webhook(drain: &DrainPreflight, install: &Install<'_>) -> Option<String> {
-    let (WorkloadKey { namespace, .. }, ready) =
+    let (WorkloadKey { namespace, name, .. }, ready) =
         drain.ready_counts.iter().find(|(WorkloadKey { namespace, name, .. }, ready)| {
             ready.lowest < ready.before
                 && install.component_of(namespace, name) == Some(ComponentId::Kueue)
@@ -28,7 +29,11 @@ fn kueue_webhook(drain: &DrainPreflight, install: &Install<'_>) -> Option<String
         .iter()
         .filter_map(|row| row.service.as_ref())
         .any(|service| service.starts_with(&prefix));
-    (ready.lowest > 0 && !is_down)
+    let restarts = drain
+        .findings
+        .iter()
+        .any(|finding| finding.code == Code::PodRestarts && finding.object.name == *name);
+    (ready.lowest > 0 && !is_down && !restarts)
         .then(|| format!("Kueue's webhook keeps {} of {} endpoints.", ready.lowest, ready.before))
 }
 

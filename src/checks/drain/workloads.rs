@@ -8,7 +8,7 @@
 use crate::checks::impact::workload::{Unavoidable, WorkloadImpact};
 use crate::checks::impact::{Grade, Outage};
 use crate::checks::object_ref;
-use crate::checks::present::restarts;
+use crate::checks::present::{controllers, restarts};
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -31,7 +31,15 @@ use super::leaders::{self, DrainedLeader};
 use super::remaining::{count_running, ready_after_drain};
 use super::{CheckContext, DrainCheck, operators, preemption};
 
-pub(super) const CHECKS: &[DrainCheck] = &[check_workload_losses, check_restarting_survivors];
+pub(super) const CHECKS: &[DrainCheck] =
+    &[check_workload_losses, check_restarting_survivors, check_controllers];
+
+fn check_controllers(context: &CheckContext<'_>) -> Vec<Finding> {
+    if context.trace.final_states.iter().all(|end| end.replacements.is_empty()) {
+        return Vec::new();
+    }
+    controllers::for_new_pods(context.snapshot, context.kubectl)
+}
 
 fn check_restarting_survivors(context: &CheckContext<'_>) -> Vec<Finding> {
     restarts::of_survivors(&context.trace.model, context.kubectl)

@@ -103,6 +103,9 @@ impl<'a> FailureContext<'a> {
         findings.extend(workloads::lost_data_findings(self));
         findings.extend(services::findings(self, &facts, accept));
         findings.extend(control_plane::findings(self));
+        if self.trace.final_states.iter().any(|end| !end.replacements.is_empty()) {
+            findings.extend(present::controllers::for_new_pods(self.snapshot, self.kubectl));
+        }
         findings.extend(present::restarts::of_survivors(self.model, self.kubectl));
         let lost = self.nodes.iter().flat_map(|node| self.snapshot.pods.loaded_on_node(node));
         findings.extend(routers::findings(self.snapshot, lost));

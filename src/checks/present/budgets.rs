@@ -1,8 +1,7 @@
 //! PDBs that allow no eviction because of a fault: `pdb-holds-pods`.
 
-use std::collections::BTreeSet;
-
 use crate::checks::budgets::budget_finding;
+use crate::checks::standing::budgets::cordoned_nodes;
 use crate::checks::standing::budgets::explain_allowance;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{join_names, saturating_i64};
@@ -37,10 +36,7 @@ fn report(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Option<Findin
         cause.is_undated || !matches!(cause.fault, Fault::Starting | Fault::ScaledToZero)
     })?;
 
-    let nodes = held.iter().filter_map(|pod| facts.node_of(pod));
-    let cordoned: BTreeSet<&String> =
-        nodes.filter(|node| node.spec.unschedulable).map(|node| &node.metadata.name).collect();
-    let cordoned: Vec<String> = cordoned.into_iter().cloned().collect();
+    let cordoned = cordoned_nodes(facts, held.iter().copied());
     let name = &analysis.budget.metadata.name;
     let (severity, message) = if cordoned.is_empty() || cause.is_undated {
         (Severity::AtRisk, format!("PDB {name} allows no eviction"))

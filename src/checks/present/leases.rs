@@ -7,6 +7,7 @@ use crate::checks::{new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Lease, Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::finding::Remedy;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
 use crate::document::origin::Fault;
 use crate::gpustack::components::ComponentId;
@@ -18,7 +19,10 @@ use super::cause::{RootCause, inspect};
 use super::diagnosis::WorkloadState;
 
 /// The default duration of a Lease. client-go overwrites it with 1 when it releases one.
-const DEFAULT_DURATION_SECONDS: i64 = 15;
+pub(super) const DEFAULT_DURATION_SECONDS: i64 = 15;
+
+/// The time before its holder's start from which a Lease was not left by that pod's predecessor.
+const ABANDONED_SECONDS: i64 = 3600;
 
 /// Reports the Leases in scope that should have a leader, and have none.
 pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
@@ -40,17 +44,61 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 
     // A Lease without a duration is a lock that its holder does not renew.
     for lease in facts.other_leases().filter(|lease| lease.spec.lease_duration_seconds > 0) {
-        if leases::is_expired(facts.snapshot, lease) == Some(false) {
+        if leases::is_expired(facts.snapshot, lease) == Some(false)
+            || super::controllers::owns(lease)
+        {
             continue;
         }
-        let state = find_candidates(facts, lease);
-        findings.extend(state.and_then(|state| report(&state, lease, DEFAULT_RETRY_SECONDS)));
+        let Some(state) = find_candidates(facts, lease) else { continue };
+        findings.extend(
+            report_unused(&state, lease).or_else(|| report(&state, lease, DEFAULT_RETRY_SECONDS)),
+        );
     }
     findings
 }
 
+/// Notes an expired Lease that the running containers of its holder have never taken.
+fn report_unused(state: &WorkloadState<'_, '_>, lease: &Lease) -> Option<Finding> {
+    let (snapshot, meta) = (state.facts.snapshot, &lease.metadata);
+    let holder = leases::holder_in_any_namespace(snapshot, lease)
+        .pod()
+        .filter(|pod| health::is_serving(snapshot, pod))?;
+    let renewed = lease.spec.renew_time.get()?.as_second();
+    let accepted = holder.status.start_time.get()?.as_second();
+    let leads = leases::leads_any_election(snapshot, &state.key, &meta.namespace);
+
+    let is_before_start = holder
+        .status
+        .times
+        .containers_started
+        .is_some_and(|start| (accepted..=start.get().into()).contains(&renewed));
+    let why = if renewed < accepted && (leads || accepted - renewed > ABANDONED_SECONDS) {
+        "it is older than its holder"
+    } else if is_before_start
+        && !holder.spec.init_containers.is_empty()
+        && (leads || !holder.status.has_restarted())
+    {
+        // As in Kyverno (`cmd/kyverno-init/main.go`).
+        "an init container took it, and exited without a release"
+    } else {
+        return None;
+    };
+    let (object, message) = (
+        object_ref("Lease", &meta.namespace, &meta.name),
+        format!("lease {} is no longer used", meta.name),
+    );
+    let finding =
+        new_finding(Code::LeaseStale, Severity::Info, Certainty::Certain, object, message);
+    Some(
+        finding
+            .with_fact(why)
+            .with_consequence("none, because nothing waits for it")
+            .with_remedy(Remedy::no_fix("nothing")),
+    )
+}
+
 /// Returns the workload that competes for a Lease outside GPUStack.
-fn find_candidates<'f, 'a>(
+pub(super) fn find_candidates<'f, 'a>(
     facts: &'f ClusterFacts<'a>,
     lease: &Lease,
 ) -> Option<WorkloadState<'f, 'a>> {

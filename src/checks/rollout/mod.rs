@@ -30,6 +30,7 @@ use std::time::Duration;
 
 use crate::catalog::models::leader_worker_set;
 use crate::catalog::providers::ProviderIndex;
+use crate::checks::present::controllers;
 use crate::cluster::change_lookups::Rejection;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
@@ -310,6 +311,8 @@ impl<'a> Assessment<'a> {
             let startup = self.startup_duration(rollout);
             rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
         }
+        self.findings
+            .extend(controllers::for_new_pods(self.original, &self.options.request.kubectl));
         let mut prediction = self.simulator.predict(&rollouts);
         let fixes = self
             .search(|it| Some(search::find_fixes_for_stalls(it, &rollouts, &prediction.rollouts)))

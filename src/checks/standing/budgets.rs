@@ -5,17 +5,23 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::catalog::models::leader_worker_set;
+use crate::catalog::operators::identify_manager;
 use crate::catalog::operators::identify_operator;
 use crate::checks::budgets::{self, format_threshold};
 use crate::checks::drain::operators;
 use crate::checks::{join_names, saturating_i64};
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::Meta;
+use crate::cluster::objects::Pod;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::phrasing::describe_nodes;
 use crate::document::risk::Cause;
 use crate::fixes::budget::{self, BudgetEdit};
 use crate::fixes::lasting;
@@ -24,6 +30,7 @@ use crate::gpustack::components::ComponentId;
 use crate::kubernetes::disruption::BudgetStatus;
 use crate::kubernetes::pdb_analysis::{self, BestCase, PdbAnalysis};
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::{health, workloads};
 
 use super::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_remedy, redundancy_severity, workload_finding};
@@ -151,6 +158,12 @@ pub(crate) fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
     {
         parts.push(format!("the status lags behind: {healthy} are healthy"));
     }
+    if analysis.allowed_now == 0
+        && analysis.pods().next().is_some()
+        && analysis.pods().all(|pod| pod.status.phase == "Pending")
+    {
+        parts.push("its pods are Pending, so a drain evicts them anyway".to_owned());
+    }
     if !status.disrupted_pods.is_empty() {
         parts.push(format!(
             "waits until evicted pods are deleted: {}",
@@ -233,6 +246,7 @@ fn autoscaler_names(analysis: &PdbAnalysis<'_>) -> String {
     Vec::from_iter(names).join(", ")
 }
 
+const RELEASE_ANNOTATION: &str = "meta.helm.sh/release-name";
 const CERTAINLY_UNSAFE: budgets::SeverityAndCertainty = (Severity::Unsafe, Certainty::Certain);
 
 /// Builds a finding about the PDB, noting its Helm release if it has one.
@@ -248,7 +262,7 @@ fn budget_finding(
 }
 
 fn with_release_note(analysis: &PdbAnalysis<'_>, finding: Finding) -> Finding {
-    match analysis.budget.metadata.annotations.get("meta.helm.sh/release-name") {
+    match analysis.budget.metadata.annotations.get(RELEASE_ANNOTATION) {
         Some(release) => finding.with_fact(format!(
             "the next upgrade of Helm release {release} undoes changes by hand"
         )),
@@ -275,7 +289,9 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         .filter(|workload| {
             needs_budget(workload) && budget::can_protect(facts.snapshot, &workload.key)
         })
-        .filter(|workload| budgets.protecting(workload).next().is_none());
+        .filter(|workload| {
+            budgets.protecting(workload).all(|analysis| lets_all_go(analysis, workload))
+        });
     unprotected
         .map(|workload| {
             let replicas = workload.desired.unwrap_or_default();
@@ -291,23 +307,44 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 severity,
                 format!("no PDB protects {}", workload.key.name),
             )
-            .with_fact(format!(
-                "{replicas} replicas, and no PDB of namespace {} selects them",
-                workload.key.namespace
-            ))
             .with_consequence(
                 "a drain may evict all replicas on its nodes together, before their \
                 replacements are Ready",
             );
+            let useless = budgets.protecting(workload).next().map(|analysis| analysis.budget);
+            let finding = finding.with_fact(match useless {
+                Some(budget) => format!(
+                    "PDB {} ({}) lets all its pods go at once",
+                    budget.metadata.name,
+                    format_threshold(budget)
+                ),
+                None => format!(
+                    "{replicas} replicas, and no PDB of namespace {} selects them",
+                    workload.key.namespace
+                ),
+            });
             if let Owner::Platform(owner) = Owner::of_workload(facts.fixes(), &workload.key) {
                 return finding.with_remedy(Remedy::no_fix(format!(
                     "nothing, as {owner} decides about its PDBs"
                 )));
             }
-            let fix = budget::create(facts.fixes(), &workload.key).ok();
+            let fix = match useless {
+                Some(budget) => budget::lasting_edit(
+                    facts.snapshot,
+                    budget,
+                    &BudgetEdit::allow_one(facts.snapshot, budget, replicas),
+                )
+                .ok(),
+                None => budget::create(facts.fixes(), &workload.key).ok(),
+            };
             finding.with_remedy(Advice::fix_or(fix, Remedy::new("allow one eviction at a time")))
         })
         .collect()
+}
+
+fn lets_all_go(analysis: &PdbAnalysis<'_>, workload: &WorkloadFacts<'_>) -> bool {
+    analysis.covered.len() == 1
+        && matches!(analysis.best_case, BestCase::Allows(most) if Some(most) >= workload.desired)
 }
 
 fn needs_budget(workload: &WorkloadFacts<'_>) -> bool {
@@ -326,7 +363,11 @@ pub(crate) fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         let finding = budget_finding(
             analysis,
             Code::PdbSelectsNothing,
-            Severity::AtRisk,
+            if is_being_installed(facts.snapshot, meta) {
+                Severity::Info
+            } else {
+                Severity::AtRisk
+            },
             format!("PDB {} selects no pod", meta.name),
         )
         .with_fact(explain_empty_selection(analysis).to_owned())
@@ -344,6 +385,15 @@ pub(crate) fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         ));
         Some(finding)
     })
+}
+
+/// Returns whether Helm has just created a PDB, which it does before the workloads of the release.
+fn is_being_installed(snapshot: &Snapshot, budget: &Meta) -> bool {
+    let Some(release) = budget.annotations.get_str(RELEASE_ANNOTATION) else { return false };
+    let mut workloads =
+        snapshot.objects.metas(Kind::Deployment).chain(snapshot.objects.metas(Kind::StatefulSet));
+    health::is_new(snapshot, budget)
+        && !workloads.any(|meta| meta.annotations.get_str(RELEASE_ANNOTATION) == Some(release))
 }
 
 /// Returns whether all of a PDB's workloads are StatefulSets of the same LeaderWorkerSet.
@@ -409,6 +459,9 @@ pub(crate) fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         if !matches!(analysis.best_case, BestCase::Never) {
             return None;
         }
+        if let Some(finding) = lifted_finding(facts, analysis) {
+            return Some(finding);
+        }
         let meta = &analysis.budget.metadata;
         let finding = budget_finding(
             analysis,
@@ -425,6 +478,29 @@ pub(crate) fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         .with_consequence("a drain hangs on any node that runs one of its pods");
         Some(with_eviction_fixes(facts, analysis, finding))
     })
+}
+
+/// Reports a PDB whose operator moves the pod after a cordon, as the drain does.
+fn lifted_finding(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Option<Finding> {
+    let manager =
+        identify_manager(facts.snapshot, analysis.budget).filter(|manager| !manager.is_final())?;
+    let message = format!(
+        "a drain waits on PDB {} until {} has moved the pod",
+        analysis.budget.metadata.name,
+        manager.operator_name()?
+    );
+    let step = manager.remedy_steps(analysis.pods().next()?).into_iter().next()?;
+    let finding = budgets::budget_finding(
+        analysis.budget,
+        Code::PdbNeverAllows,
+        Severity::AtRisk,
+        Certainty::Possible,
+        message,
+    )
+    .with_fact(manager.describe_behavior())
+    .with_fact(format!("evictions stay blocked if {}", manager.blocking_condition()?))
+    .with_consequence("if nothing moves the pod, the drain hangs");
+    Some(finding.with_remedy(operators::remedy_from_step(facts.kubectl, step)))
 }
 
 /// Gives a finding the fixes with which its PDB allows an eviction.
@@ -531,18 +607,44 @@ pub(crate) fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding>
         if !matches!(analysis.best_case, BestCase::AboveMinReplicas) {
             return None;
         }
-        let meta = &analysis.budget.metadata;
-        let finding = budget_finding(
-            analysis,
-            Code::HpaBudget,
-            Severity::AtRisk,
-            format!("PDB {} allows no eviction when its HPA has scaled down", meta.name),
-        )
-        .with_fact(format!(
+        let name = &analysis.budget.metadata.name;
+        let is_at_minimum = analysis.allowed_now == 0
+            && analysis.covered.iter().all(|covered| {
+                let replicas = covered
+                    .key
+                    .as_ref()
+                    .and_then(|key| workloads::desired_replicas(facts.snapshot, key));
+                covered
+                    .autoscaler
+                    .is_none_or(|scaler| replicas <= Some(scaler.spec.min_replicas.unwrap_or(1)))
+            });
+        let cordoned =
+            cordoned_nodes(facts, analysis.pods().filter(|pod| health::counts_for_budget(pod)));
+        let report =
+            |severity, message| budget_finding(analysis, Code::HpaBudget, severity, message);
+        let finding = if !is_at_minimum {
+            report(
+                Severity::AtRisk,
+                format!("PDB {name} allows no eviction when its HPA has scaled down"),
+            )
+            .with_consequence("a drain at a quiet hour hangs")
+        } else {
+            let finding = if cordoned.is_empty() {
+                report(Severity::AtRisk, format!("PDB {name} allows no eviction now"))
+            } else {
+                report(
+                    Severity::Unsafe,
+                    format!("the drain of {} hangs on PDB {name}", describe_nodes(&cordoned)),
+                )
+            };
+            finding
+                .because("its HPA runs the minimum of replicas, and the PDB requires them all")
+                .with_consequence("a drain hangs until the HPA scales up")
+        };
+        let finding = finding.with_fact(format!(
             "with its fewest replicas it allows none: {}",
             autoscaler_names(analysis)
-        ))
-        .with_consequence("a drain at a quiet hour hangs");
+        ));
         Some(with_eviction_fixes(facts, analysis, finding))
     })
 }
@@ -551,4 +653,14 @@ pub(crate) fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding>
 /// they do not count.
 fn largest_useful_min_available(analysis: &PdbAnalysis<'_>) -> i64 {
     (saturating_i64(analysis.pods().filter(|pod| !pod.is_finished()).count()) - 1).max(0)
+}
+
+/// Returns the cordoned nodes that run one of these pods.
+pub(crate) fn cordoned_nodes<'p>(
+    facts: &ClusterFacts<'_>,
+    pods: impl Iterator<Item = &'p Pod>,
+) -> Vec<String> {
+    let nodes = pods.filter_map(|pod| facts.node_of(pod)).filter(|node| node.spec.unschedulable);
+    let names: BTreeSet<&String> = nodes.map(|node| &node.metadata.name).collect();
+    names.into_iter().cloned().collect()
 }

@@ -91,6 +91,31 @@ pub(crate) struct ResolvedElection<'a> {
     pub holder: Option<Holder<'a>>,
 }
 
+impl<'a> WorkloadFacts<'a> {
+    /// Takes a static pod and its namesakes on other nodes as replicas. The kubelet appends the name of
+    /// its node (`pkg/kubelet/config/common.go`, generatePodName).
+    pub(crate) fn of_static_pod(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<Self> {
+        let prefix = static_name(pod)?;
+        let (namespace, name) = pod.key();
+        let pods = snapshot
+            .pods
+            .in_namespace(namespace)
+            .ok()?
+            .filter(|peer| static_name(peer) == Some(prefix));
+        Some(non_deployment_facts(
+            snapshot,
+            WorkloadKey::new("Pod", namespace, name),
+            pods.collect(),
+            None,
+            None,
+        ))
+    }
+}
+
+fn static_name(pod: &Pod) -> Option<&str> {
+    if pod.is_mirror() { pod.metadata.name.strip_suffix(pod.node()?) } else { None }
+}
+
 impl<'a> ClusterFacts<'a> {
     pub(crate) fn fixes(&self) -> FixContext<'_> {
         FixContext::new(self.snapshot, self.install)

@@ -52,6 +52,7 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Present, Placement], present::workloads::check_single_pods),
     (&[Present, Placement, Budgets], present::budgets::check),
     (&[Present, Placement, Leases], present::leases::check),
+    (&[Present, Placement, Leases], present::controllers::check),
     (&[Budgets], budgets::check_never_allows),
     (&[Budgets], budgets::check_uncomputable),
     (&[Budgets], budgets::check_overlap),

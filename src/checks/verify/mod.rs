@@ -5,6 +5,7 @@ mod survival;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::checks::present::controllers;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::BudgetView;
 use crate::document::codes::Code;
@@ -231,6 +232,7 @@ fn cluster_findings(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Vec<Find
             .into_iter()
             .filter(|finding| is_in_checked_namespace(facts, finding)),
     );
+    findings.extend(controllers::findings(facts.snapshot, &request.kubectl));
     let is_absent = facts.install.is_none() && !serving::is_gpustack_present(facts.snapshot);
     if is_absent && facts.snapshot.deployments.all().is_ok() {
         findings.push(install_not_found());

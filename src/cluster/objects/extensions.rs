@@ -137,3 +137,15 @@ slim! {
         client_config: WebhookClientConfig,
     }
 }
+
+impl CustomResourceDefinition {
+    /// Returns the Service of its conversion webhook. With one version, that is never called
+    /// (`k8s.io/apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go`).
+    pub(crate) fn conversion_service(&self) -> Option<&ServiceReference> {
+        let conversion = &self.spec.conversion;
+        if conversion.strategy != "Webhook" || self.spec.versions.len() == 1 {
+            return None;
+        }
+        conversion.webhook.as_ref()?.client_config.service.as_ref()
+    }
+}

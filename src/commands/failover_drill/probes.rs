@@ -133,8 +133,11 @@ impl Probes {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
     use crate::cluster::dry_run_results::Denial;
+    use crate::cluster::live::dry_run::DryRunOutcome;
     use crate::kubernetes::testing::snapshot;
 
     fn probes() -> Probes {

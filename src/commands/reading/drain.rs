@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::catalog::drainers;
 use crate::catalog::providers::{ProviderIndex, StorageServer};
+use crate::checks::present::controllers;
 use crate::cluster::config_maps::{AUTOSCALER_STATUS, KUBEADM_CONFIG};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -126,6 +127,8 @@ pub(crate) async fn read_with_reader(
         (Kind::PriorityClass, Scope::Cluster),
         // Only the volumes show whether a drained node or one of its pods serves storage.
         (Kind::PersistentVolume, Scope::Cluster),
+        // No replacement starts without the scheduler and the controller manager.
+        (Kind::Lease, Scope::Namespace(controllers::NAMESPACE.to_owned())),
     ];
     first.extend(pod_lists(query.names));
     let (reader, mut snapshot) = connect_and_read(connection, &first).await?;

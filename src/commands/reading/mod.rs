@@ -147,9 +147,11 @@ pub(crate) fn extension_namespaces(snapshot: &Snapshot) -> BTreeSet<String> {
         .flat_map(|configuration| &configuration.webhooks)
         .filter_map(|webhook| webhook.client_config.service.as_ref());
     let apis = snapshot.api_services.loaded().iter().filter_map(|api| api.spec.service.as_ref());
-    let conversions = snapshot.custom_resources.loaded().iter().filter_map(|definition| {
-        definition.spec.conversion.webhook.as_ref()?.client_config.service.as_ref()
-    });
+    let conversions = snapshot
+        .custom_resources
+        .loaded()
+        .iter()
+        .filter_map(|definition| definition.conversion_service());
     called.chain(apis).chain(conversions).map(|service| service.namespace.clone()).collect()
 }
 

@@ -5,6 +5,7 @@ use crate::cluster::objects::{
     DaemonSet, Node, NodeSelector, NodeSelectorTerm, Pod, PodSpec, SelectorOperator,
     SelectorRequirement, Toleration,
 };
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::selectors;
 
@@ -23,10 +24,11 @@ pub(crate) fn selects(set: &DaemonSet, node: &Node) -> bool {
     selectors::selects_node(&set.spec.template.spec, node)
 }
 
-/// Returns whether the controller creates a pod on a node.
+/// Returns whether the controller creates a pod on a node. A joining node delays a rollout only briefly.
 pub(crate) fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Node) -> bool {
     let mut taints = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
     selects(set, node)
+        && !health::is_joining(placement.snapshot(), node)
         && taints.all(|taint| {
             placement
                 .first_matching_toleration(&tolerations(&set.spec.template.spec), taint)

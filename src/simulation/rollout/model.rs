@@ -9,6 +9,7 @@ use std::sync::OnceLock;
 use crate::catalog::drainers::current_hold;
 use crate::catalog::replicas::LeaderOnly;
 use crate::cluster::ids::NodeId;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, Webhook};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::gap::Gap;
@@ -160,6 +161,13 @@ impl<'a> Simulator<'a> {
     pub(crate) fn pods_of(&self, key: &WorkloadKey) -> Vec<&'a Pod> {
         let snapshot = self.placement.snapshot();
         let mut pods = workloads::pods_of(snapshot, key);
+        if key.kind == WorkloadKind::DaemonSet {
+            let node_of = |pod: &Pod| snapshot.nodes.find("", daemon_set::target_node(pod)?);
+            pods.retain(|pod| {
+                pod.is_ready()
+                    || !node_of(pod).is_some_and(|node| health::is_joining(snapshot, node))
+            });
+        }
         pods.retain(|pod| !pod.is_finished() && !is_leaving(snapshot, pod));
         pods
     }

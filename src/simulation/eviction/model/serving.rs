@@ -136,15 +136,7 @@ impl<'p, 'a> BackendPass<'p, 'a> {
         match self.scope.snapshot.custom_resources.all() {
             Ok(definitions) => {
                 for definition in definitions {
-                    let service = definition
-                        .spec
-                        .conversion
-                        .webhook
-                        .as_ref()
-                        .and_then(|webhook| webhook.client_config.service.as_ref());
-                    if definition.spec.conversion.strategy == "Webhook"
-                        && let Some(service) = service
-                    {
+                    if let Some(service) = definition.conversion_service() {
                         let backend = self.service_backend(
                             &service.namespace,
                             &service.name,
