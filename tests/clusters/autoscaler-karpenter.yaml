@@ -10,6 +10,7 @@ run:
   policy/guard: {on: [n1], requests: {cpu: "2"}, service: {ports: [{port: 443}]}}
   ai/llm: {on: [spot], requests: {nvidia.com/gpu: "1"}, spec: {tolerations: [{key: gpu, operator: Exists}]}}
   ai/small: {on: [n2]}
+lags: true
 cases:
   a new node cannot prevent the outage of a webhook:
     {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [webhook-unserved: unsafe, replacement-pending: at-risk]}

@@ -3,6 +3,7 @@ nodes: [n1, n2, n3]
 run:
   ai/prefill: {on: [n1], labels: {llm-d.ai/role: prefill, llm-d.ai/model: llama}}
   ai/decode: {on: [n2], labels: {llm-d.ai/role: decode, llm-d.ai/model: llama}}
+lags: true
 cases:
   the only prefill pod may stop:
     ask: [n1]

@@ -4,6 +4,7 @@ run:
   ai/llama: {on: [n2, n3]}
   ai/picker: {on: [n1], startup: 20, service: {ports: [{port: 9002}]}}
   ai/qwen: {on: [n2, n3]}
+lags: true
 cases:
   without the picker's Service, the model's outage is unknown:
     {ask: [audit, deploy/llama, -n, ai], without: [Service], verdict: unknown, exit: 3, notAssessed: [endpoint picker]}

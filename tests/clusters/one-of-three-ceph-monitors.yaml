@@ -119,6 +119,7 @@ claims:
     accessModes: [ReadWriteOnce]
     storageClassName: ceph-block
     csi: {driver: rook-ceph.rbd.csi.ceph.com, volumeHandle: shop-data-db-0, volumeAttributes: {clusterID: rook-ceph, pool: replicapool}}
+lags: true
 cases:
   one of three ceph monitors:
     ask: [node-failure, n1]

@@ -203,18 +203,49 @@ struct PodRecord {
     next_try: Instant,
     /// How often it was Ready for a moment before it crashed.
     brief_starts: u8,
+    /// The restarts in its crash loop, which begins after the first short back-offs.
+    restarts: u32,
 }
 
 #[derive(PartialEq, Clone, Copy)]
 enum PodStage {
     New,
     Starting,
+    /// Its container runs between two crashes, and is not Ready.
+    Restarted,
+    /// Its container has exited, and the back-off is not reported yet.
+    Exited,
     Crashing,
     /// The pod has no probe, and its process has not failed yet.
     BrieflyReady,
     Ready,
     /// The pod has completed, or its deletion was confirmed.
     Done,
+}
+
+impl PodRecord {
+    /// Returns the next stage of a crash loop: running, terminated, and then the back-off.
+    fn advance_crash_loop(&mut self, is_ready_at_start: bool, is_endless: bool) -> PodStage {
+        let (stage, milliseconds) = match self.stage {
+            PodStage::Restarted | PodStage::BrieflyReady => (PodStage::Exited, 200),
+            PodStage::Exited => (PodStage::Crashing, 800),
+            _ if is_endless || is_ready_at_start && self.brief_starts < BRIEF_STARTS => {
+                (PodStage::BrieflyReady, 1000)
+            }
+            PodStage::Crashing => (PodStage::Crashing, 1000),
+            _ => (PodStage::Restarted, 200),
+        };
+        self.brief_starts =
+            self.brief_starts.saturating_add(u8::from(stage == PodStage::BrieflyReady));
+        self.restarts += u32::from(matches!(stage, PodStage::Restarted | PodStage::BrieflyReady));
+        self.next_try =
+            Instant::now() + Duration::from_millis(if is_endless { 1000 } else { milliseconds });
+        stage
+    }
+}
+
+fn crashes(pod: &Value) -> bool {
+    annotation_flag(pod, "crash") || annotation_flag(pod, "oom-loop")
 }
 
 impl KubeletLoop {
@@ -331,6 +362,7 @@ impl KubeletLoop {
                 stage: PodStage::New,
                 next_try: Instant::now(),
                 brief_starts: 0,
+                restarts: 2,
             };
             self.pods.insert(uid.to_owned(), fresh);
         }
@@ -341,9 +373,11 @@ impl KubeletLoop {
             return;
         }
         let mut real_kueue = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
+        let (address, restarts) = (record.address, record.restarts);
         let status = |stage, taken: &[u16]| {
-            let stage = if stage == PodStage::BrieflyReady { PodStage::Ready } else { stage };
-            pod_status(pod, stage, record.address, node_address, taken)
+            let restarts =
+                restarts + u32::from(matches!(stage, PodStage::Restarted | PodStage::BrieflyReady));
+            pod_status(pod, stage, restarts, [address, node_address], taken)
         };
         if pod["metadata"]["deletionTimestamp"].is_string() {
             let ending = *record.ending.get_or_insert_with(|| {
@@ -416,16 +450,9 @@ impl KubeletLoop {
                     .start_loading(uid, Duration::from_secs(seconds.parse().expect("seconds")));
             }
             taken = self.sockets.open(uid, record.address, listening_ports(pod).keys().copied());
-            stage = if !taken.is_empty() || annotation_flag(pod, "crash") {
-                record.next_try = Instant::now() + Duration::from_secs(1);
-                let restarts =
-                    stage != PodStage::BrieflyReady && record.brief_starts < BRIEF_STARTS;
-                if restarts && !taken.is_empty() && is_ready_once_started(pod) {
-                    record.brief_starts += 1;
-                    PodStage::BrieflyReady
-                } else {
-                    PodStage::Crashing
-                }
+            stage = if !taken.is_empty() || crashes(pod) {
+                let is_ready_at_start = !taken.is_empty() && is_ready_once_started(pod);
+                record.advance_crash_loop(is_ready_at_start, annotation_flag(pod, "oom-loop"))
             } else if age
                 < annotation_duration(pod, "start-delay").unwrap_or(Duration::from_millis(300))
                 || annotation_flag(pod, "never-ready")
@@ -656,7 +683,18 @@ fn port_in_argument(argument: &str) -> Option<u16> {
         .then(|| port.parse().ok())?
 }
 
-fn pod_status(pod: &Value, stage: PodStage, address: IpAddr, host: IpAddr, taken: &[u16]) -> Value {
+fn pod_status(
+    pod: &Value,
+    stage: PodStage,
+    restarts: u32,
+    [address, host]: [IpAddr; 2],
+    taken: &[u16],
+) -> Value {
+    let is_ready = matches!(stage, PodStage::Ready | PodStage::BrieflyReady);
+    let loops = matches!(
+        stage,
+        PodStage::Restarted | PodStage::BrieflyReady | PodStage::Exited | PodStage::Crashing
+    );
     let owned_by_job = pod["metadata"]["ownerReferences"]
         .as_array()
         .into_iter()
@@ -680,26 +718,25 @@ fn pod_status(pod: &Value, stage: PodStage, address: IpAddr, host: IpAddr, taken
                 .any(|other| other["name"] == container["name"])
         })
         .map(|container| {
-            let crashing = stage == PodStage::Crashing && (annotation_flag(pod, "crash") || colliding.contains(str_at(container, "/name")));
+            let (code, reason) = if annotation_flag(pod, "oom-loop") { (137, "OOMKilled") } else { (1, "Error") };
+            let crash = json!({"terminated": {"exitCode": code, "reason": reason, "startedAt": time, "finishedAt": time}});
+            let crashing = loops && (crashes(pod) || colliding.contains(str_at(container, "/name")));
             let exit = i32::from(failed) * 143;
             let state = match stage {
-                _ if crashing => json!({"waiting": {"reason": "CrashLoopBackOff", "message": "back-off restarting failed container"}}),
+                PodStage::Exited if crashing => crash.clone(),
+                PodStage::Crashing if crashing => json!({"waiting": {"reason": "CrashLoopBackOff", "message": "back-off restarting failed container"}}),
                 PodStage::Done => {
                     json!({"terminated": {"exitCode": exit, "reason": if failed { "Error" } else { "Completed" }, "finishedAt": time}})
                 }
                 _ => json!({"running": {"startedAt": time}}),
             };
-            let last = if crashing {
-                json!({"terminated": {"exitCode": 1, "reason": "Error", "message": "bind: address already in use"}})
-            } else {
-                json!({})
-            };
-            json!({"name": container["name"], "image": container["image"], "imageID": "", "ready": stage == PodStage::Ready,
-                "started": !crashing && stage != PodStage::Done, "restartCount": i32::from(crashing) * 3, "state": state, "lastState": last})
+            let last = if crashing { crash } else { json!({}) };
+            json!({"name": container["name"], "image": container["image"], "imageID": "", "ready": is_ready,
+                "started": state["running"].is_object(), "restartCount": u32::from(crashing) * restarts, "state": state, "lastState": last})
         })
         .collect();
-    let ready = if stage == PodStage::Ready { "True" } else { "False" };
-    let reason = (stage != PodStage::Ready).then_some("ContainersNotReady");
+    let ready = if is_ready { "True" } else { "False" };
+    let reason = (!is_ready).then_some("ContainersNotReady");
     let conditions: Vec<Value> = [
         ("Initialized", "True", None),
         ("Ready", ready, reason),

@@ -14,6 +14,7 @@ use tempfile::TempDir;
 
 use crate::api::{Api, str_at};
 use crate::observed;
+use crate::real_chart::package;
 use crate::state::{self, State};
 use crate::third_party::ThirdPartyProgram;
 
@@ -49,7 +50,21 @@ pub fn ensure_built() -> Result<PathBuf, String> {
             ("charts/kueue/templates/webhook", "webhook"),
         ],
     };
+    package::ensure_downloaded()?;
     kueue.ensure_built()
+}
+
+/// Returns the configuration that GPUStack's chart gives Kueue, without what only Kueue 0.18 knows.
+fn chart_configuration() -> Value {
+    let file = package::ensure_downloaded().expect("the charts").operator.join("values.yaml");
+    let values: Value =
+        serde_saphyr::from_str(&fs::read_to_string(file).expect("the values")).expect("YAML");
+    let mut config =
+        serde_saphyr::from_str(str_at(&values, "/kueue/managerConfig/controllerManagerConfigYaml"))
+            .expect("a configuration");
+    let newer = json!({"resources": null, "featureGates": {"QuotaCheckStrategy": null, "TASRespectNodeAffinityPreferred": null}});
+    json_patch::merge(&mut config, &newer);
+    config
 }
 
 /// Returns the objects from the chart that Kueue needs in order to become ready.
@@ -190,15 +205,16 @@ impl Processes {
         self.write_certificates(&certificates);
         // Disable `VisibilityOnDemand`: it binds a port on all addresses, and all replicas share
         // this machine.
-        let config = json!({"apiVersion": "config.kueue.x-k8s.io/v1beta2", "kind": "Configuration", "namespace": NAMESPACE,
+        let local = json!({ "namespace": NAMESPACE,
             "health": {"healthProbeBindAddress": format!("{address}:{HEALTH}")}, "metrics": {"bindAddress": format!("{address}:8443")},
             "webhook": {"host": address, "port": 9443, "certDir": certificates},
             "leaderElection": {"leaderElect": true, "resourceName": LEASE, "resourceNamespace": NAMESPACE},
             "clientConnection": {"qps": 50, "burst": 100},
             "internalCertManagement": {"enable": true, "webhookServiceName": "kueue-webhook-service", "webhookSecretName": SECRET},
             "managedJobsNamespaceSelector": {"matchExpressions": managed_namespace_selector()},
-            "featureGates": {"VisibilityOnDemand": false},
-            "integrations": {"frameworks": ["batch/job", "pod", "deployment", "statefulset"]}});
+            "featureGates": {"VisibilityOnDemand": false}});
+        let mut config = chart_configuration();
+        json_patch::merge(&mut config, &local);
         let file = folder.join("config.yaml");
         fs::write(&file, config.to_string()).expect("a configuration");
         let log = File::options()

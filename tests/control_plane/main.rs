@@ -64,6 +64,7 @@ mod views;
 mod volumes;
 mod watch_cache;
 mod what_if;
+mod working;
 #[path = "../support/worse.rs"]
 mod worse;
 mod writes;
@@ -121,6 +122,7 @@ fn main() {
         (audit::AUDIT_ENV_VAR, audit::run_trial),
         (starts::STARTS_ENV_VAR, starts::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
+        (working::WORKING_ENV_VAR, working::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
@@ -172,6 +174,7 @@ fn main() {
         .chain(upgrades::trials())
         .chain(audit::trials())
         .chain([live::trial()])
+        .chain(working::trials())
         .chain(drainers::trials())
         .chain(real_drainers::trials())
         .chain(real_nodes::trial());

@@ -235,6 +235,7 @@ impl MaintenanceTrial<'_> {
             // `drain` first does a server-side dry run, and the drill probes with one.
             "kubectl-gpustack_ha: create pods  for nothing",
             "kubectl-gpustack_ha: create pods eviction for nothing",
+            "kubectl-gpustack_ha: create selfsubjectaccessreviews  for nothing",
             "kubectl: create pods eviction",
             "kubectl: patch nodes ",
         ];

@@ -372,7 +372,10 @@ impl RbacTrial<'_> {
         for event in events.iter().filter(ours) {
             let (verb, resource) =
                 (event["verb"].as_str().unwrap_or_default(), &event["objectRef"]["resource"]);
-            if !(verb == "list" || verb == "get" && resource.is_null()) {
+            // The probe of the webhooks asks for its permission first.
+            let is_probe = str_at(event, "/requestURI").ends_with("?dryRun=All")
+                && event["responseStatus"]["code"] != 403;
+            if !(is_probe || verb == "list" || verb == "get" && resource.is_null()) {
                 problems.push(format!("{verb} {}", event["requestURI"]));
             }
         }

@@ -6,7 +6,7 @@
 //! `incidents` breaks the installation, and repairs it as advised.
 //! `lint` compares `values lint` with what Helm renders for each key.
 
-mod incidents;
+pub mod incidents;
 pub mod journey;
 pub mod lasting;
 mod lint;

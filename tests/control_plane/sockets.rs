@@ -163,6 +163,9 @@ fn handle_requests(stream: impl Read + Write) -> Option<()> {
         }
         let mut body = vec![0; length];
         stream.read_exact(&mut body).ok()?;
+        if path == "/hang" {
+            continue;
+        }
         let reply = reply(&path, &serde_json::from_slice(&body).unwrap_or_default()).to_string();
         // The API server chooses an endpoint only when it connects. With keep-alive, it calls a
         // terminating pod until the pod exits, and that call fails.

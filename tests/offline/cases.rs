@@ -12,10 +12,11 @@ use serde_json::{Map, Value, json};
 use crate::runner::{Formats, Input};
 use crate::sample::{Extent, OneIn};
 use crate::short_form::ShortForm;
-use crate::{each, fail_on_problems, laws, name_of, recordings, switches, wording};
+use crate::{each, fail_on_problems, laws, name_of, recordings, switches, variants, wording};
 
 /// The states on which the laws are checked.
 const LAWS_SAMPLE: OneIn = OneIn { quick: 32, ci: 1 };
+const VARIANTS_SAMPLE: OneIn = OneIn { quick: 64, ci: 1 };
 
 /// The fields of a file's first YAML document that do not describe the cluster.
 #[derive(Deserialize)]
@@ -26,6 +27,9 @@ struct Header {
     /// Flags for the comparison with `--each`. A cluster with several installations must name one.
     #[serde(default)]
     each_flags: Vec<String>,
+    /// Whether the law on lagging pods is always checked, because the state has broken it.
+    #[serde(default)]
+    lags: bool,
     /// The cases, by title.
     cases: BTreeMap<String, Case>,
     /// The other fields, which are a [`ShortForm`].
@@ -111,6 +115,12 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("laws/{name}"), move || laws::check(&input)));
     }
+    if has_nodes && (header.lags || extent.includes(&name, VARIANTS_SAMPLE)) {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("lagging/{name}"), move || {
+            variants::check_lagging_pods(&input)
+        }));
+    }
     for (title, case) in header.cases {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("{name}: {title}"), move || case.check(&input)));
@@ -148,10 +158,34 @@ impl Case {
     fn check(&self, input: &Input) -> Result<(), Failed> {
         self.require_named_cause()?;
         self.check_on(input)?;
+        self.check_with_unusable_nodes(input)?;
         if self.saved {
             self.check_on(&input.saved()).map_err(|failed| {
                 format!("from a snapshot: {}", failed.message().unwrap_or_default())
             })?;
+        }
+        Ok(())
+    }
+
+    /// Unusable nodes hide no stall.
+    fn check_with_unusable_nodes(&self, input: &Input) -> Result<(), Failed> {
+        let stalls = self
+            .findings
+            .iter()
+            .any(|finding| finding == "rollout-stalls" || finding.get("rollout-stalls").is_some());
+        if stalls
+            && self.ask[0] == "rollout-preflight"
+            && self.without.is_empty()
+            && !self.partial
+            && self.says.is_empty()
+            && let Some(larger) = variants::with_unusable_nodes(input)
+        {
+            let arguments = [self.ask.clone(), vec!["--complete".to_owned()]].concat();
+            let document =
+                larger.run_in_process(&arguments, Formats::Verdicts)?.document.unwrap_or_default();
+            if document["verdict"] != json!(self.verdict) {
+                return Err(format!("with unusable nodes, it is {}", document["verdict"]).into());
+            }
         }
         Ok(())
     }

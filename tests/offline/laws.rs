@@ -167,12 +167,12 @@ fn order(audit: &Value) -> Vec<String> {
 }
 
 /// Returns the document of a command line, or `null` if it prints none.
-fn ask(cluster: &Input, line: &str) -> Result<Value, Failed> {
+pub fn ask(cluster: &Input, line: &str) -> Result<Value, Failed> {
     let arguments = Vec::from_iter(line.split_whitespace().map(str::to_owned));
     Ok(cluster.run_in_process(&arguments, Formats::Verdicts)?.document.unwrap_or_default())
 }
 
-fn rank(verdict: &Value) -> Option<usize> {
+pub fn rank(verdict: &Value) -> Option<usize> {
     VERDICTS.iter().position(|it| verdict == it)
 }
 

@@ -37,6 +37,7 @@ mod state;
 mod style;
 #[path = "../support/switches.rs"]
 mod switches;
+mod variants;
 mod withheld;
 mod wording;
 #[path = "../support/worse.rs"]

@@ -223,7 +223,7 @@ fn expect_nothing_broken(user: &User<'_>) -> Step {
     })
 }
 
-fn eventually<T>(check: impl Fn() -> Result<T, String>) -> Result<T, String> {
+pub fn eventually<T>(check: impl Fn() -> Result<T, String>) -> Result<T, String> {
     let deadline = Instant::now() + PATIENCE;
     loop {
         match check() {
