@@ -94,7 +94,7 @@ fn component_placement<'a>(
     let on_nodes = count_ready_by_domain(facts, workload, &|pod| pod.node());
     let in_zones = count_ready_by_domain(facts, workload, &zone_of);
     let model = workload.pods.first().and_then(|pod| ModelPods::of(facts.snapshot, pod));
-    let model = model.map(ModelPods::assume_ready_pods_serve);
+    let model = model.map(|model| model.assume_ready_pods_serve(facts.snapshot));
     let count_left = |ready_there: usize, is_lost: &dyn Fn(&Pod) -> bool| {
         let is_up = |pod| facts.is_ready(pod) && !is_lost(pod);
         let serving = model.as_ref().and_then(|model| model.count_serving_in_all_roles(is_up));

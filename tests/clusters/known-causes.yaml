@@ -22,7 +22,7 @@ run:
     each: [{}, {spec: {nodeName: ''}, status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]}}]
 cases:
   the quota is named:
-    {ask: [placement, -n, shop], verdict: unknown, exit: 0, findings: [replicas-not-ready], opens: [exceeded quota]}
+    {ask: [placement, -n, shop], verdict: at-risk, exit: 0, findings: [replicas-not-ready], opens: [exceeded quota]}
   the pressure is named:
     {ask: [placement, -n, disk], verdict: unsafe, exit: 0, findings: [replicas-not-ready], opens: [n2 has DiskPressure]}
   a drain advises its end first:

@@ -7,9 +7,9 @@ cases:
   a PDB that selects only the leader never allows an eviction, with any number of replicas:
     reports: ["https://github.com/zalando/postgres-operator/issues/611"]
     ask: [pdb, -A]
-    verdict: unsafe
+    verdict: at-risk
     exit: 0
-    findings: [pdb-never-allows: unsafe]
+    findings: [pdb-never-allows: at-risk]
     document: {/budgets/0/canEverAllow: false}
   leases reports a holder that no longer exists:
     ask: [leases, -A]

@@ -12,8 +12,9 @@ cases:
     findings: [{strategy-recreate: info}]
     document:
       /checks/3/what: replicas run on different nodes
-      /checks/4/code: strategy-recreate
-      /checks/5/what: tolerates its nodes' taints
+      /checks/4/code: pdb-missing
+      /checks/5/code: strategy-recreate
+      /checks/6/what: tolerates its nodes' taints
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -9,7 +9,7 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [{rollout-stalls: at-risk}]
-    shows: [CrashLoopBackOff]
+    shows: [is in a crash loop]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -45,7 +45,9 @@ enum Lag {
 pub fn check_lagging_pods(cluster: &Input) -> Result<(), Failed> {
     let mut nodes = BTreeSet::new();
     let pods = cluster.objects.iter().filter(|object| {
-        is_ready_replica(object) && nodes.insert(text(&object["spec"]["nodeName"]))
+        is_ready_replica(object)
+            && !proves_its_image(object)
+            && nodes.insert(text(&object["spec"]["nodeName"]))
     });
 
     let mut violations = Vec::new();
@@ -83,6 +85,11 @@ pub fn check_lagging_pods(cluster: &Input) -> Result<(), Failed> {
         }
     }
     fail_on_problems(violations)
+}
+
+/// Returns whether the pod is the evidence that its node has an image, which stays after the pod.
+fn proves_its_image(pod: &Value) -> bool {
+    list(&pod["spec"]["containers"]).iter().any(|container| container["imagePullPolicy"] == "Never")
 }
 
 /// A static pod runs on without its mirror, and without its kubelet.

@@ -154,12 +154,12 @@ impl<'a> ModelPods<'a> {
 
     /// Leaves out the unready pods of each role that has no complete group. Its Ready pods may
     /// serve nevertheless, so their loss must not pass as harmless.
-    pub(crate) fn assume_ready_pods_serve(mut self) -> Self {
-        let complete = self.groups.iter().filter(|group| group.is_complete(health::has_worked));
+    pub(crate) fn assume_ready_pods_serve(mut self, snapshot: &Snapshot) -> Self {
+        let serves = |pod: &Pod| health::is_serving(snapshot, pod);
+        let complete = self.groups.iter().filter(|group| group.is_complete(serves));
         let serving_roles: BTreeSet<_> = complete.map(|group| group.role).collect();
         for group in self.groups.iter_mut().filter(|group| !serving_roles.contains(&group.role)) {
-            let ready: Vec<&Pod> =
-                group.pods.iter().copied().filter(|pod| health::has_worked(pod)).collect();
+            let ready: Vec<&Pod> = group.pods.iter().copied().filter(|pod| serves(pod)).collect();
             if !ready.is_empty() && ready.len() < group.pods.len() {
                 group.counted = group.counted.clamp(1, i64::try_from(ready.len()).unwrap_or(1));
                 group.pods = ready;

@@ -25,7 +25,7 @@ fn member_of_set(name: &str, group: usize) -> String {
 fn serving(pods: &[String], asked: &str, lost: &[&str]) -> i64 {
     let cluster = snapshot(&pods.concat());
     let pod = cluster.pods.find("n", asked).unwrap();
-    let model = ModelPods::of(&cluster, pod).unwrap().assume_ready_pods_serve();
+    let model = ModelPods::of(&cluster, pod).unwrap().assume_ready_pods_serve(&cluster);
     let is_up = |pod: &Pod| health::has_worked(pod) && !lost.contains(&pod.metadata.name.as_str());
     model.count_serving(model.role_of(pod), is_up)
 }

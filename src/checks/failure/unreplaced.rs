@@ -53,7 +53,11 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
     }
     for (key, lost) in daemon_sets {
         let pods = context.model.baseline.workload_pods(&key);
-        let ready = pods.iter().flat_map(|workload| &workload.pods).filter(|pod| pod.ready);
+        let ready = pods.iter().flat_map(|workload| &workload.pods).filter(|member| {
+            let pod = context.model.baseline.pod(member.index);
+            let is_lost = || context.nodes.iter().any(|node| pod.node() == Some(node));
+            member.ready && (context.model.baseline.is_kubelet_reachable(pod) || is_lost())
+        });
         let before = saturating_i64(ready.count()).max(lost);
         rows.push(row(context, key, [before, before - lost], RecoveryCause::DaemonSet));
     }

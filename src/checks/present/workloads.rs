@@ -43,8 +43,14 @@ pub(crate) fn check_daemon_sets(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     for set in facts.daemon_sets() {
         let key = WorkloadKey::new("DaemonSet", &set.metadata.namespace, &set.metadata.name);
         let mut pods = workloads::pods_of(facts.snapshot, &key);
+        let rejections = pods.iter().filter(|pod| health::was_rejected(pod)).count();
         pods.retain(|pod| !pod.is_finished());
-        let missing = count_missing_daemons(facts.snapshot, set, &pods);
+        // A rejected pod shows that the DaemonSet has tried, however new it is.
+        let missing = if pods.is_empty() && rejections > 0 {
+            set.status.desired_number_scheduled
+        } else {
+            count_missing_daemons(facts.snapshot, set, &pods)
+        };
         pods.retain(|pod| facts.node_of(pod).is_some_and(|node| node.is_ready()));
         let mut state = WorkloadState::new(facts, &key, pods, None);
         state.desired += missing;
@@ -57,12 +63,11 @@ pub(crate) fn check_daemon_sets(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 
 /// Counts the pods that a DaemonSet has had time to create, and that do not exist.
 fn count_missing_daemons(snapshot: &Snapshot, set: &DaemonSet, pods: &[&Pod]) -> i64 {
-    let missing = set
-        .status
-        .desired_number_scheduled
-        .saturating_sub(saturating_i64(pods.len()).max(set.status.number_ready));
-    let has_all_pods =
-        snapshot.has_whole_lists() && snapshot.pods.in_namespace(&set.metadata.namespace).is_ok();
+    let found = saturating_i64(pods.len());
+    let missing = set.status.desired_number_scheduled.saturating_sub(found);
+    let has_all_pods = snapshot.has_whole_lists()
+        && snapshot.pods.in_namespace(&set.metadata.namespace).is_ok()
+        && set.status.number_ready <= found;
     if missing <= 0
         || !has_all_pods
         || set.metadata.is_terminating()

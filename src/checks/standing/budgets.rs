@@ -314,7 +314,7 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             let useless = budgets.protecting(workload).next().map(|analysis| analysis.budget);
             let finding = finding.with_fact(match useless {
                 Some(budget) => format!(
-                    "PDB {} ({}) lets all its pods go at once",
+                    "PDB {} ({}) allows the eviction of all its pods",
                     budget.metadata.name,
                     format_threshold(budget)
                 ),
@@ -343,8 +343,10 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 fn lets_all_go(analysis: &PdbAnalysis<'_>, workload: &WorkloadFacts<'_>) -> bool {
-    analysis.covered.len() == 1
-        && matches!(analysis.best_case, BestCase::Allows(most) if Some(most) >= workload.desired)
+    let [covered] = &analysis.covered[..] else { return false };
+    // The best case is that of the most replicas.
+    let replicas = covered.autoscaler.map(|scaler| scaler.spec.max_replicas).max(workload.desired);
+    matches!(analysis.best_case, BestCase::Allows(most) if Some(most) >= replicas)
 }
 
 fn needs_budget(workload: &WorkloadFacts<'_>) -> bool {

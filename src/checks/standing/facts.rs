@@ -254,7 +254,7 @@ impl<'a> ClusterFacts<'a> {
                 crash_loops::find(self.snapshot, pod).and_then(crash_loops::describe_last_exit);
             let why = match exit {
                 Some(exit) => format!("container {container} last ended with {exit}"),
-                None => format!("container {container} keeps exiting"),
+                None => format!("container {container}: {}", crash_loops::BACK_OFF),
             };
             return (ReplicaState::CrashLoops, Some(why));
         }

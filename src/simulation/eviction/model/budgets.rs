@@ -162,8 +162,12 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
             if leaves || self.owners.waiting.iter().any(|waiting| std::ptr::eq(waiting.pod, *pod)) {
                 continue;
             }
-            entry.others.push(to_budget_pod(pod));
-            if pod.is_starting() && self.scope.baseline.is_kubelet_reachable(pod) {
+            // The node controller is about to mark the pods of an unreachable node as not Ready.
+            let is_reachable = self.scope.baseline.is_kubelet_reachable(pod);
+            let mut other = to_budget_pod(pod);
+            other.healthy &= is_reachable;
+            entry.others.push(other);
+            if pod.is_starting() && is_reachable {
                 entry.starting.push(&pod.metadata.name);
             }
         }

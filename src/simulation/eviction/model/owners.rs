@@ -178,7 +178,9 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         if let Some(known) = self.models.get(key) {
             return Some(Arc::clone(known));
         }
-        let model = Arc::new(ModelPods::of(self.scope.snapshot, pod)?.assume_ready_pods_serve());
+        let model = Arc::new(
+            ModelPods::of(self.scope.snapshot, pod)?.assume_ready_pods_serve(self.scope.snapshot),
+        );
         self.models.insert(key.clone(), Arc::clone(&model));
         Some(model)
     }
