@@ -112,7 +112,13 @@ fn common_findings(all: &[Vec<Finding>]) -> Vec<Finding> {
                     .find(|other| other.code == finding.code && other.object == finding.object)?;
                 let order =
                     (same.severity, same.certainty).cmp(&(mildest.severity, mildest.certainty));
-                let best_case = index == 0 && same.certainty == Certainty::Certain;
+                // Tables show the durations of the worst case.
+                let is_shorter = same
+                    .harm
+                    .downtime
+                    .zip(mildest.harm.downtime)
+                    .is_some_and(|(own, worst)| own.most < worst.most);
+                let best_case = index == 0 && same.certainty == Certainty::Certain && !is_shorter;
                 if order.is_lt() || order.is_eq() && best_case {
                     mildest = same.clone();
                 }
