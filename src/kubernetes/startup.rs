@@ -255,7 +255,7 @@ mod tests {
             "spec": {"containers": [{"name": "main", "readinessProbe": {"periodSeconds": 5}}]},
             "status": {
                 "conditions": conditions,
-                "containerStatuses": [{"name": "main", "state": {"running": {"startedAt": at(started)}}}],
+                "containerStatuses": [{"name": "main", "ready": true, "state": {"running": {"startedAt": at(started)}}}],
             },
         })
     }

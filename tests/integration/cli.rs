@@ -797,17 +797,14 @@ fn it_is_always_a_dry_run() {
     }
     // A server-side dry run is not possible with files.
     let output = preflight(&["cp-1", "--dry-run=server", "-f", TWO_REPLICA_EXAMPLE, "--complete"]);
-    assert_eq!((output.status.code(), stdout_of(&output)), (Some(1), expected));
+    assert_eq!((output.status.code(), stdout_of(&output)), (Some(1), expected.clone()));
     assert!(
         stderr_of(&output).starts_with("note: files have no API server"),
         "{}",
         stderr_of(&output)
     );
-    assert_error(
-        &preflight(&["cp-1", "--dry-run=none", "-f", TWO_REPLICA_EXAMPLE]),
-        2,
-        &["--dry-run", "none"],
-    );
+    let output = preflight(&["cp-1", "--dry-run=none", "-f", TWO_REPLICA_EXAMPLE, "--complete"]);
+    assert_eq!((output.status.code(), stdout_of(&output)), (Some(1), expected));
 }
 
 fn output_with_non_ascii_context(path: &str, words: &[&str]) -> String {

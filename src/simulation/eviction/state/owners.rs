@@ -268,7 +268,11 @@ impl<'a> RunState<'a> {
         let below = |pod: &Pod| {
             stateful_set::wants_pod(stateful, &pod.metadata.name) && lower(&pod.metadata.name)
         };
-        let staying = workload.staying.iter().filter(|pod| below(pod) && pod.is_ready()).count();
+        let staying = workload
+            .staying
+            .iter()
+            .filter(|pod| below(pod) && pod.is_ready() && model.baseline.is_kubelet_reachable(pod))
+            .count();
         let replacements = self.replacements.of_workload(index).map(|(_, pod)| pod);
         let candidates = model
             .controllers_of(index)
