@@ -14,13 +14,16 @@ pub(crate) const OUT_OF_MEMORY: &str = "OOMKilled";
 const LONG_RUN_SECONDS: i64 = 3600;
 /// A container has recovered once it has run for twice as long as last time, plus this.
 const MARGIN_SECONDS: i64 = 60;
+/// The scheduler and the controller manager may lose their Leases together, so two pods prove nothing.
+const MIN_REBOOTED_PODS: usize = 3;
 
 /// Returns the first container of a pod that is in a crash loop. The pod may be Ready at this moment.
 pub(crate) fn find<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<&'a ContainerStatus> {
     if pod.is_finished() || pod.metadata.is_terminating() {
         return None;
     }
-    unfinished_containers(pod).find(|status| loops(snapshot, status))
+    unfinished_containers(pod)
+        .find(|status| loops(snapshot, status) && !stopped_with_its_node(snapshot, pod, status))
 }
 
 /// Returns the containers of a pod, except those that have succeeded and do not restart.
@@ -76,6 +79,21 @@ fn loops(snapshot: &Snapshot, status: &ContainerStatus) -> bool {
     }
 }
 
+/// Returns whether a running container last ended in a reboot under Docker. That looks like a crash with
+/// exit code 255, except that the other pods of the node ended in the same second.
+fn stopped_with_its_node(snapshot: &Snapshot, pod: &Pod, status: &ContainerStatus) -> bool {
+    let (Some(node), Some(end)) = (pod.node(), status.times.last_end.get()) else { return false };
+    let ended_then = |other: &ContainerStatus| {
+        other.times.last_end.get() == Some(end)
+            && other.last_exit().is_some_and(|exit| exit.exit_code == 255)
+    };
+    let stopped = snapshot
+        .pods
+        .loaded_on_node(node)
+        .filter(|other| other.status.container_statuses.iter().any(ended_then));
+    status.is_running() && ended_then(status) && stopped.count() >= MIN_REBOOTED_PODS
+}
+
 /// containerd reports this for a container that it finds dead after a reboot.
 fn is_reboot(exit: &ContainerExit) -> bool {
     exit.exit_code == 255 && exit.reason == "Unknown"
@@ -88,4 +106,25 @@ pub(crate) fn describe_last_exit(status: &ContainerStatus) -> Option<String> {
         "" | "Error" | "Completed" => format!("exit code {}", exit.exit_code),
         reason => reason.to_owned(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn pods_that_end_together_were_rebooted() {
+        let pod = |index| {
+            format!(
+                "---\n{{apiVersion: v1, kind: Pod, metadata: {{name: p{index}, namespace: n}}, spec: {{nodeName: a}}, \
+                status: {{phase: Running, containerStatuses: [{{name: c, restartCount: 4, lastState: \
+                {{terminated: {{exitCode: 255, reason: Error, finishedAt: '2026-01-01T00:05:00Z'}}}}}}]}}}}\n"
+            )
+        };
+        for (count, is_loop) in [(2, true), (3, false)] {
+            let cluster = snapshot(&(0..count).map(pod).collect::<String>());
+            assert_eq!(find(&cluster, cluster.pods.find("n", "p0").unwrap()).is_some(), is_loop);
+        }
+    }
 }
