@@ -156,6 +156,12 @@ fn break_webhook(harness: &Harness, user: &User<'_>, state: &Path) -> Step {
 }
 
 fn pass_real_kueue(user: &User<'_>) -> Step {
+    // Kueue's webhook must serve before a Deployment can be created.
+    user.succeed("kubectl create namespace app")?;
+    eventually(|| {
+        user.succeed("kubectl create deployment web --image=main --replicas=2 -n app").map(drop)
+    })?;
+    user.succeed("kubectl rollout status deployment/web -n app --timeout=2m")?;
     eventually(|| expect_answer(user))?;
     let owner = json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "none", "uid": "1", "controller": true});
     let orphan = json!({"metadata": {"name": "orphan", "ownerReferences": [owner]}, "spec": {"containers": [{"name": "main", "image": "example"}]}});
