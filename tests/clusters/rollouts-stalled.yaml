@@ -20,18 +20,18 @@ cases:
     exit: 0
     findings: [rollout-stalls: at-risk]
     document:
-      /findings/1/object: {kind: Deployment, namespace: app, name: crowded}
-      /findings/1/evidence/0: "crowded-1-1: 0/2 nodes are available: 2 Too many pods."
-      /findings/2/code: rollout-stalls
-      /findings/2/object: {kind: Deployment, namespace: app, name: large}
-      /findings/2/evidence/0: "n1: Insufficient cpu"
+      /findings/2/object: {kind: Deployment, namespace: app, name: crowded}
+      /findings/2/evidence/0: "crowded-1-1: 0/2 nodes are available: 2 Too many pods."
       /findings/3/code: rollout-stalls
-      /findings/3/object: {kind: Deployment, namespace: app, name: web}
-      /findings/3/certainty: certain
-      /findings/3/evidence/0: "n1, n2: node(s) didn't match pod anti-affinity rules"
-      /findings/4/code: surge-port-collision
-      /findings/4/object: {kind: DaemonSet, namespace: app, name: agent}
-      /findings/4/evidence/0: "binds 54323 (declared by container main)"
+      /findings/3/object: {kind: Deployment, namespace: app, name: large}
+      /findings/3/evidence/0: "n1: Insufficient cpu"
+      /findings/4/code: rollout-stalls
+      /findings/4/object: {kind: Deployment, namespace: app, name: web}
+      /findings/4/certainty: certain
+      /findings/4/evidence/0: "n1, n2: node(s) didn't match pod anti-affinity rules"
+      /findings/5/code: surge-port-collision
+      /findings/5/object: {kind: DaemonSet, namespace: app, name: agent}
+      /findings/5/evidence/0: "binds 54323 (declared by container main)"
       /findings/6/severity: info
   no stalled rollout is reported if pods were not read:
     ask: [placement, -A]

@@ -192,7 +192,9 @@ impl<'a> RunState<'a> {
         }
         let mut pods = budget.others.clone();
         for candidate in &budget.candidates {
-            let pod = to_budget_pod(model.candidates[*candidate].pod);
+            let entry = &model.candidates[*candidate];
+            let mut pod = to_budget_pod(entry.pod);
+            pod.healthy &= !entry.is_victim || model.baseline.is_kubelet_reachable(entry.pod);
             match self.fates[*candidate] {
                 PodFate::Gone(_) => {}
                 PodFate::Terminating(_) => pods.push(BudgetPod { healthy: false, ..pod }),
