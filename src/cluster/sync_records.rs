@@ -28,12 +28,23 @@ const MARK_PREFIXES: [&str; 2] = ["argocd.argoproj.io/", "kustomize.toolkit.flux
 const OTHER_MARKS: [&str; 3] =
     ["app.kubernetes.io/instance", "helm.sh/hook", "helm.sh/resource-policy"];
 
-/// The defaults of Flux's schemas, for objects that do not show who owns their fields.
-const DEFAULTS: [(&str, &str, &str); 3] = [
+/// The defaults of Flux's schemas, for objects that do not show who owns their fields, and for
+/// the items of lists, which have one owner (`api/v1/kustomization_types.go` of kustomize-controller,
+/// and `api/v2/helmrelease_types.go` of helm-controller).
+const DEFAULTS: [FieldDefault; 6] = [
     ("/spec", "force", "false"),
     ("/spec/chart/spec", "reconcileStrategy", r#""ChartVersion""#),
     ("/spec/chart/spec", "version", r#""*""#),
+    ("/spec/chart/spec/verify", "provider", r#""cosign""#),
+    ("/spec/postBuild/substituteFrom", "optional", "false"),
+    ("/spec/uninstall", "deletionPropagation", r#""background""#),
 ];
+
+/// The digests of older snapshots ignore only this many of [`DEFAULTS`].
+const OLDER_DEFAULTS: usize = 3;
+
+/// The pointer to a map or a list of maps, a key, and its default as JSON.
+type FieldDefault = (&'static str, &'static str, &'static str);
 
 /// An application of Argo CD or Flux, or one of its objects.
 #[derive(Clone, Debug, Deserialize, Serialize)]
@@ -41,7 +52,7 @@ const DEFAULTS: [(&str, &str, &str); 3] = [
 pub(crate) struct SyncRecord {
     /// Its name and its marks. An application also has its options and its inventory.
     pub object: Value,
-    /// The SHA-256 of its UID and of the fields that its applier owns; absent for a Secret.
+    /// The SHA-256 of its UID and of the fields that its applier owns; absent for a Secret, and with `--no-digests`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     digest: Option<String>,
 }
@@ -58,6 +69,10 @@ impl SyncRecords {
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&ObjectId, &SyncRecord)> {
         self.0.iter()
+    }
+
+    pub(crate) fn omit_digests(&mut self) {
+        self.0.values_mut().for_each(|record| record.digest = None);
     }
 
     pub(crate) fn add(&mut self, records: impl IntoIterator<Item = SyncRecord>) {
@@ -90,7 +105,7 @@ impl SyncRecord {
         if deploys(&id) {
             shape["spec"] = json!({
                 "destination": {"namespace": true}, "syncPolicy": {"automated": true, "syncOptions": true}, "ignoreDifferences": true,
-                "prune": true, "force": true, "targetNamespace": true, "commonMetadata": true, "decryption": {}, "postBuild": {"substitute": true},
+                "prune": true, "force": true, "targetNamespace": true, "commonMetadata": true, "decryption": {}, "postBuild": {"substitute": true, "substituteFrom": {"kind": true}},
                 "releaseName": true, "valuesFrom": true, "chart": {"spec": {"version": true}},
             });
             shape["status"] = json!({"inventory": true,
@@ -103,7 +118,8 @@ impl SyncRecord {
                 marks.retain(|key, _| is_mark(key) || OTHER_MARKS.contains(&key.as_str()));
             }
         }
-        let digest = (!id.is_secret()).then(|| salted_digest(&object, owned_fields(live)));
+        let digest =
+            (!id.is_secret()).then(|| salted_digest(&object, owned_fields(live), &DEFAULTS));
         Self { object, digest }
     }
 
@@ -118,7 +134,16 @@ impl SyncRecord {
 
     /// Returns whether applying a manifest changes only the metadata.
     pub(crate) fn is_unchanged_by(&self, manifest: &Value) -> bool {
-        self.digest == Some(salted_digest(&self.object, manifest.clone()))
+        [&DEFAULTS[..], &DEFAULTS[..OLDER_DEFAULTS]].iter().any(|defaults| {
+            self.digest == Some(salted_digest(&self.object, manifest.clone(), defaults))
+        })
+    }
+
+    /// Returns whether Flux fills in its manifests with the values of a Secret.
+    pub(crate) fn substitutes_secrets(&self) -> bool {
+        let mut sources =
+            self.object["spec"]["postBuild"]["substituteFrom"].as_array().into_iter().flatten();
+        sources.any(|source| source["kind"] == "Secret")
     }
 }
 
@@ -173,17 +198,22 @@ fn is_in_effect(manifest: &Value, live: &Value) -> bool {
 }
 
 /// The UID is the salt, so that the same cluster always gives the same snapshot.
-fn salted_digest(record: &Value, mut fields: Value) -> String {
+fn salted_digest(record: &Value, mut fields: Value, defaults: &[FieldDefault]) -> String {
     json_patch::merge(
         &mut fields,
         &json!({"apiVersion": null, "kind": null, "metadata": null, "status": null}),
     );
     if deploys(&ObjectId::of(record)) {
-        for (parent, key, default) in DEFAULTS {
-            if let Some(Value::Object(map)) = fields.pointer_mut(parent)
-                && map.get(key).map(Value::to_string).as_deref() == Some(default)
-            {
-                map.remove(key);
+        for (parent, key, default) in defaults {
+            let items = match fields.pointer_mut(parent) {
+                Some(Value::Array(items)) => items.as_mut_slice(),
+                Some(single) => std::slice::from_mut(single),
+                None => continue,
+            };
+            for map in items.iter_mut().filter_map(Value::as_object_mut) {
+                if map.get(*key).map(Value::to_string).as_deref() == Some(default) {
+                    map.remove(*key);
+                }
             }
         }
     }
@@ -218,6 +248,21 @@ mod tests {
             assert!(!record(1).is_unchanged_by(&json!({"spec": {}})), "a value is removed");
             assert!(!record(2).is_unchanged_by(&manifest), "the sync reverts an edit");
         }
+    }
+
+    #[test]
+    fn a_default_in_a_list_is_no_change_and_older_digests_still_match() {
+        let with = |source: Value| {
+            release(&json!({}), &json!({"postBuild": {"substituteFrom": [source]}}))
+        };
+        let live = with(json!({"name": "a", "optional": false}));
+        let mut record = SyncRecord::new(&live);
+        assert!(record.is_unchanged_by(&with(json!({"name": "a"}))));
+        assert!(!record.is_unchanged_by(&with(json!({"name": "a", "optional": true}))));
+
+        record.digest =
+            Some(salted_digest(&record.object, live.clone(), &DEFAULTS[..OLDER_DEFAULTS]));
+        assert!(record.is_unchanged_by(&live));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, BufWriter};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use clap::Args;
 
@@ -34,6 +35,13 @@ pub struct SnapshotArgs {
     #[arg(short = 'O', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub output_file: Option<PathBuf>,
 
+    /// Omit digests, for a snapshot that you share
+    ///
+    /// A weak password can be guessed from the digests of specs and pod templates. Without them,
+    /// --with cannot tell what a manifest changes.
+    #[arg(long)]
+    pub no_digests: bool,
+
     /// Where the objects come from.
     #[command(flatten)]
     pub source: SourceFlags,
@@ -62,7 +70,7 @@ pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Re
             Some("name a file with -O, or leave -O out and redirect standard output".to_owned()),
         ));
     }
-    let snapshot = if args.source.filename.is_empty() {
+    let mut snapshot = if args.source.filename.is_empty() {
         let (reader, mut snapshot) = reading::all_kinds::read_and_keep_reader(connection).await?;
         for resource in what_if::read_all_records(&reader, &mut snapshot).await {
             crate::tell!(
@@ -79,6 +87,17 @@ pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Re
     {
         let hint = Hint::from("see what you may read: ").kubectl("auth can-i --list");
         return Err(Failure::unreadable("nothing could be read", None).with_hint(hint));
+    }
+    if args.no_digests {
+        snapshot.objects.omit_digests();
+        Arc::make_mut(&mut snapshot.sync_records).omit_digests();
+    } else if let Some((id, _)) =
+        snapshot.sync_records.iter().find(|(_, record)| record.substitutes_secrets())
+    {
+        crate::tell!(
+            "warning: {} takes variables from a Secret. A reader who has your manifests can guess a weak value from the digests in this snapshot. To share it, save it with --no-digests.",
+            crate::text::escape(&id.to_string(), false)
+        );
     }
     match &args.output_file {
         None => match files::write(&snapshot, &mut BufWriter::new(io::stdout().lock())) {

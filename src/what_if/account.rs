@@ -173,7 +173,30 @@ pub(super) fn unchecked_parts(manifests: &Manifests, snapshot: &Snapshot) -> BTr
     });
     let objects = admission.chain(kinds).filter_map(|it| it.gap().cloned());
     let of_releases = manifests.releases.iter().flat_map(|release| release.gaps());
-    objects.chain(of_releases).chain(manifests.sync_gaps((snapshot, snapshot))).collect()
+    objects
+        .chain(of_releases)
+        .chain(manifests.sync_gaps((snapshot, snapshot)))
+        .chain(omitted_digest_gaps(manifests, snapshot))
+        .collect()
+}
+
+/// Returns a gap for each workload whose template cannot be compared with its manifest.
+fn omitted_digest_gaps(manifests: &Manifests, snapshot: &Snapshot) -> Vec<Gap> {
+    let omitted = manifests.documents().map(ObjectId::of).filter(|id| {
+        let key = WorkloadKey::new(id.kind.as_str(), &id.namespace, &id.name);
+        crate::kubernetes::workloads::pod_template(snapshot, &key)
+            .is_some_and(|template| template.metadata.digest.is_omitted())
+    });
+    omitted
+        .map(|id| {
+            Gap::undecided(
+                format!("what changes in the pod template of {}", id.name),
+                "the snapshot was saved with --no-digests",
+            )
+            .with_step("check against the cluster, or against a snapshot with digests".to_owned())
+            .decisive()
+        })
+        .collect()
 }
 
 /// Says which key a workload newly needs, although its Secret or ConfigMap lacks it. One that the old
@@ -220,6 +243,7 @@ impl Account {
         self.add_needed_config(manifests, deleted, before);
 
         self.gaps.extend(manifests.sync_gaps((before, after)));
+        self.gaps.extend(omitted_digest_gaps(manifests, before));
         self.assumptions.extend(manifests.syncs.iter().flat_map(|sync| sync.assumptions.clone()));
         self.effects.stalled_waves.extend(manifests.stalled_waves(before));
 

@@ -388,7 +388,7 @@ impl<'a> Staging<'a> {
             format_assumption_for_names(
                 &may_not_restart,
                 "a restart of {}",
-                "the snapshot is too old to compare whole pod templates",
+                "the snapshot has no checksums to compare whole pod templates",
             ),
             format_assumption_for_names(
                 &may_keep_fields,

@@ -17,6 +17,9 @@ use super::{Meta, PodSpec, PodTemplate, ReloaderFacts};
 /// Placeholder for the digest of a template that was read from a snapshot without digests.
 const UNKNOWN: &str = "unknown";
 
+/// Placeholder for a digest that `snapshot --no-digests` has left out.
+const OMITTED: &str = "v2:omitted";
+
 /// The prefix of digests of [`Rule::Current`].
 const VERSION: &str = "v2:";
 
@@ -104,7 +107,17 @@ impl TemplateDigest {
     }
 
     pub(crate) fn is_known(&self) -> bool {
-        !self.value.is_empty() && self.value != UNKNOWN
+        !self.value.is_empty() && self.value != UNKNOWN && !self.is_omitted()
+    }
+
+    pub(crate) fn is_omitted(&self) -> bool {
+        self.value == OMITTED
+    }
+
+    fn omit(&mut self) {
+        // The prefix also says which fields the template has, so an older one does not get it.
+        let value = if self.is_current() { OMITTED } else { UNKNOWN };
+        *self = Self { value: value.to_owned(), ..Self::default() };
     }
 
     /// Returns whether both templates have a digest, and the two are not the same.
@@ -164,22 +177,29 @@ impl PodTemplate {
 impl Listings {
     /// Marks the digests that an older snapshot lacked as unknown.
     pub(crate) fn forget_computed_digests(&mut self) {
-        forget_computed(&mut self.deployments, |workload| &mut workload.spec.template);
-        forget_computed(&mut self.stateful_sets, |workload| &mut workload.spec.template);
-        forget_computed(&mut self.jobs, |workload| &mut workload.spec.template);
-        forget_computed(&mut self.daemon_sets, |workload| &mut workload.spec.template);
+        self.edit_digests(TemplateDigest::forget_if_computed);
+    }
+
+    pub(crate) fn omit_digests(&mut self) {
+        self.edit_digests(TemplateDigest::omit);
+    }
+
+    fn edit_digests(&mut self, edit: fn(&mut TemplateDigest)) {
+        edit_digests_in(edit, &mut self.deployments, |workload| &mut workload.spec.template);
+        edit_digests_in(edit, &mut self.stateful_sets, |workload| &mut workload.spec.template);
+        edit_digests_in(edit, &mut self.jobs, |workload| &mut workload.spec.template);
+        edit_digests_in(edit, &mut self.daemon_sets, |workload| &mut workload.spec.template);
     }
 }
 
-fn forget_computed<T: CopyOnWrite>(
+fn edit_digests_in<T: CopyOnWrite>(
+    edit: fn(&mut TemplateDigest),
     listing: &mut Listing<T>,
     template: fn(&mut T) -> &mut PodTemplate,
 ) {
     listing.sort_and_dedup();
     let mut workloads = listing.loaded().to_vec();
-    workloads
-        .iter_mut()
-        .for_each(|workload| template(workload).metadata.digest.forget_if_computed());
+    workloads.iter_mut().for_each(|workload| edit(&mut template(workload).metadata.digest));
     listing.upsert_all(workloads);
 }
 
