@@ -1,7 +1,7 @@
 # The new pod of each rollout is not Ready, and the old ones stay.
 nodes: [n1, n2, n3, n4]
 run:
-  app/web: {on: [n1, n2], deployment: {status: {replicas: 3, readyReplicas: 2}}}
+  app/web: {on: [n1, n2], each: [&old {metadata: {labels: {pod-template-hash: '1'}}}, *old], deployment: {status: {replicas: 3, readyReplicas: 2}}}
   app/solo: {on: [n4]}
 cases:
   the next node waits for the old pods, not for the rollout:
@@ -34,7 +34,7 @@ spec: {replicas: 1, template: {metadata: {labels: {app: web}}, spec: {containers
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: web-2-0, namespace: app, labels: {app: web}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-2, uid: "", controller: true}]}
+metadata: {name: web-2-0, namespace: app, labels: {app: web, pod-template-hash: '2'}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-2, uid: "", controller: true}]}
 spec: {nodeName: n3, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "False"}]}
 ---

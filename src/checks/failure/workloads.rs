@@ -205,7 +205,11 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     if let Some(takeover) = taken_over(context, id, &recovery) {
         (ends, recovery) = (vec![before; runs.len()], takeover);
     }
-    let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
+    let may_move = uses_longhorn
+        && context.snapshot.nodes.all().is_err()
+        && providers::longhorn_deletes_pods(context.snapshot, &recovery.kind);
+    let may_be_restored =
+        may_move || model.controllers_of(id).any(|controller| controller.replacement_unknown);
     let goes_down = Frequency::of(runs, |end| before > 0 && count_survivors(model, end, id) == 0);
     Some(RecoveryRow {
         recovery,

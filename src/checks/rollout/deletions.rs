@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::checks::{join_names, new_finding, workload_ref};
-use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -178,11 +177,18 @@ impl Assessment<'_> {
 
     pub(super) fn abandoned_nodes(&self, rollout: &Rollout) -> Vec<String> {
         let key = rollout.key();
-        // A template that is inferred from a pod selects only the node of that pod.
-        let is_inferred = self.original.is_inferred(Kind::DaemonSet, &key.namespace, &key.name)
-            && workloads::pod_template(self.original, &key)
-                .is_some_and(|old| old.spec == rollout.workload.template().spec);
-        if key.kind != WorkloadKind::DaemonSet || is_inferred {
+        if key.kind != WorkloadKind::DaemonSet {
+            return Vec::new();
+        }
+        // An inferred template selects only the node of one pod, and inferred nodes have no labels.
+
+        let new = &rollout.workload.template().spec;
+        let selects_same = workloads::pod_template(self.original, &key).is_some_and(|old| {
+            old.spec.node_selector == new.node_selector
+                && old.spec.affinity == new.affinity
+                && old.spec.tolerations == new.tolerations
+        });
+        if self.has_unknown_nodes(rollout) && selects_same {
             return Vec::new();
         }
         self.simulator.abandoned_nodes(rollout, &workloads::pods_of(self.original, &rollout.key()))
@@ -190,12 +196,14 @@ impl Assessment<'_> {
 
     fn loses_all_nodes(&self, rollout: &Rollout) -> bool {
         let lost = self.abandoned_nodes(rollout).len();
-        lost > 0 && lost == self.ready_pod_nodes_before_change(&rollout.key()).len()
+        lost > 0
+            && self.original.nodes.all().is_ok()
+            && lost == self.ready_pod_nodes_before_change(&rollout.key()).len()
     }
 
     /// Reports the nodes on which a DaemonSet's pod is deleted, and not replaced.
     pub(super) fn abandoned_nodes_finding(&self, rollout: &Rollout) -> Option<Finding> {
-        Self::lost_nodes_finding(&rollout.key(), &self.abandoned_nodes(rollout))
+        self.lost_nodes_finding(&rollout.key(), &self.abandoned_nodes(rollout))
     }
 
     /// Reports the DaemonSets that no longer select a node, because its labels have changed.
@@ -213,25 +221,38 @@ impl Assessment<'_> {
             let lost = changed.iter().filter(|(old, new)| selects(set, old) && !selects(set, new));
             let mut nodes: Vec<String> = lost.map(|(old, _)| old.metadata.name.clone()).collect();
             nodes.retain(|node| self.ready_pod_nodes_before_change(&key).contains(node));
-            self.findings.extend(Self::lost_nodes_finding(&key, &nodes));
+            self.findings.extend(self.lost_nodes_finding(&key, &nodes));
         }
     }
 
-    fn lost_nodes_finding(key: &WorkloadKey, nodes: &[String]) -> Option<Finding> {
+    fn lost_nodes_finding(&self, key: &WorkloadKey, nodes: &[String]) -> Option<Finding> {
         if nodes.is_empty() {
             return None;
         }
-        let message = format!("{} no longer runs on {}", key.name, join_names(nodes));
+        let (certainty, verb, why) = if self.original.nodes.all().is_ok() {
+            (
+                Certainty::Certain,
+                "no longer runs",
+                "its template does not select them, or does not tolerate one of their taints",
+            )
+        } else {
+            (
+                Certainty::Possible,
+                "may no longer run",
+                "its template selects nodes by labels, which were not read",
+            )
+        };
+        let message = format!("{} {verb} on {}", key.name, join_names(nodes));
         let remedy =
             "let it select those nodes and tolerate their taints, or use --accept replicas-lowered";
         let mut finding = new_finding(
             Code::ReplicasLowered,
             Severity::AtRisk,
-            Certainty::Certain,
+            certainty,
             workload_ref(key),
             message,
         )
-        .with_fact("its template does not select them, or does not tolerate one of their taints")
+        .with_fact(why)
         .with_consequence("its old pods there are deleted, and no new one is created")
         .with_remedy(Remedy::new(remedy));
         finding.harm.class = HarmClass::NeedsAction;

@@ -332,6 +332,17 @@ impl<'a> Assessment<'a> {
             if self.may_fit_on_unread_node(rollout, predicted) {
                 continue;
             }
+            // The simulation has removed the pods on nodes that only seem not to match.
+            if self.has_unknown_nodes(rollout)
+                && !self
+                    .simulator
+                    .abandoned_nodes(rollout, &self.simulator.pods_in(rollout))
+                    .is_empty()
+            {
+                self.findings.extend(self.abandoned_nodes_finding(rollout));
+                continue;
+            }
+            let first_own = self.findings.len();
             // Waiting for a new node is better than a fix that takes the workload down.
             let key = rollout.key();
             let fix =
@@ -352,6 +363,12 @@ impl<'a> Assessment<'a> {
             let called = prediction.outages.iter().filter(|it| it.rollouts.contains(&index));
             let criticality = called.flat_map(|it| self.criticality(it, None)).max();
             self.findings.extend(self.loss_findings(rollout, predicted, criticality, &facts));
+            if let Some(condition) = self.unread_condition(&key) {
+                for finding in &mut self.findings[first_own..] {
+                    finding.certainty = Certainty::Possible;
+                    finding.condition.get_or_insert_with(|| condition.to_owned());
+                }
+            }
         }
         for outage in &prediction.outages {
             let services = outage.callers.iter().map(|it| it.service);
@@ -365,6 +382,30 @@ impl<'a> Assessment<'a> {
         self.findings.append(&mut facts.dependent_outages);
         self.gaps.append(&mut facts.gaps);
         self.gaps.extend(prediction.gaps);
+    }
+
+    /// Returns whether it is not known where a DaemonSet runs. `add_gaps` reports that.
+    fn has_unknown_nodes(&self, rollout: &Rollout) -> bool {
+        let key = rollout.key();
+        key.kind == WorkloadKind::DaemonSet
+            && (self.original.nodes.all().is_err()
+                || self.original.is_inferred(Kind::DaemonSet, &key.namespace, &key.name))
+    }
+
+    /// Returns the unread fact that may prevent the findings of a workload's rollout.
+    fn unread_condition(&self, key: &WorkloadKey) -> Option<&'static str> {
+        let kind = Kind::from_type_meta("apps/v1", &key.kind)?;
+        if self.original.is_inferred(kind, &key.namespace, &key.name) {
+            Some("unless it has its own update strategy, which was not read")
+        } else if kind == Kind::DaemonSet && self.original.nodes.all().is_err() {
+            Some("unless it also runs on nodes that were not read")
+        } else if self.original.pods.in_namespace(&key.namespace).is_err()
+            && workloads::pods_of(self.original, key).is_empty()
+        {
+            Some("unless its pods show otherwise, which were not read")
+        } else {
+            None
+        }
     }
 
     /// Returns whether a rollout stalls only on the nodes that its pods name. `add_gaps` reports the others.

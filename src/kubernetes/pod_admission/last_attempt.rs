@@ -58,7 +58,16 @@ pub(in crate::kubernetes) fn obstacle(
             }
         });
     }
-    let (webhooks, _) = admission::all_webhooks(snapshot);
+    let (webhooks, unread) = admission::all_webhooks(snapshot);
+    if let Some(WebhookCall::Failed(name)) = WebhookCall::from_message(message)
+        && webhooks.is_empty()
+        && let Some(missing) = unread.into_iter().next()
+    {
+        return Some(AdmissionObstacle::Unread {
+            what: format!("whether webhook {name} still fails"),
+            missing,
+        });
+    }
     // `webhook_failures` decides whether a webhook behind a Service still fails.
     let transient = match WebhookCall::from_message(message) {
         Some(WebhookCall::Failed(name)) => {
