@@ -12,6 +12,7 @@ pub(crate) mod acceptance;
 pub(crate) mod budgets;
 pub mod change;
 pub(crate) mod control_plane;
+pub(crate) mod disagreements;
 pub mod drain;
 pub(crate) mod failure;
 pub(crate) mod impact;
@@ -59,6 +60,7 @@ pub(crate) fn new_finding(
         stays_up: false,
         is_minor: false,
         is_covered: false,
+        is_about_files: false,
         statement: None,
         why_harmless: None,
         effect: None,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::kinds::Kind;
 use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView, ComponentBudgets, PodBudgets};
@@ -33,7 +34,14 @@ pub fn assess(
     let mut gaps: BTreeSet<Gap> = budgets
         .missing
         .iter()
-        .map(|missing| Gap::unread("which PDBs there are", missing).decisive())
+        .map(|missing| {
+            let what = if missing.kind == Kind::Pod {
+                "which pods the PDBs select"
+            } else {
+                "which PDBs there are"
+            };
+            Gap::unread(what, missing).decisive()
+        })
         .collect();
     gaps.extend(install_lookup_gap(snapshot, install).filter(|_| request.only.is_none()));
     for analysis in analyses {
@@ -99,7 +107,11 @@ pub fn assess(
                     .collect(),
             })
             .collect(),
-        budgets: analyses.iter().map(budget_row).collect(),
+        budgets: analyses
+            .iter()
+            .map(budget_row)
+            .chain(budgets.unevaluated.iter().copied().map(recorded_row))
+            .collect(),
         elsewhere: snapshot
             .budgets
             .loaded()
@@ -163,20 +175,38 @@ fn is_about(finding: &Finding, rows: &BudgetRows) -> bool {
     }
 }
 
-fn budget_row(analysis: &PdbAnalysis<'_>) -> BudgetRow {
-    let meta = &analysis.budget.metadata;
-    let status = &analysis.budget.status;
+/// Returns the row of a PDB by its recorded status alone.
+fn recorded_row(budget: &PodDisruptionBudget) -> BudgetRow {
+    let (meta, status) = (&budget.metadata, &budget.status);
     BudgetRow {
         name: meta.name.clone(),
         namespace: meta.namespace.to_string(),
-        wants: format_threshold(analysis.budget),
-        unhealthy_pod_eviction_policy: analysis
-            .budget
+        wants: format_threshold(budget),
+        unhealthy_pod_eviction_policy: budget
             .spec
             .unhealthy_pod_eviction_policy
             .clone()
             .unwrap_or_else(|| "IfHealthyBudget".to_owned()),
         release: meta.annotations.get_str("meta.helm.sh/release-name").map(str::to_owned),
+        guards: Vec::new(),
+        selects: Vec::new(),
+        desired: status.desired_healthy,
+        healthy: status.current_healthy,
+        expected: status.expected_pods,
+        allowed_now: status.disruptions_allowed,
+        can_ever_allow: None,
+        why: if budget.has_status() {
+            "the numbers are from its status"
+        } else {
+            "it has no status"
+        }
+        .to_owned(),
+        overlooks_workers: false,
+    }
+}
+
+fn budget_row(analysis: &PdbAnalysis<'_>) -> BudgetRow {
+    BudgetRow {
         guards: analysis
             .covered
             .iter()
@@ -184,12 +214,12 @@ fn budget_row(analysis: &PdbAnalysis<'_>) -> BudgetRow {
             .map(|key| key.kubectl_ref())
             .collect(),
         selects: analysis.pods().map(|pod| pod.metadata.name.clone()).collect(),
-        desired: status.desired_healthy,
-        healthy: status.current_healthy,
-        expected: status.expected_pods,
+        desired: analysis.required,
+        healthy: analysis.healthy,
         allowed_now: analysis.allowed_now,
         can_ever_allow: analysis.can_ever_allow(),
         why: budgets::explain_allowance(analysis),
         overlooks_workers: analysis.overlooks_workers,
+        ..recorded_row(analysis.budget)
     }
 }

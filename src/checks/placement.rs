@@ -390,7 +390,7 @@ fn node_states(facts: &ClusterFacts<'_>) -> Vec<ReplicaNode> {
                 name: name.to_owned(),
                 zone: node.and_then(zone).map(str::to_owned),
                 region: node.and_then(region).map(str::to_owned),
-                ready: node.map(Node::is_ready),
+                ready: node.filter(|node| node.has_status()).map(Node::is_ready),
                 cordoned: node.map(|node| node.spec.unschedulable),
                 taints: node.map(format_taints).unwrap_or_default(),
                 components: components.into_iter().map(str::to_owned).collect(),

@@ -321,6 +321,7 @@ fn incomplete_capture_finding(
     .with_evidence(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
     .with_consequence("what is missing could change the verdict");
 
+    finding.is_about_files = true;
     let capture = "capture the missing objects, then check again";
     finding.remedy.text = match kinds_that_may_not_exist(groups) {
         Some(kinds) => {

@@ -96,6 +96,10 @@ pub struct Snapshot {
     pub skipped_inputs: usize,
     /// One clause for each file that shows objects to be missing, such as a skipped one.
     pub omissions: Vec<String>,
+    /// The files from which objects came.
+    pub origins: Arc<super::files::Origins>,
+    /// The pods whose node is not among the nodes in the files.
+    pub stray_pods: Arc<[Pod]>,
     /// kubeadm's `controlPlaneEndpoint`, the address at which kubelets reach the API servers. Empty
     /// if it is unset, and `None` if it was not read.
     pub control_plane_endpoint: Option<String>,

@@ -63,9 +63,9 @@ pub struct BudgetRow {
     pub guards: Vec<String>,
     /// Names of the pods that it selects.
     pub selects: Vec<String>,
-    /// Number of healthy pods required, from the PDB's status.
+    /// Number of healthy pods required, by the stricter of the PDB's status and its pods.
     pub desired: i64,
-    /// Number of healthy pods, from the PDB's status.
+    /// Number of healthy pods, by the stricter of the PDB's status and its pods.
     pub healthy: i64,
     /// Number of expected pods, from the PDB's status.
     pub expected: i64,

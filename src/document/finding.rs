@@ -321,6 +321,9 @@ pub struct Finding {
     /// Whether nobody notices the loss, because other pods do the work.
     #[serde(skip)]
     pub is_covered: bool,
+    /// Whether it only says that objects are missing from the input files.
+    #[serde(skip)]
+    pub is_about_files: bool,
     /// Why an outage is only a note, as a clause that follows "because".
     #[serde(skip)]
     pub why_harmless: Option<&'static str>,

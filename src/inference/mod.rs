@@ -19,8 +19,11 @@ use crate::cluster::config_maps::AUTOSCALER_STATUS;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Service;
 use crate::cluster::snapshot::AssumptionBasis;
-use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
+use crate::cluster::snapshot::{
+    Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
+};
 use crate::gpustack::extensions;
+use crate::kubernetes::disruption::with_recomputed_status;
 use crate::kubernetes::{autoscaling, routes};
 
 /// Kinds that decide whether a new pod is admitted and how its spec is changed.
@@ -70,6 +73,7 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
         assumption.push_str(", and each Job retries a lost pod");
     }
     record_assumption(snapshot, &owners, &assumption);
+    infer_budget_statuses(snapshot);
     let mut admission = unread_kinds(snapshot, ADMISSION_KINDS);
     let is_forbidden = |kind: &&Kind| {
         permanent_read_failure(snapshot, **kind)
@@ -102,6 +106,27 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
     snapshot.objects.sort_and_dedup();
 }
 
+/// Computes the status of the PDBs that were written without one. On a server, such a PDB is new.
+fn infer_budget_statuses(snapshot: &mut Snapshot) {
+    if snapshot.source == SnapshotSource::Live || snapshot.observed_at.is_some() {
+        return;
+    }
+    let bare = snapshot.budgets.loaded().iter().filter(|budget| {
+        !budget.has_status() && snapshot.pods.in_namespace(&budget.metadata.namespace).is_ok()
+    });
+    let budgets: Vec<_> =
+        bare.map(|budget| with_recomputed_status(snapshot, budget.clone())).collect();
+    if budgets.is_empty() {
+        return;
+    }
+    snapshot.objects.budgets.upsert_all(budgets);
+    snapshot.assumptions.push(Assumption {
+        what: "the status of each PDB follows from its pods".to_owned(),
+        why: "some poddisruptionbudgets came without their status".to_owned(),
+        basis: AssumptionBasis::Unread,
+    });
+}
+
 /// Records what a prediction assumes about the add-ons whose objects were not read. Older snapshots
 /// and roles lack these kinds, so they never make a verdict unknown.
 pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
@@ -128,6 +153,26 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
             Kind::LonghornReplica.resource(),
         ),
         (
+            snapshot.longhorn_settings.all().is_err() && providers::uses_longhorn(snapshot),
+            "Longhorn does not delete the pods of a failed node",
+            Kind::LonghornSetting.resource(),
+        ),
+        (
+            (snapshot.claims.all().is_err() || snapshot.volumes.all().is_err())
+                && has_longhorn(snapshot),
+            "Longhorn does not replace any pod of a failed node",
+            format!(
+                "{} or {}",
+                Kind::PersistentVolumeClaim.resource(),
+                Kind::PersistentVolume.resource()
+            ),
+        ),
+        (
+            snapshot.device_classes.all().is_err() && uses_unadvertised_resource(snapshot),
+            "no DeviceClass provides an extended resource",
+            Kind::DeviceClass.resource(),
+        ),
+        (
             hidden_autoscaler,
             "the cloud's Cluster Autoscaler adds no node",
             format!("ConfigMap kube-system/{AUTOSCALER_STATUS}"),
@@ -137,6 +182,26 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
         let (what, why) = (what.to_owned(), format!("not read: {unread}"));
         snapshot.assumptions.push(Assumption { what, why, basis: AssumptionBasis::Unread });
     }
+}
+
+/// Returns whether a running pod has an extended resource that its node does not advertise.
+fn uses_unadvertised_resource(snapshot: &Snapshot) -> bool {
+    let mut running = snapshot.pods.loaded().iter().filter(|pod| pod.status.phase == "Running");
+    running.any(|pod| {
+        let limits =
+            pod.spec.containers.iter().flat_map(|container| container.resources.limits.iter());
+        limits.filter(|(name, _)| name.contains('/')).any(|(name, _)| {
+            let node = snapshot.nodes.find("", &pod.node_name);
+            node.is_some_and(|node| {
+                !node.status.allocatable.is_empty() && !node.status.allocatable.contains_key(name)
+            })
+        })
+    })
+}
+
+fn has_longhorn(snapshot: &Snapshot) -> bool {
+    !snapshot.longhorn_settings.loaded().is_empty()
+        || snapshot.pods.loaded_in_namespace("longhorn-system").next().is_some()
 }
 
 /// Returns the route kinds that were forbidden, or that are missing although a Service could be an

@@ -248,6 +248,34 @@ fn saturating_i64(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
 
+/// Returns the PDB with the status that the disruption controller would write.
+pub(crate) fn with_recomputed_status(
+    snapshot: &Snapshot,
+    mut budget: PodDisruptionBudget,
+) -> PodDisruptionBudget {
+    let pods = snapshot.pods.loaded_in_namespace(&budget.metadata.namespace);
+    let counted: Vec<BudgetPod<'_>> = pods
+        .filter(|pod| super::eviction::selects(&budget, pod))
+        .map(|pod| BudgetPod {
+            namespace: &pod.metadata.namespace,
+            name: &pod.metadata.name,
+            controller: pod.metadata.controller(),
+            healthy: super::health::counts_for_budget(pod),
+        })
+        .collect();
+    let status = compute_status(snapshot, &budget, &counted);
+    drop(counted);
+    let Ok(status) = status else { return budget };
+    budget.status.observed_generation = budget.metadata.generation;
+    budget.status.disruptions_allowed = status.disruptions_allowed();
+    if let BudgetStatus::Computed { healthy, desired, expected } = status {
+        budget.status.current_healthy = healthy;
+        budget.status.desired_healthy = desired;
+        budget.status.expected_pods = expected;
+    }
+    budget
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -75,8 +75,12 @@ pub(crate) struct PdbAnalysis<'a> {
     pub computed: Result<BudgetStatus, NotRead>,
     /// Status that it would compute if all covered replicas were Ready.
     pub best_case_status: Option<BudgetStatus>,
-    /// Number of evictions that the API allows now.
+    /// Number of evictions that are allowed now, by the stricter of the recorded and the computed status.
     pub allowed_now: i64,
+    /// The healthy pods in that status.
+    pub healthy: i64,
+    /// The healthy pods that it requires.
+    pub required: i64,
     /// Whether the status is from an older generation of the spec, which blocks every eviction.
     pub stale: bool,
     /// Whether it may allow an eviction before the workers of a new leader exist.
@@ -154,12 +158,23 @@ fn analyze<'a>(
     };
     let mut pods = covered.iter().flat_map(|workload| &workload.pods);
     let overlooks_workers = pods.any(|pod| disruption::may_overlook(snapshot, budget, pod));
+    let recorded = &budget.status;
+    let (allowed, healthy, required) = match &computed {
+        Ok(status @ BudgetStatus::Computed { healthy, desired, .. })
+            if status.disruptions_allowed() < recorded.disruptions_allowed =>
+        {
+            (status.disruptions_allowed(), *healthy, *desired)
+        }
+        _ => (recorded.disruptions_allowed, recorded.current_healthy, recorded.desired_healthy),
+    };
     PdbAnalysis {
         budget,
         covered,
         computed,
         best_case_status,
-        allowed_now: if stale { 0 } else { budget.status.disruptions_allowed },
+        healthy,
+        required,
+        allowed_now: if stale { 0 } else { allowed },
         stale,
         overlooks_workers,
         best_case,
@@ -405,12 +420,12 @@ mod tests {
 
     #[test]
     fn distinguishes_permanent_from_temporary_blocks() {
-        assert_eq!(best_case_with(2, 2, "minAvailable: 2"), "1 Never");
-        assert_eq!(best_case_with(3, 2, "minAvailable: 2"), "1 Allows(1)");
-        assert_eq!(best_case_with(3, 0, "minAvailable: 1"), "1 Allows(2)");
-        assert_eq!(best_case_with(3, 3, "maxUnavailable: 0"), "1 Never");
+        assert_eq!(best_case_with(2, 2, "minAvailable: 2"), "0 Never");
+        assert_eq!(best_case_with(3, 2, "minAvailable: 2"), "0 Allows(1)");
+        assert_eq!(best_case_with(3, 0, "minAvailable: 1"), "0 Allows(2)");
+        assert_eq!(best_case_with(3, 3, "maxUnavailable: 0"), "0 Never");
         assert_eq!(best_case_with(1, 1, "maxUnavailable: 1"), "1 Allows(1)");
-        assert_eq!(best_case_with(3, 3, "minAvailable: 100%"), "1 Never");
+        assert_eq!(best_case_with(3, 3, "minAvailable: 100%"), "0 Never");
         // Percentages round up: 50% of 3 is 2, and 10% of 3 is 1.
         assert_eq!(best_case_with(3, 3, "minAvailable: 50%"), "1 Allows(1)");
         assert_eq!(best_case_with(3, 3, "maxUnavailable: 10%"), "1 Allows(1)");
@@ -418,16 +433,16 @@ mod tests {
             best_case_with(3, 3, "maxUnavailable: some"),
             "1 Uncomputable(\"some is neither a number nor a percentage\")"
         );
-        assert_eq!(best_case_with(0, 0, "minAvailable: 1"), "1 SelectsNothing");
+        assert_eq!(best_case_with(0, 0, "minAvailable: 1"), "0 SelectsNothing");
     }
 
     #[test]
     fn pdb_without_threshold_or_selector_allows_nothing() {
         assert_eq!(
             describe_best_case(&cluster(3, 3, &format!("{{{WEB_SELECTOR}}}"), "")),
-            "1 Never"
+            "0 Never"
         );
-        assert_eq!(describe_best_case(&cluster(3, 3, "{minAvailable: 1}", "")), "1 SelectsNothing");
+        assert_eq!(describe_best_case(&cluster(3, 3, "{minAvailable: 1}", "")), "0 SelectsNothing");
         assert_eq!(
             describe_best_case(&cluster(
                 3,
@@ -435,7 +450,7 @@ mod tests {
                 "{selector: {matchLabels: {app: other}}, minAvailable: 1}",
                 ""
             )),
-            "1 SelectsNothing"
+            "0 SelectsNothing"
         );
     }
 
@@ -541,9 +556,9 @@ mod tests {
         let budget = format!("{{{WEB_SELECTOR}, minAvailable: 1}}");
         assert_eq!(
             describe_best_case(&cluster(1, 1, &budget, &autoscaler_yaml(5))),
-            "1 AboveMinReplicas"
+            "0 AboveMinReplicas"
         );
-        assert_eq!(describe_best_case(&cluster(1, 1, &budget, &autoscaler_yaml(1))), "1 Never");
+        assert_eq!(describe_best_case(&cluster(1, 1, &budget, &autoscaler_yaml(1))), "0 Never");
         assert_eq!(describe_best_case(&cluster(2, 2, &budget, "")), "1 Allows(1)");
     }
 

@@ -594,7 +594,7 @@ fn node_states_before_maintenance(snapshot: &Snapshot, nodes: &[String]) -> Vec<
             boot_id: node.status.node_info.boot_id.clone(),
             kubelet_version: node.status.node_info.kubelet_version.to_string(),
             cordoned: node.spec.unschedulable,
-            unresponsive: !node.is_reachable() && !node.status.conditions.is_empty(),
+            unresponsive: !node.is_reachable(),
             uid: node.metadata.uid.clone(),
         })
         .collect()

@@ -123,8 +123,9 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
             .into_iter()
             .map(|it| ((it.object.namespace.as_ref(), &it.object.name), it.severity.verdict())),
     );
-    let mut budgets = Vec::from_iter(doc.budgets.iter().map(|it| {
-        (it, verdicts.get(&(Some(&it.namespace), &it.name)).copied().unwrap_or(Verdict::Safe))
+    let mut budgets = Vec::from_iter(doc.budgets.iter().map(|row| {
+        let default = if row.can_ever_allow.is_some() { Verdict::Safe } else { Verdict::Unknown };
+        (row, verdicts.get(&(Some(&row.namespace), &row.name)).copied().unwrap_or(default))
     }));
     if budgets.len() > MIN_ROWS {
         budgets.sort_by_key(|(budget, verdict)| (Reverse(*verdict), budget.allowed_now > 0));

@@ -1213,10 +1213,13 @@ fn two_installs_are_both_named() {
         .split("\n---\n")
         .filter(|document| document.contains("kind: Deployment\n"))
         .map(|document| {
-            document.replace("namespace: gpustack-system", "namespace: second").replace(
-                "app.kubernetes.io/instance: gpustack-operator",
-                "app.kubernetes.io/instance: other",
-            )
+            document
+                .replace("readyReplicas", "unreadField")
+                .replace("namespace: gpustack-system", "namespace: second")
+                .replace(
+                    "app.kubernetes.io/instance: gpustack-operator",
+                    "app.kubernetes.io/instance: other",
+                )
         })
         .collect();
     let files = TempFiles::new();

@@ -18,6 +18,7 @@ use gpustack_ha::document;
 
 mod cli;
 mod command_lines;
+mod edits;
 mod examples;
 mod files;
 mod habits;

@@ -30,7 +30,7 @@ fn read_only_commands(node: &str) -> Vec<Vec<String>> {
     .collect()
 }
 
-fn run_binary(words: &[impl AsRef<str>]) -> Output {
+pub(crate) fn run_binary(words: &[impl AsRef<str>]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(words.iter().map(AsRef::as_ref))
         .env_remove("KUBECONFIG")
@@ -39,7 +39,7 @@ fn run_binary(words: &[impl AsRef<str>]) -> Output {
         .unwrap()
 }
 
-fn text(bytes: &[u8]) -> String {
+pub(crate) fn text(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).unwrap()
 }
 
@@ -55,7 +55,7 @@ fn example_objects() -> Vec<Value> {
     read_objects(Path::new("examples/two-kueue-replicas.yaml"))
 }
 
-fn read_objects(file: &Path) -> Vec<Value> {
+pub(crate) fn read_objects(file: &Path) -> Vec<Value> {
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
     let documents: Vec<Value> = serde_saphyr::from_multiple(&text).unwrap();
     match documents.as_slice() {

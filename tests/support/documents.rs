@@ -53,6 +53,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         stays_up: false,
         is_minor: false,
         is_covered: false,
+        is_about_files: false,
         effect: None,
         statement: None,
         why_harmless: None,

@@ -284,6 +284,7 @@ impl DrainSummary {
         let mut losses = losses::workload_losses(&check_context(last, installations, request));
         let mut gaps = collect_gaps(traces);
         gaps.extend(Gap::of_assumed_changes(last.model.snapshot));
+        gaps.extend(crate::checks::disagreements::missing_node_gap(last.model.snapshot));
         let findings_per_trace = traces.iter().map(|trace| {
             let mut context =
                 CheckContext { losses: &losses, ..check_context(trace, installations, request) };

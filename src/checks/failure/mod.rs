@@ -144,6 +144,7 @@ pub(crate) fn assess(
         let context = FailureContext::new(worst, nodes, request);
         gaps.extend(control_plane::unknown_members_gap(&context));
         gaps.extend(Gap::of_assumed_changes(baseline.snapshot()));
+        gaps.extend(super::disagreements::missing_node_gap(baseline.snapshot()));
         let (rows, findings): (Vec<_>, Vec<_>) = results.into_iter().unzip();
         build_document(&context, request, merge_rows(rows), findings, gaps)
     })

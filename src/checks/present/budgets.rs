@@ -62,13 +62,12 @@ fn report(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Option<Findin
 
 /// Returns the pods that a PDB without allowed disruptions refuses to release.
 fn held_pods<'a>(analysis: &PdbAnalysis<'a>) -> Vec<&'a Pod> {
-    let status = &analysis.budget.status;
     // The status may lag behind the pods.
     let healthy =
         saturating_i64(analysis.pods().filter(|pod| health::counts_for_budget(pod)).count());
     let allowance = Allowance {
-        healthy: healthy.min(status.current_healthy),
-        desired: status.desired_healthy,
+        healthy: healthy.min(analysis.healthy),
+        desired: analysis.required,
         ..Allowance::default()
     };
     let budgets = [(analysis.budget, allowance)];

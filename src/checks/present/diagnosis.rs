@@ -53,7 +53,8 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
         let ready = pods.iter().filter(|pod| {
             facts.is_ready(pod) && health::taken_host_port(facts.snapshot, pod).is_none()
         });
-        let ready = saturating_i64(ready.count());
+        // The pods of a workload at 0 replicas are about to be deleted.
+        let ready = if desired == 0 { 0 } else { saturating_i64(ready.count()) };
         Self { facts, key: key.clone(), pods, desired, ready }
     }
 

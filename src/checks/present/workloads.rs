@@ -177,7 +177,7 @@ pub(crate) fn explain_missing_standby(
 fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding> {
     let WorkloadState { key, ready, desired, .. } = state;
     // An application at 0 replicas was turned off on purpose. `backends` checks its callers.
-    if *desired == 0 && !(has_replica_count && *ready == 0 && state.is_part_of_gpustack()) {
+    if *desired == 0 && !(has_replica_count && state.is_part_of_gpustack()) {
         return Vec::new();
     }
     let Some(cause) = state.cause() else { return Vec::new() };

@@ -144,8 +144,7 @@ pub(crate) fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
             status.observed_generation
         ));
     } else if guards_something && !matches!(analysis.best_case, BestCase::Never) {
-        let numbers =
-            format!("{} healthy, {} required", status.current_healthy, status.desired_healthy);
+        let numbers = format!("{} healthy, {} required", analysis.healthy, analysis.required);
         parts.push(match analysis.allowed_now {
             1.. => format!("{numbers}: allows {} now", analysis.allowed_now),
             _ => format!("{numbers}: allows none now"),
@@ -154,7 +153,7 @@ pub(crate) fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
     if let Ok(BudgetStatus::Computed { healthy, .. }) = &analysis.computed
         && !analysis.stale
         && guards_something
-        && *healthy != status.current_healthy
+        && *healthy != analysis.healthy
     {
         parts.push(format!("the status lags behind: {healthy} are healthy"));
     }

@@ -1,15 +1,15 @@
 //! Consistency checks on input files: invalid object names, and references that contradict
 //! `--complete`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::captures::has_kubelets;
 use crate::cluster::hint::Hint;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
-use crate::cluster::objects::Meta;
 use crate::cluster::objects::WorkloadKind;
+use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Scope;
 
 /// Rejects names that start with `-`. kubectl would parse them as flags in a suggested command.
@@ -135,8 +135,24 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
     Err(InputError::new(message).with_hint(Hint::capture_cluster()))
 }
 
+/// Returns the pods whose node is not among the nodes in the files.
+///
+/// The pods of DaemonSets are left out. They outlast a deleted node until the garbage collector
+/// notices that (`pkg/controller/podgc/gc_controller.go`), so a busy cluster often has some.
+pub(super) fn pods_on_missing_nodes(objects: &Listings) -> Vec<Pod> {
+    let Ok(nodes) = objects.nodes.all() else { return Vec::new() };
+    let names: HashSet<&str> = nodes.iter().map(|node| node.metadata.name.as_str()).collect();
+    let strays = objects.pods.loaded().iter().filter(|pod| {
+        pod.node().is_some_and(|node| !names.contains(node))
+            && !pod.is_finished()
+            && !pod.metadata.is_terminating()
+            && !has_owner_of_kind(&pod.metadata, Kind::DaemonSet)
+    });
+    strays.cloned().collect()
+}
+
 /// Returns the kinds that are absent from the files although objects refer to them, through an
-/// owner reference or a mounted PVC.
+/// owner reference, a mounted PVC or the status of a PDB.
 pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
     let absent = |kind: &Kind| !kind.is_supplementary() && !objects.covered(*kind, &Scope::Cluster);
     let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
@@ -169,7 +185,13 @@ pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
     let missing = references
         .into_iter()
         .filter(|(kind, names)| !thorough || *kind == Kind::DaemonSet && names.len() > 1);
-    missing.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect()
+    let counts_pods =
+        objects.budgets.loaded().iter().any(|budget| budget.status.current_healthy > 0);
+    missing
+        .map(|(kind, _)| kind)
+        .chain(counts_pods.then_some(Kind::Pod))
+        .filter(|kind| absent.contains(kind))
+        .collect()
 }
 
 /// Returns whether the garbage collector is deleting every pod that has a controller.

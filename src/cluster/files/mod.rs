@@ -18,8 +18,10 @@ mod contradictions;
 mod encoding;
 mod extent;
 mod json;
+mod misspellings;
 mod node;
 mod omissions;
+mod origins;
 mod saved;
 mod sink;
 mod terminal;
@@ -41,6 +43,7 @@ use encoding_rs_io::DecodeReaderBytesBuilder;
 use self::captures::CaptureLayout;
 use self::extent::CoverageEvidence;
 use self::node::{SpannedValue, TypeMismatch};
+pub use self::origins::Origins;
 #[cfg(test)]
 pub(crate) use self::saved::Frame;
 pub use self::saved::write;
@@ -48,8 +51,9 @@ use self::sink::{InputSummary, Sink};
 use self::text::TextReader;
 use super::input_error::{InputError, sanitize};
 use super::kinds::Kind;
+use super::objects::Node;
 use super::position::Position;
-use super::snapshot::{Assumption, Snapshot, SnapshotSource};
+use super::snapshot::{Assumption, MISSING_NODE_STATUS, Snapshot, SnapshotSource};
 use crate::cluster::change_lookups::{NamesByKind, ObjectId};
 use crate::cluster::hint::Hint;
 use crate::cluster::snapshot::AssumptionBasis;
@@ -147,8 +151,10 @@ fn read_with_limits(
     let (mut present_kinds, mut layout) = (BTreeSet::new(), CaptureLayout::default());
     let (mut saved, mut endpoint, mut node_groups) = (None, None, None);
     let (mut omissions, mut records) = (BTreeSet::new(), Vec::new());
+    let mut origins = Origins::default();
     for input in inputs {
         let mut sink = Sink::new(listings, limits.objects);
+        sink.summary.origins = origins;
         sink.wanted.clone_from(wanted);
         let name = input_name(input);
         walk::read(input, limits, &mut sink)?;
@@ -157,6 +163,7 @@ fn read_with_limits(
         endpoint = sink.summary.endpoint.take().or(endpoint);
         node_groups = sink.summary.node_groups.take().or(node_groups);
         omissions.append(&mut sink.summary.omissions);
+        origins = std::mem::take(&mut sink.summary.origins);
         records.append(&mut sink.summary.sync_records);
         present_kinds.append(&mut sink.summary.present_kinds);
         layout.lists.append(&mut sink.summary.layout.lists);
@@ -190,6 +197,7 @@ fn read_with_limits(
             .with_hint(Hint::capture_cluster()));
     }
     snapshot.objects.default_namespace();
+    snapshot.origins = Arc::new(origins);
     let evidence = CoverageEvidence { present_kinds, layout, omissions };
     evidence.record_present_kinds(&mut snapshot);
     let from_kubectl = captures::has_kubelets(&snapshot.objects) && saved.is_none();
@@ -197,6 +205,13 @@ fn read_with_limits(
         snapshot.assumptions.push(Assumption {
             what: "the pods are Ready".to_owned(),
             why: "the files leave out their status".to_owned(),
+            basis: AssumptionBasis::Unread,
+        });
+    }
+    if saved.is_none() && !snapshot.nodes.loaded().iter().all(Node::has_status) {
+        snapshot.assumptions.push(Assumption {
+            what: "the nodes without a status are Ready, unless a taint says otherwise".to_owned(),
+            why: MISSING_NODE_STATUS.to_string(),
             basis: AssumptionBasis::Unread,
         });
     }
@@ -235,6 +250,7 @@ fn read_with_limits(
     let conflicts = snapshot.objects.sort_and_dedup();
     snapshot.assumptions.extend(last_copy_assumption(&conflicts));
     remove_rendered_hooks(&mut snapshot);
+    snapshot.stray_pods = contradictions::pods_on_missing_nodes(&snapshot.objects).into();
     Ok(snapshot)
 }
 

@@ -117,7 +117,7 @@ impl Omission {
 }
 
 /// Looks up a kind by any name that kubectl accepts, with or without its group.
-fn kind_named(name: &str) -> Option<Kind> {
+pub(super) fn kind_named(name: &str) -> Option<Kind> {
     let (name, group) = name.split_once('.').unwrap_or((name, ""));
     let name = name.to_ascii_lowercase();
     let short = SHORT_NAMES

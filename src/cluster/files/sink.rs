@@ -225,6 +225,15 @@ fn classify(head: &Head) -> Result<DocumentClass, InputError> {
         (None, Some(item)) if Kind::from_type_meta(api_version, item).is_some() => {
             DocumentClass::List(Kind::from_type_meta(api_version, item))
         }
+        _ if let Some(intended) = super::misspellings::intended_kind(api_version, kind) => {
+            let message = format!("{} has no kind {}", sanitize(api_version), sanitize(kind));
+            let hint = format!(
+                "did you mean apiVersion: {} and kind: {}?",
+                intended.api_version(),
+                intended.info().kind
+            );
+            return Err(InputError::new(message).with_hint(hint));
+        }
         _ => DocumentClass::Other,
     })
 }
@@ -296,6 +305,7 @@ pub(super) struct InputSummary {
     /// The objects that are wanted whole.
     pub(super) whole_objects: Vec<Value>,
     pub(super) sync_records: Vec<SyncRecord>,
+    pub(super) origins: super::Origins,
 }
 
 /// Receives the documents of one input.
@@ -409,6 +419,12 @@ impl<'a> Sink<'a> {
         self.summary.present_kinds.extend(&kinds);
         let (namespace, node) = (self.only_namespace(&kinds), self.only_node());
         for kind in &kinds {
+            self.summary.origins.record(
+                self.listings,
+                *kind,
+                self.initial_counts[kind],
+                &self.file,
+            );
             self.initial_counts.insert(*kind, self.listings.count(*kind));
         }
         let typed = self.typed.take();

@@ -84,6 +84,10 @@ fn is_prompt(line: &str) -> bool {
     if is_key || line.starts_with('[') && !["]$", "]#", "]%"].iter().any(|end| line.contains(end)) {
         return false;
     }
+    // `k` and `oc` count only with their verb, because they may be words of any text.
+    if ["k get ", "oc get "].iter().any(|command| line.starts_with(command)) {
+        return true;
+    }
     words().take_while(|word| !word.contains(['"', '{'])).any(|word| {
         // cmd.exe prints no space after its prompt.
         word.ends_with(PROMPT_ENDS) || word.rsplit('>').next() == Some("kubectl")

@@ -626,7 +626,8 @@ fn pdbs_from_one_namespace_are_assumed_complete() {
     ]
     .join(", ");
     let whole = load_as_complete(&kubectl_get_output(&all));
-    assert_eq!(whole.assumptions.len(), 1, "{:?}", whole.contradiction);
+    let about_budgets = whole.assumptions.iter().filter(|assumed| assumed.what.contains("PDB"));
+    assert_eq!(about_budgets.count(), 1, "{:?}", whole.contradiction);
 }
 
 #[test]

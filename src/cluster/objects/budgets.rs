@@ -46,6 +46,12 @@ slim! {
 }
 
 impl PodDisruptionBudget {
+    pub(crate) fn has_status(&self) -> bool {
+        self.status != PodDisruptionBudgetStatus::default()
+    }
+}
+
+impl PodDisruptionBudget {
     /// Converts the PDB to `policy/v1` semantics. In `policy/v1beta1`, an empty selector matches no
     /// pods (`pkg/apis/policy/helper.go`).
     pub(crate) fn upgrade_to_v1(&mut self) {

@@ -197,15 +197,27 @@ impl Node {
     /// node controller sets the condition to `Unknown` when the kubelet stops reporting
     /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, monitorNodeHealth).
     pub(crate) fn is_reachable(&self) -> bool {
-        let mut conditions = self.status.conditions.iter();
-        conditions.any(|condition| condition.kind == "Ready" && condition.status != "Unknown")
+        self.ready_status() != "Unknown"
     }
 
     /// Returns whether the Ready condition is `True`.
     pub fn is_ready(&self) -> bool {
-        self.status
-            .conditions
-            .iter()
-            .any(|condition| condition.kind == "Ready" && condition.status == "True")
+        self.ready_status() == "True"
+    }
+
+    /// Returns whether its conditions were captured. Some tools strip the status.
+    pub(crate) fn has_status(&self) -> bool {
+        !self.status.conditions.is_empty()
+    }
+
+    /// Returns the status of the Ready condition. Without that condition, the taints mirror it.
+    fn ready_status(&self) -> &str {
+        let has_taint = |key: &str| self.spec.taints.iter().any(|taint| taint.key == key);
+        match self.status.conditions.iter().find(|condition| condition.kind == "Ready") {
+            Some(condition) => &condition.status,
+            None if self.has_status() || has_taint("node.kubernetes.io/unreachable") => "Unknown",
+            None if has_taint("node.kubernetes.io/not-ready") => "False",
+            None => "True",
+        }
     }
 }

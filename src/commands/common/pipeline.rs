@@ -465,9 +465,15 @@ fn assess_install<C: ReadOnlyCommand>(
         installations = Installations::One(install);
     } else if command.needs_install() {
         let may_fall_back = C::FALLS_BACK && release.is_none() && namespace == request.namespace;
+        let is_absent = match &installations {
+            Installations::None => true,
+            Installations::Unknown(missing) => missing.reason.is_about_files(),
+            Installations::One(_) | Installations::Several(_) => false,
+        };
         match &installations {
-            Installations::None
-                if may_fall_back && namespace.iter().all(|it| namespace_exists(snapshot, it)) =>
+            _ if is_absent
+                && may_fall_back
+                && namespace.iter().all(|name| namespace_exists(snapshot, name)) =>
             {
                 (request.whole_cluster, request.only) = (true, namespace);
             }

@@ -127,6 +127,9 @@ pub(crate) fn from_incomplete_files(
         let more = pluralize(snapshot.omissions.len() - MAX_NAMED_FILES, "more file");
         crate::tell!("note: objects may also be missing from {more}");
     }
+    if let Some(note) = crate::checks::disagreements::note(&snapshot) {
+        crate::tell!("note: {note}");
+    }
     if snapshot.skipped_inputs > 0 {
         let skipped = pluralize(snapshot.skipped_inputs, "file");
         crate::tell!("note: skipped {skipped} without Kubernetes objects");

@@ -377,11 +377,11 @@ impl<'a> Simulation<'a> {
         let mut open =
             after.values().flatten().filter(|it| it.event == kind && it.code == Code::NotAssessed);
         if open.any(|it| it.subject == attempt.hazard.subject || it.subject.namespace.is_none()) {
-            attempt
-                .current
-                .fix
-                .costs
-                .push(Cost::Trade("that holds only for what could be checked".to_owned()));
+            let mut text = "that holds only for what could be checked".to_owned();
+            if !self.snapshot.has_whole_lists() {
+                text.push_str(". If the files hold the whole cluster, add --complete");
+            }
+            attempt.current.fix.costs.push(Cost::Trade(text));
         }
     }
 }
@@ -413,9 +413,12 @@ pub(crate) fn harmed_objects<'o>(
         // A spare replica that waits for a webhook is a risk of that webhook.
         let waits_for_webhook = problem.finding.stays_up
             && matches!(problem.cause, Cause::WebhookDown | Cause::WebhookDeadlock);
+        // An unsafe answer hides what the files lack, so a fix uncovers that.
+        let is_uncovered = problem.finding.is_about_files;
         problem.finding.affects_verdict()
             && !TOLERATED_CODES.contains(&problem.code)
             && !waits_for_webhook
+            && !is_uncovered
     });
     let worse = open
         .filter(|it| worst.get(&(&it.subject, it.event)).is_none_or(|known| grade(it) > *known));

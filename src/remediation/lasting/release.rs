@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 
 use crate::checks::results::ViewOptions;
 use crate::checks::{rollout, verify};
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::document::action::PlanCommand;
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::fix::FixId;
 use crate::document::risk::{Cause, ChosenFix, Cure, Risk};
+use crate::fixes::Cost;
 use crate::fixes::recommended::Recommended;
 use crate::fixes::{Fix, FixContext, FixKind, lasting};
 use crate::gpustack::install::Install;
@@ -88,6 +89,12 @@ impl ReleasePlan {
         plan.harmless = plan.fixes.iter().map(|chosen| chosen.fix.id()).collect();
         plan.fixes.retain(|chosen| !chosen.fix.values.is_empty());
         plan.keep_replicas(context, install.namespace);
+        let is_partial = !snapshot.has_whole_lists()
+            && snapshot.assumptions.iter().any(Assumption::is_about_unread_objects);
+        if is_partial && let Some(first) = plan.fixes.first_mut() {
+            let text = "this was checked only against the objects in the files. If they hold the whole cluster, add --complete";
+            first.fix.costs.push(Cost::Trade(text.to_owned()));
+        }
         Some(plan)
     }
 

@@ -145,6 +145,12 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         Cause::NeedsFencing => return fencing_step(context, first, kubectl),
         Cause::OneReplica if let Some(step) = lasting::spot_step(context.snapshot, &key) => step,
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
+            Ok(ref fixes)
+                if let Some(fix) = fixes.first()
+                    && context.snapshot.nodes.all().is_err() =>
+            {
+                Remedy::new(format!("check that another node has room, and then {}", fix.text))
+            }
             Ok(ref fixes) if let Some(fix) = fixes.first().filter(|fix| !fix.values.is_empty()) => {
                 Remedy::new(format!("add a node or free room on one, and then {}", fix.text))
             }

@@ -115,12 +115,12 @@ impl DeletionBlockerPass {
         let at_once = scope.flags.grace_period == 0 && !candidate.is_victim;
         // The pod garbage collector removes terminating pods from an out-of-service node.
         let out_of_service = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE_TAINT);
-        if !node.is_reachable() && !out_of_service && !at_once && !pod.is_finished() {
-            if node.status.conditions.is_empty() {
+        if !out_of_service && !at_once && !pod.is_finished() {
+            if !node.has_status() {
                 let what = format!("whether the kubelet of {} answers", node.metadata.name);
                 let missing = scope.snapshot.nodes.all().err().unwrap_or(MISSING_NODE_STATUS);
                 self.gaps.insert(Gap::unread(what, &missing).decisive());
-            } else {
+            } else if !node.is_reachable() {
                 deletion_blockers.push(DeletionBlocker::UnreachableNode);
             }
         }

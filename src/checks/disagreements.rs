@@ -1,0 +1,149 @@
+//! Finds objects in files that contradict each other, as they do after an edit by hand.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::{Meta, Pod};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::gap::Gap;
+use crate::document::phrasing::pluralize;
+use crate::kubernetes::disruption::BudgetStatus;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::kubernetes::{health, pdb_analysis};
+use crate::text::escape;
+
+const MAX_NAMED: usize = 3;
+
+/// Returns one note about all contradictions, with the text of the files escaped.
+pub(crate) fn note(snapshot: &Snapshot) -> Option<String> {
+    let all = [of_nodes(snapshot), of_workloads(snapshot), of_budgets(snapshot)].concat();
+    if all.is_empty() {
+        return None;
+    }
+    let mut lines = vec!["some objects contradict each other:".to_owned()];
+    lines.extend(all.iter().take(MAX_NAMED).map(|line| escape(line, false).into_owned()));
+    if all.len() > MAX_NAMED {
+        lines.push(format!("and {} more.", all.len() - MAX_NAMED));
+    }
+    lines.push("To try a change, use --with instead of editing the file.".to_owned());
+    Some(lines.join("\n      "))
+}
+
+/// Returns a gap if a Ready pod may really run on the node that is asked about.
+pub(crate) fn missing_node_gap(snapshot: &Snapshot) -> Option<Gap> {
+    if !snapshot.complete {
+        return None;
+    }
+    let pod = snapshot.stray_pods.iter().find(|pod| health::has_worked(pod))?;
+    let what = format!("where pod {} runs", pod.metadata.name);
+    let gap = Gap::undecided(what, format!("the files do not have its node {}", pod.node()?));
+    let step = format!(
+        "correct the nodeName of pod {}, or add Node {} to the files",
+        pod.metadata.name,
+        pod.node()?
+    );
+    Some(gap.with_step(step).decisive())
+}
+
+fn describe(kind: Kind, meta: &Meta, file: Option<&str>, fact: &str) -> String {
+    let place = file.map(|file| format!("{file}: ")).unwrap_or_default();
+    format!("{place}{} {}/{} {fact}.", kind.info().kind, meta.namespace, meta.name)
+}
+
+fn of_nodes(snapshot: &Snapshot) -> Vec<String> {
+    let mut nodes = BTreeSet::new();
+    let pods = snapshot.stray_pods.iter().filter(|pod| nodes.insert(pod.node()));
+    pods.map(|pod| {
+        let node = pod.node_name.as_str();
+        let fact = format!("runs on {node}, but there is no such Node");
+        describe(Kind::Pod, &pod.metadata, snapshot.origins.file_of_pods_on(node), &fact)
+    })
+    .collect()
+}
+
+fn of_workloads(snapshot: &Snapshot) -> Vec<String> {
+    let deployments = snapshot
+        .deployments
+        .loaded()
+        .iter()
+        .map(|set| (Kind::Deployment, &set.metadata, set.status.ready_replicas));
+    // The Ready count of a StatefulSet is not kept.
+    let stateful_sets =
+        snapshot.stateful_sets.loaded().iter().map(|set| (Kind::StatefulSet, &set.metadata, 0));
+    deployments
+        .chain(stateful_sets)
+        .filter_map(|(kind, meta, reported)| {
+            let key = WorkloadKey::new(kind.info().kind, &meta.namespace, &meta.name);
+            let fact = compare_replicas(snapshot, &key, reported)?;
+            Some(describe(kind, meta, snapshot.origins.file_of(kind, meta), &fact))
+        })
+        .collect()
+}
+
+/// Compares a workload's pods with its spec, and with the Ready pods that its status reports.
+fn compare_replicas(snapshot: &Snapshot, key: &WorkloadKey, reported: i64) -> Option<String> {
+    snapshot.pods.in_namespace(&key.namespace).ok()?;
+    let mut pods = workloads::pods_of(snapshot, key);
+    let reported = usize::try_from(reported).ok()?;
+    if reported > pods.len() {
+        return Some(format!(
+            "reports {}, but has {}",
+            pluralize(reported, "Ready pod"),
+            pluralize(pods.len(), "pod")
+        ));
+    }
+
+    pods.retain(|pod| !pod.is_finished() && !pod.metadata.is_terminating());
+    let desired = workloads::desired_replicas(snapshot, key)?;
+    let owner = owner_name(pods.first()?)?;
+    // A rollout, an unready pod or a ReplicaSet that cannot create pods explains another count.
+    let is_settled =
+        pods.iter().all(|pod| health::has_worked(pod) && owner_name(pod) == Some(owner));
+    let is_trying = snapshot
+        .replica_sets
+        .find(&key.namespace, owner)
+        .is_some_and(|set| set.spec.replicas == Some(desired));
+    let desired = usize::try_from(desired).ok()?;
+    if desired == pods.len() || !is_settled || is_trying {
+        return None;
+    }
+    Some(format!(
+        "asks for {}, but has {}",
+        pluralize(desired, "replica"),
+        pluralize(pods.len(), "pod")
+    ))
+}
+
+fn owner_name(pod: &Pod) -> Option<&str> {
+    Some(&pod.metadata.controller()?.name)
+}
+
+fn of_budgets(snapshot: &Snapshot) -> Vec<String> {
+    let budgets: Vec<_> =
+        snapshot.budgets.loaded().iter().filter(|budget| budget.has_status()).collect();
+    let (analyses, _) = pdb_analysis::analyze_all(snapshot, &budgets);
+    let current = analyses.iter().filter(|analysis| !analysis.stale);
+    current
+        .filter_map(|analysis| {
+            let Ok(BudgetStatus::Computed { healthy, desired, .. }) = analysis.computed else {
+                return None;
+            };
+            let (meta, status) = (&analysis.budget.metadata, &analysis.budget.status);
+            let fact = if healthy != status.current_healthy {
+                format!(
+                    "has currentHealthy {}, but its pods give {healthy}",
+                    status.current_healthy
+                )
+            } else if desired != status.desired_healthy {
+                format!(
+                    "has desiredHealthy {}, but its spec gives {desired}",
+                    status.desired_healthy
+                )
+            } else {
+                return None;
+            };
+            let kind = Kind::PodDisruptionBudget;
+            Some(describe(kind, meta, snapshot.origins.file_of(kind, meta), &fact))
+        })
+        .collect()
+}
