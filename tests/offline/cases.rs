@@ -121,6 +121,11 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
             variants::check_lagging_pods(&input)
         }));
     }
+    if has_nodes && extent.includes(&name, crate::invented::SAMPLE) {
+        let input = Arc::clone(&input);
+        trials
+            .push(Trial::test(format!("invented/{name}"), move || crate::invented::check(&input)));
+    }
     for (title, case) in header.cases {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("{name}: {title}"), move || case.check(&input)));

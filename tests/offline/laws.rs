@@ -53,10 +53,17 @@ pub fn check(cluster: &Input) -> Result<(), Failed> {
     const NAMESPACES: [&str; 4] = ["rook-ceph", "longhorn-system", "cnpg-system", "storage"];
     let is_provider = |namespace: &str| NAMESPACES.contains(&namespace);
 
-    // The commands ask which of several installations is meant, so each is checked on its own.
+    for_each_install(cluster, |own| check_with_providers(own, is_provider))
+}
+
+/// The commands ask which of several installations is meant, so each is checked on its own.
+pub fn for_each_install(
+    cluster: &Input,
+    check: impl Fn(&Input) -> Result<(), Failed>,
+) -> Result<(), Failed> {
     let namespaces = namespaces_of_several_installs(cluster);
     if namespaces.is_empty() {
-        return check_with_providers(cluster, is_provider);
+        return check(cluster);
     }
     for own in &namespaces {
         let mut objects = cluster.objects.clone();
@@ -64,7 +71,7 @@ pub fn check(cluster: &Input) -> Result<(), Failed> {
             let namespace = text(&object["metadata"]["namespace"]);
             namespace == *own || !namespaces.contains(&namespace)
         });
-        check_with_providers(&Input::new(objects), is_provider)
+        check(&Input::new(objects))
             .map_err(|failure| format!("in {own}: {}", failure.message().unwrap_or_default()))?;
     }
     Ok(())
@@ -239,7 +246,7 @@ fn less_data(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
 
 /// Returns the absent workload kinds that even `--complete` does not take as empty, because pods name
 /// them as owners. Listing them as empty would give the partial cluster more data than the full one.
-fn unread_workload_kinds(cluster: &Input, present: &BTreeSet<Kind>) -> Vec<Kind> {
+pub fn unread_workload_kinds(cluster: &Input, present: &BTreeSet<Kind>) -> Vec<Kind> {
     let Some(snapshot) = cluster.snapshot(true) else { return Vec::new() };
     let mut kinds = vec![Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet];
     kinds.retain(|kind| !present.contains(kind) && !snapshot.covered(*kind, &Scope::Cluster));

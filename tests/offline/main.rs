@@ -11,6 +11,7 @@ mod each;
 #[path = "../support/fields.rs"]
 mod fields;
 mod grading;
+mod invented;
 mod laws;
 mod loads;
 #[allow(dead_code, reason = "the control plane uses the rest")]

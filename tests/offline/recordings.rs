@@ -40,6 +40,11 @@ pub fn trials(extent: Extent) -> Vec<Trial> {
         if extent.includes(name, LAWS_SAMPLE) {
             trials.push(Trial::test(format!("laws/{name}"), || laws::check(&file.load().input)));
         }
+        if extent.includes(name, crate::invented::SAMPLE) {
+            trials.push(Trial::test(format!("invented/{name}"), || {
+                crate::invented::check(&file.load().input)
+            }));
+        }
         if extent.includes(name, each::SAMPLE) {
             trials.push(Trial::test(format!("each/{name}"), || {
                 let recording = file.load();
