@@ -141,6 +141,8 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
             basis: AssumptionBasis::Minor,
         });
     }
+    // A command does not ask for the kinds that cannot change its answer.
+    let is_missing = |kind| permanent_read_failure(snapshot, kind).is_some();
     let assumptions = [
         (
             snapshot.node_pools.all().is_err() && autoscaling::detect_karpenter(snapshot).is_some(),
@@ -153,12 +155,12 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
             Kind::LonghornReplica.resource(),
         ),
         (
-            snapshot.longhorn_settings.all().is_err() && providers::uses_longhorn(snapshot),
+            is_missing(Kind::LonghornSetting) && providers::uses_longhorn(snapshot),
             "Longhorn does not delete the pods of a failed node",
             Kind::LonghornSetting.resource(),
         ),
         (
-            (snapshot.claims.all().is_err() || snapshot.volumes.all().is_err())
+            (is_missing(Kind::PersistentVolumeClaim) || is_missing(Kind::PersistentVolume))
                 && has_longhorn(snapshot),
             "Longhorn does not replace any pod of a failed node",
             format!(
@@ -168,7 +170,7 @@ pub(crate) fn assume_unread_add_ons(snapshot: &mut Snapshot) {
             ),
         ),
         (
-            snapshot.device_classes.all().is_err() && uses_unadvertised_resource(snapshot),
+            is_missing(Kind::DeviceClass) && uses_unadvertised_resource(snapshot),
             "no DeviceClass provides an extended resource",
             Kind::DeviceClass.resource(),
         ),

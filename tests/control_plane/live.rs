@@ -60,7 +60,10 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         kubectl(cluster, &["apply", "-f", &role.to_string_lossy()]);
         let (usual, add_ons) = (record::capture(cluster), cluster.file_path("add-ons.yaml"));
         let kinds = "nodepools.karpenter.sh,replicas.longhorn.io,configmaps";
-        fs::write(&add_ons, kubectl(cluster, &["get", kinds, "-A", "-o", "yaml"])).expect("a dump");
+        let mut dump = kubectl(cluster, &["get", kinds, "-A", "-o", "yaml"]);
+        // The cluster does not serve this kind, which only an empty list can show.
+        dump.extend(b"---\n{apiVersion: longhorn.io/v1beta2, kind: SettingList, items: []}\n");
+        fs::write(&add_ons, dump).expect("a dump");
         let files = [&usual, &add_ons].map(|path| format!("--filename={}", path.display()));
         let mut problems = Vec::new();
         for (line, expected, needs_routes) in QUESTIONS {
