@@ -36,6 +36,18 @@ pub fn run(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
     problems
 }
 
+fn drop_outages_missing_from(live: &Value, files: &mut Value) {
+    let Some(fields) = files.as_object_mut() else { return };
+    match (live["brokenNow"].as_array(), fields.get_mut("brokenNow")) {
+        (Some(known), Some(Value::Array(outages))) => {
+            outages.retain(|outage| known.contains(outage))
+        }
+        _ => {
+            fields.remove("brokenNow");
+        }
+    }
+}
+
 fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
     // This also compares the decoders: the server sends protobuf, and kubectl writes JSON or YAML.
     let mut problems = match (snapshot_pods(cluster, None), snapshot_pods(cluster, Some(captured)))
@@ -48,7 +60,11 @@ fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<Str
         let live = document(&mut command(cluster, view));
         let files = document(command(cluster, view).arg("-f").arg(captured).arg("--complete"));
         match (live, files) {
-            (Ok(live), Ok(files)) => {
+            (Ok(live), Ok(mut files)) => {
+                // The role of `pdb` does not cover webhooks, so only a file shows their outages.
+                if view == "pdb" {
+                    drop_outages_missing_from(&live, &mut files);
+                }
                 let (left, right) =
                     (without_volatile_fields(&live), without_volatile_fields(&files));
                 if left != right {
