@@ -57,6 +57,7 @@ mod risks;
 mod rollout;
 mod spans;
 pub(crate) mod stuck;
+mod stuck_risks;
 pub mod style;
 pub(crate) mod table;
 pub mod terminal;

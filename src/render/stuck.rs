@@ -1,22 +1,19 @@
 //! Renders the result of `stuck`.
 
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::finding::Finding;
 use crate::document::no_fix_reason::NoFixReason;
-use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize, format_duration, pluralize, with_period,
 };
 use crate::document::script::Script;
-use crate::document::statement::Statement;
 use crate::document::stuck::RemainingPod;
 use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
-use crate::render::accepted::accepted_reminder;
-use crate::render::answer::Answer;
 use crate::render::node_failure::emergency_blocks;
-use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, Report};
+use crate::render::page::{Block, CURE_HEADING, Page, Prose, RISKS_HEADING, Report};
 use crate::render::plans::{self, command_block};
 use crate::render::prometheus::{self, Gauge};
+use crate::render::stuck_risks;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
 
@@ -39,8 +36,12 @@ impl DrainerTimeout {
 impl Report for StuckNodes {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Nodes being drained");
-        page.add_section("", [headline(self, wide).into()]);
+        let (headline, risks) = stuck_risks::describe(self, wide);
+        page.add_section("", [headline.into()]);
         page.add_section("Nodes", node_blocks(self, wide));
+        for risk in risks {
+            page.add_section(RISKS_HEADING, [risk]);
+        }
         for node in self.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
             page.add_section(CURE_HEADING, plan_blocks(node, wide));
         }
@@ -71,148 +72,6 @@ impl Report for StuckNodes {
     fn findings(&self) -> Option<&[Finding]> {
         Some(&self.findings)
     }
-}
-
-fn nodes_in_state(doc: &StuckNodes, state: HeldState) -> Vec<String> {
-    let nodes = doc.nodes.iter().filter(|node| node.state == state);
-    nodes.map(|node| node.node.clone()).collect()
-}
-
-fn headline(doc: &StuckNodes, wide: bool) -> Headline {
-    let (stuck, forgotten) =
-        (nodes_in_state(doc, HeldState::Stuck), nodes_in_state(doc, HeldState::Forgotten));
-    let (unknown, broken) =
-        (nodes_in_state(doc, HeldState::Unknown), nodes_in_state(doc, HeldState::BrokenOff));
-    let reason = doc.findings.iter().find(|finding| {
-        finding.node.as_ref() == stuck.first() && finding.code != Code::ChangesLeft
-    });
-    let mut sentences = Vec::new();
-    match (stuck.as_slice(), reason) {
-        ([], _) => {}
-        ([only], Some(reason)) => {
-            let is = if reason.certainty == Certainty::Certain { "is" } else { "may be" };
-            sentences.push(format!("{only} {is} stuck"));
-        }
-        _ => sentences.push(format!(
-            "{} are stuck: {}",
-            pluralize(stuck.len(), "node"),
-            abbreviated_list(&stuck, MAX_LISTED_NAMES)
-        )),
-    }
-    let left = doc
-        .findings
-        .iter()
-        .find(|finding| finding.code == Code::ChangesLeft && finding.affects_verdict());
-    sentences.extend(left.map(|finding| capitalize(&finding.message)));
-    let can_finish = doc
-        .header
-        .provided
-        .as_ref()
-        .filter(|provided| provided.outcome == Some(DrainOutcome::Finishes));
-    match can_finish {
-        Some(provided) => {
-            let can = format!("can be drained, provided that {}", provided.describe_conditions());
-            push_node_sentence(&mut sentences, &unknown, &can, &can);
-        }
-        None => push_node_sentence(&mut sentences, &unknown, "may be stuck", "may be stuck"),
-    }
-    push_node_sentence(
-        &mut sentences,
-        &forgotten,
-        "is drained and still cordoned",
-        "are drained and still cordoned",
-    );
-    push_node_sentence(
-        &mut sentences,
-        &broken,
-        "is cordoned, but no pod leaves it",
-        "are cordoned, but no pod leaves them",
-    );
-    let failed = Vec::from_iter(doc.failed_nodes.iter().map(|node| node.node.clone()));
-    push_node_sentence(
-        &mut sentences,
-        &failed,
-        "does not respond, and has pods to replace",
-        "do not respond, and have pods to replace",
-    );
-    let mut down = doc
-        .findings
-        .iter()
-        .filter(|finding| finding.code == Code::ReplicasNotReady && !finding.accepted);
-    if let Some(first) = down.next() {
-        sentences.push(first.message.clone());
-        let others = Vec::from_iter(down.map(|finding| finding.object.name.clone()));
-        push_node_sentence(&mut sentences, &others, "is down, too", "are down, too");
-    }
-    if sentences.is_empty() && doc.nodes.is_empty() {
-        push_node_sentence(
-            &mut sentences,
-            &doc.selected,
-            "is not being drained",
-            "are not being drained",
-        );
-    } else if sentences.is_empty() {
-        push_node_sentence(&mut sentences, &doc.selected, "is not stuck", "are not stuck");
-    }
-    if sentences.is_empty() {
-        sentences.push(match doc.nodes.len() {
-            0 => "No node is cordoned, or being drained or deleted".to_owned(),
-            1 => "No drain is stuck. One is in progress".to_owned(),
-            several => format!("No drain is stuck. {several} are in progress"),
-        });
-    }
-
-    // Its subjects are nodes, in the order of their states, so it has no risks.
-    let answer = Answer::new(&doc.header, &doc.findings, &[]);
-    let mut headline = answer.open_with(sentences.join(". "), wide);
-    let reason = reason.filter(|_| !stuck.is_empty());
-    headline.code =
-        reason.or_else(|| Finding::most_severe(&doc.findings)).map(|finding| finding.code);
-    if let (Some(reason), [first, others @ ..]) = (reason, sentences.as_slice()) {
-        let place = if stuck.len() > 1 { format!("on {}, ", stuck[0]) } else { String::new() };
-        headline.statement = Statement::new(first).because(format!("{place}{}", reason.message));
-        headline.statement.others = (!others.is_empty()).then(|| ("Also", others.join(". ")));
-    }
-    headline.with_to_do(accepted_reminder(&doc.findings).or(to_do_text(doc)))
-}
-
-/// Appends a sentence about the nodes, with the singular or plural form of its predicate. Appends
-/// nothing if there is no node.
-fn push_node_sentence(sentences: &mut Vec<String>, nodes: &[String], one: &str, many: &str) {
-    match nodes {
-        [] => {}
-        [only] => sentences.push(format!("{only} {one}")),
-        several => {
-            sentences.push(format!("{} {many}", abbreviated_list(several, MAX_LISTED_NAMES)))
-        }
-    }
-}
-
-fn to_do_text(doc: &StuckNodes) -> Option<String> {
-    let stuck = || doc.nodes.iter().filter(|node| node.state == HeldState::Stuck);
-    if let Some(node) =
-        stuck().find(|held| doc.failed_nodes.iter().any(|failed| failed.node == held.node))
-    {
-        return Some(format!(
-            "restart {}, or make sure that it is off and release its pods (commands below).",
-            node.node
-        ));
-    }
-    if stuck().any(|node| !node.ways.is_empty()) {
-        let first = plans::repair_prefix(&doc.findings).unwrap_or_default();
-        return Some(format!("{first}run the commands below. The drain then continues."));
-    }
-    // A workload that is down follows from the state of a node, so that comes first.
-    let open = doc.findings.iter().filter(|finding| finding.severity > Severity::Info);
-    let open = open.min_by_key(|finding| {
-        (finding.code == Code::ReplicasNotReady, finding.code == Code::NodeForgotten)
-    });
-    if let Some(finding) = open {
-        return Some(finding.remedy.sentence_above_command());
-    }
-    let broken = nodes_in_state(doc, HeldState::BrokenOff);
-    let node = broken.first()?;
-    Some(format!("drain {node} once more, or uncordon it: nothing holds its pods."))
 }
 
 /// Number of nodes above which the table shows only those that need attention.

@@ -1,0 +1,227 @@
+//! States the risks of `stuck`. Their subjects are nodes, so they are grouped by the state of a node.
+
+use std::cmp::Reverse;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, capitalize, pluralize, singular_or_plural, with_period,
+};
+use crate::document::statement::Statement;
+use crate::document::stuck::{HeldNode, HeldState, StuckNodes};
+use crate::render::accepted::accepted_reminder;
+use crate::render::answer::Answer;
+use crate::render::page::{Block, Headline, Prose, TO_DO_LABEL};
+use crate::render::plans;
+use crate::render::risk_block::RiskBlock;
+
+struct NodeRisk<'a> {
+    statement: Statement,
+    /// The finding that gives it a severity and a code. Without one, it is a note.
+    finding: Option<&'a Finding>,
+    to_do: Option<String>,
+}
+
+impl<'a> NodeRisk<'a> {
+    fn new(effect: String, finding: Option<&'a Finding>) -> Self {
+        let to_do = finding.map(|finding| finding.remedy.sentence_above_command());
+        Self { statement: Statement::new(effect), finding, to_do }
+    }
+
+    fn severity(&self) -> Severity {
+        self.finding
+            .filter(|finding| finding.affects_verdict())
+            .map_or(Severity::Info, |finding| finding.severity)
+    }
+
+    fn into_block(self) -> Block {
+        Block::Risk(RiskBlock {
+            code: self.finding.map(|finding| finding.code),
+            advice: self
+                .to_do
+                .iter()
+                .map(|text| Prose::labelled(TO_DO_LABEL, with_period(text)))
+                .collect(),
+            ..RiskBlock::new(self.severity(), &self.statement)
+        })
+    }
+}
+
+/// Returns the opening with the worst risk, and a block for each other risk.
+pub(super) fn describe(doc: &StuckNodes, wide: bool) -> (Headline, Vec<Block>) {
+    let mut risks = stuck_drains(doc);
+    risks.extend(
+        [
+            leftovers(doc),
+            unchecked_drains(doc),
+            failed_nodes(doc),
+            forgotten_nodes(doc),
+            abandoned_drains(doc),
+            outages(doc),
+        ]
+        .into_iter()
+        .flatten(),
+    );
+    risks.sort_by_key(|risk| Reverse(risk.severity()));
+
+    let mut risks = risks.into_iter();
+    let first = risks.next().unwrap_or_else(|| NodeRisk::new(describe_no_risk(doc), None));
+    let headline = Headline {
+        statement: first.statement.capitalized(),
+        code: first.finding.map(|finding| finding.code),
+        ..Answer::new(&doc.header, &doc.findings, &[]).open_with("", wide)
+    };
+    (
+        headline.with_to_do(accepted_reminder(&doc.findings).or(first.to_do)),
+        risks.map(NodeRisk::into_block).collect(),
+    )
+}
+
+fn describe_no_risk(doc: &StuckNodes) -> String {
+    let selected = if doc.nodes.is_empty() {
+        about_nodes(&doc.selected, "is not being drained", "are not being drained")
+    } else {
+        about_nodes(&doc.selected, "is not stuck", "are not stuck")
+    };
+    selected.unwrap_or_else(|| match doc.nodes.len() {
+        0 => "No node is cordoned, or being drained or deleted".to_owned(),
+        1 => "No drain is stuck. One is in progress".to_owned(),
+        several => format!("No drain is stuck. {several} are in progress"),
+    })
+}
+
+/// Returns one risk for each code that blocks a drain.
+fn stuck_drains(doc: &StuckNodes) -> Vec<NodeRisk<'_>> {
+    let mut groups: Vec<(Option<&Finding>, &HeldNode, Vec<String>)> = Vec::new();
+    let key = |reason: Option<&Finding>| {
+        reason.map(|finding| (finding.code, finding.certainty, finding.accepted))
+    };
+    for node in doc.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
+        let reason = doc.findings.iter().find(|finding| {
+            finding.node.as_ref() == Some(&node.node) && finding.code != Code::ChangesLeft
+        });
+        match groups.iter_mut().find(|(other, ..)| key(*other) == key(reason)) {
+            Some((.., names)) => names.push(node.node.clone()),
+            None => groups.push((reason, node, vec![node.node.clone()])),
+        }
+    }
+    groups
+        .into_iter()
+        .map(|(reason, first, names)| stuck_drain(doc, reason, first, &names))
+        .collect()
+}
+
+fn stuck_drain<'a>(
+    doc: &StuckNodes,
+    reason: Option<&'a Finding>,
+    first: &HeldNode,
+    names: &[String],
+) -> NodeRisk<'a> {
+    let name = &first.node;
+    let is_certain = reason.is_none_or(|finding| finding.certainty == Certainty::Certain);
+    let verb = if is_certain { singular_or_plural(names.len(), "is", "are") } else { "may be" };
+    let (effect, place) = if names.len() == 1 {
+        (format!("{name} {verb} stuck"), String::new())
+    } else {
+        let list = abbreviated_list(names, MAX_LISTED_NAMES);
+        (format!("{} {verb} stuck: {list}", pluralize(names.len(), "node")), format!("on {name}, "))
+    };
+
+    let mut risk = NodeRisk::new(effect, reason);
+    risk.statement.why = reason.map(|finding| format!("{place}{}", finding.message));
+    if doc.failed_nodes.iter().any(|failed| failed.node == *name) {
+        risk.to_do = Some(format!(
+            "restart {name}, or make sure that it is off and release its pods (commands below)."
+        ));
+    } else if !first.ways.is_empty() {
+        let repair = plans::repair_prefix(&doc.findings).unwrap_or_default();
+        risk.to_do = Some(format!("{repair}run the commands below. The drain then continues."));
+    }
+    risk
+}
+
+fn leftovers(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
+    let finding = with_code(doc, Code::ChangesLeft).find(|finding| finding.affects_verdict())?;
+    Some(NodeRisk::new(capitalize(&finding.message), Some(finding)))
+}
+
+fn unchecked_drains(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
+    let predicate = match &doc.header.provided {
+        Some(provided) if provided.outcome == Some(DrainOutcome::Finishes) => {
+            format!("can be drained, provided that {}", provided.describe_conditions())
+        }
+        _ => "may be stuck".to_owned(),
+    };
+    let effect = about_nodes(&nodes_in_state(doc, HeldState::Unknown), &predicate, &predicate)?;
+    Some(NodeRisk::new(effect, with_code(doc, Code::NotAssessed).next()))
+}
+
+fn forgotten_nodes(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
+    let effect = about_nodes(
+        &nodes_in_state(doc, HeldState::Forgotten),
+        "is drained and still cordoned",
+        "are drained and still cordoned",
+    )?;
+    Some(NodeRisk::new(effect, with_code(doc, Code::NodeForgotten).next()))
+}
+
+fn abandoned_drains(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
+    let nodes = nodes_in_state(doc, HeldState::BrokenOff);
+    let effect = about_nodes(
+        &nodes,
+        "is cordoned, but no pod leaves it",
+        "are cordoned, but no pod leaves them",
+    )?;
+    let to_do =
+        Some(format!("drain {} once more, or uncordon it: nothing holds its pods.", nodes[0]));
+    Some(NodeRisk { to_do, ..NodeRisk::new(effect, None) })
+}
+
+/// Reports the failed nodes whose drain is not already reported as stuck.
+fn failed_nodes(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
+    let stuck = nodes_in_state(doc, HeldState::Stuck);
+    let nodes: Vec<String> = doc
+        .failed_nodes
+        .iter()
+        .map(|failed| failed.node.clone())
+        .filter(|name| !stuck.contains(name))
+        .collect();
+    let effect = about_nodes(
+        &nodes,
+        "does not respond, and has pods to replace",
+        "do not respond, and have pods to replace",
+    )?;
+    let finding = with_code(doc, Code::NodeNotResponding)
+        .find(|finding| nodes.contains(&finding.object.name));
+    Some(NodeRisk::new(effect, finding))
+}
+
+fn outages(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
+    let mut down = with_code(doc, Code::ReplicasNotReady).filter(|finding| !finding.accepted);
+    let first = down.next()?;
+    let mut risk = NodeRisk::new(first.message.clone(), Some(first));
+    let others: Vec<String> = down.map(|finding| finding.object.name.clone()).collect();
+    if !others.is_empty() {
+        risk.statement.others = Some(("Also down", abbreviated_list(&others, MAX_LISTED_NAMES)));
+    }
+    Some(risk)
+}
+
+fn with_code(doc: &StuckNodes, code: Code) -> impl Iterator<Item = &Finding> {
+    doc.findings.iter().filter(move |finding| finding.code == code)
+}
+
+fn nodes_in_state(doc: &StuckNodes, state: HeldState) -> Vec<String> {
+    let nodes = doc.nodes.iter().filter(|node| node.state == state);
+    nodes.map(|node| node.node.clone()).collect()
+}
+
+/// Builds a sentence with the singular or plural form of its predicate, if there is a node.
+fn about_nodes(nodes: &[String], one: &str, many: &str) -> Option<String> {
+    match nodes {
+        [] => None,
+        [only] => Some(format!("{only} {one}")),
+        several => Some(format!("{} {many}", abbreviated_list(several, MAX_LISTED_NAMES))),
+    }
+}
