@@ -13,7 +13,7 @@ run:
     on: [n1, ""]
     labels: *worker
     spec: {containers: [{name: main, readinessProbe: {httpGet: {port: 31443}}}]}
-    each: [{}, {status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, message: "none"}]}}]
+    each: [{}, {spec: {nodeSelector: {kubernetes.io/hostname: n2}}, status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, message: "none"}]}}]
   zone/worker:
     on: [n1, n2]
     labels: *worker

@@ -233,3 +233,44 @@ fn a_snapshot_without_digests_does_not_depend_on_secret_values() {
     assert!(before.starts_with("SAFE"), "{before}");
     assert!(after.starts_with("UNKNOWN") && after.contains("--no-digests"), "{after}");
 }
+
+fn find<'a>(objects: &'a mut [Value], kind: &str, prefix: &str) -> &'a mut Value {
+    let has_prefix =
+        |object: &Value| object["metadata"]["name"].as_str().unwrap().starts_with(prefix);
+    objects.iter_mut().find(|object| object["kind"] == kind && has_prefix(object)).unwrap()
+}
+
+#[test]
+fn a_pending_pod_that_fits_an_open_node_is_not_blamed_on_a_failed_one() {
+    let mut objects = example("gpustack");
+    find(&mut objects, "Node", "cp-3")["status"]["conditions"] =
+        json!([{"type": "Ready", "status": "False"}]);
+    let pod = find(&mut objects, "Pod", "kueue");
+    pod["spec"]["nodeName"] = Value::Null;
+    pod["status"] = json!({"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": "False", "reason": "Unschedulable"}]});
+
+    let answer: Value =
+        serde_json::from_slice(&run(&objects, "placement --complete -o json").stdout).unwrap();
+    let messages = answer["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|finding| finding["message"].as_str().unwrap());
+    let own: Vec<&str> = messages.filter(|message| message.contains("kueue")).collect();
+    assert!(
+        !own.is_empty() && own.iter().all(|message| !message.contains("cp-3 is NotReady")),
+        "{own:?}"
+    );
+}
+
+#[test]
+fn stuck_gives_each_risk_its_own_fix() {
+    let mut objects = example("shop");
+    find(&mut objects, "Node", "n1")["spec"]["unschedulable"] = json!(true);
+    let mut empty = find(&mut objects, "Node", "n1").clone();
+    empty["metadata"] = json!({"name": "n9"});
+    objects.push(empty);
+
+    let forgotten = "at-risk n9 is drained and still cordoned. [node-forgotten] To do: if the work on it is over";
+    assert_shows(&run(&objects, "stuck --complete"), &["UNSAFE n1 is stuck.", forgotten]);
+}

@@ -252,11 +252,7 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
         let incoming = IncomingPod { spec: &spec, ..IncomingPod::from_pod(pod) };
 
         let nodes = self.facts.snapshot.nodes.loaded().iter();
-        let mut closed: Vec<&Node> = nodes
-            .filter(|node| {
-                node.spec.unschedulable || health::is_down(node) || health::pressure(node).is_some()
-            })
-            .collect();
+        let mut closed: Vec<&Node> = nodes.filter(|node| is_closed(node)).collect();
         closed.retain(|node| {
             let placement = self.facts.placement();
             placement.node_id(&node.metadata.name).is_some_and(|id| {
@@ -266,6 +262,22 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
                 )
             })
         });
+        // The pod's condition is outdated, or the scheduler has a reason that is not modeled.
+        if !closed.is_empty() && self.fits_open_node(pod) {
+            closed.clear();
+        }
         closed
     }
+
+    fn fits_open_node(&self, pod: &Pod) -> bool {
+        let (placement, incoming) = (self.facts.placement(), IncomingPod::from_pod(pod));
+        let open = self.facts.snapshot.nodes.loaded().iter().filter(|node| !is_closed(node));
+        open.filter_map(|node| placement.node_id(&node.metadata.name)).any(|id| {
+            matches!(scheduling::decide_on_node(placement, &incoming, id), Decision::Fits)
+        })
+    }
+}
+
+fn is_closed(node: &Node) -> bool {
+    node.spec.unschedulable || health::is_down(node) || health::pressure(node).is_some()
 }
