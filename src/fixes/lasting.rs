@@ -248,7 +248,7 @@ pub(crate) fn for_shared_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec
     }
     let crowded = by_node.into_values().filter(|it| it.len() > 1).max_by_key(Vec::len);
     let movable = crowded.filter(|_| context.deployment(key).is_some());
-    let pod = movable.and_then(|pods| pods.into_iter().min_by_key(|it| health::has_worked(it)));
+    let pod = movable.and_then(|pods| pods.into_iter().min_by_key(|pod| health::has_worked(pod)));
     let is_small = desired_replicas(context.snapshot, key).is_some_and(|it| it < MAX_REPLICAS);
     let mut fixes = Vec::from_iter(spread::over_nodes(context, key));
     fixes.extend(

@@ -290,9 +290,9 @@ impl<'a> ManagedBudget<'a> {
         let pods = selected_pods(self.snapshot, self.budget).into_iter();
         let mut peers = pods.filter(|it| it.key() != blocked_pod.key() && !it.is_finished());
         let (namespace, name) = peers
-            .find(|it| {
-                !health::is_serving(self.snapshot, it)
-                    && it.node().is_some()
+            .find(|pod| {
+                !health::is_serving(self.snapshot, pod)
+                    && pod.node().is_some()
                     && health::is_serving(self.snapshot, blocked_pod)
             })?
             .key();

@@ -45,7 +45,7 @@ impl<'a> RequestCheck<'a> {
     /// Returns the findings for a restart of a workload.
     pub(crate) fn of_restart(&self, key: &WorkloadKey) -> Vec<Finding> {
         let pod =
-            workloads::pods_of(self.snapshot, key).into_iter().find(|it| health::has_worked(it));
+            workloads::pods_of(self.snapshot, key).into_iter().find(|pod| health::has_worked(pod));
         pod.map(|pod| self.of_replacement(key, pod)).unwrap_or_default()
     }
 

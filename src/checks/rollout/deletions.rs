@@ -180,7 +180,6 @@ impl Assessment<'_> {
         if key.kind != WorkloadKind::DaemonSet {
             return Vec::new();
         }
-        // An inferred template selects only the node of one pod, and inferred nodes have no labels.
 
         let new = &rollout.workload.template().spec;
         let selects_same = workloads::pod_template(self.original, &key).is_some_and(|old| {
@@ -188,6 +187,7 @@ impl Assessment<'_> {
                 && old.spec.affinity == new.affinity
                 && old.spec.tolerations == new.tolerations
         });
+        // An inferred template selects only the node of one pod, and inferred nodes have no labels.
         if self.has_unknown_nodes(rollout) && selects_same {
             return Vec::new();
         }

@@ -210,7 +210,7 @@ impl Assessment<'_> {
             route.selects(namespace, &pod.metadata.labels, &pod.spec) && route.is_serving(pod)
         };
         let pods = || {
-            self.original.pods.loaded_in_namespace(namespace).filter(|it| health::has_worked(it))
+            self.original.pods.loaded_in_namespace(namespace).filter(|pod| health::has_worked(pod))
         };
         let pod = pods().find(|it| serves(old, it))?;
         let key = workloads::workload_key(self.original, pod)?;

@@ -40,7 +40,7 @@ slim! {
         phase: Shared<String>,
         /// Why the pod has failed, such as `Evicted`. Older snapshots lack it.
         reason: Shared<String>,
-        /// The same in words; untrusted text.
+        /// A description of that failure. The text is untrusted.
         message: Shared<String>,
         conditions: Shared<Vec<Condition>>,
         /// State of the containers.

@@ -41,7 +41,7 @@ slim! {
         ports: Vec<ServicePort>,
         /// `Local` if a node forwards external traffic only to its own pods.
         external_traffic_policy: String,
-        /// The same for traffic from pods.
+        /// `Local` if a node forwards traffic from pods only to its own pods.
         internal_traffic_policy: String,
         /// Whether pods that are not ready are published too.
         publish_not_ready_addresses: bool,

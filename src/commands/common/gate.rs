@@ -84,11 +84,10 @@ impl ProposedChange {
 impl<D: Report> Gated<'_, D> {
     /// Says why a verdict that is not `safe` passes.
     fn why_passed(&self) -> Option<&'static str> {
-        match self
-            .gate
-            .fail_on
-            .filter(|_| self.gate.exit == 0 && self.gate.verdict != Verdict::Safe)?
-        {
+        if self.gate.exit != 0 || self.gate.verdict == Verdict::Safe {
+            return None;
+        }
+        match self.gate.fail_on? {
             FailOn::Unsafe => Some("nothing is unsafe (--fail-on unsafe)"),
             FailOn::Blocked => Some("nothing is blocked (--fail-on blocked)"),
             FailOn::New => Some("no finding is new (--fail-on new)"),
@@ -99,7 +98,9 @@ impl<D: Report> Gated<'_, D> {
 
     /// Says why `--max-downtime` does not cover the worst outage.
     fn why_not_covered(&self) -> Option<String> {
-        self.gate.max_downtime.filter(|_| self.gate.exit == 1)?;
+        if self.gate.max_downtime.is_none() || self.gate.exit != 1 {
+            return None;
+        }
         let mut open = self.document.findings()?.iter().filter(|it| it.affects_verdict());
         let (Finding { code, object, .. }, why) =
             open.find_map(|finding| Some((finding, finding.not_tolerated?.describe())))?;

@@ -27,7 +27,7 @@ const QUICK_FAILURE: Duration = Duration::from_millis(900);
 #[derive(Clone, Copy)]
 pub(crate) enum ProbeScope<'a> {
     All,
-    /// Those that the replacements of a drain need, or that lose an endpoint in it.
+    /// The webhooks that the replacements of a drain need, or that lose an endpoint in it.
     Drain {
         nodes: &'a [String],
         flags: &'a DrainFlags,

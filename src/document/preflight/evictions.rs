@@ -142,7 +142,7 @@ pub struct EvictionRow {
     pub node: String,
     /// Controller of the pod; `null` if it has none.
     pub owner: Option<OwnerInfo>,
-    /// What the drain does with the pod.
+    /// The action that the drain takes on the pod.
     pub action: PodAction,
     /// Whether the same number of the workload's pods get this action in every run. Identical pods
     /// are interchangeable.
@@ -153,7 +153,7 @@ pub struct EvictionRow {
     /// request is sent.
     #[cfg_attr(test, schemars(range(min = 1)))]
     pub round: Option<u32>,
-    /// What happens to its replacement.
+    /// The outcome for its replacement.
     pub replacement: ReplacementInfo,
     /// Whether the pod is stopped but not deleted, and kubectl continues without waiting for it.
     #[serde(skip)]

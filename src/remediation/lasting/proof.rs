@@ -279,7 +279,7 @@ impl<'a> Simulation<'a> {
         }
         // A replica that stays Pending, or that crashes, helps nobody.
         let unready = |cluster: &Snapshot, key: &WorkloadKey| {
-            lasting::pods_of(cluster, key).filter(|it| !health::is_serving(cluster, it)).count()
+            lasting::pods_of(cluster, key).filter(|pod| !health::is_serving(cluster, pod)).count()
         };
         let mut workloads = candidate.fix.workload.iter();
         let changes_template = candidate.fix.restarts_pods();

@@ -206,9 +206,11 @@ fn cause_of_outage(snapshot: &Snapshot, event: EventInfo<'_>, problem: &Problem)
             _ => Cause::RolloutStrategy,
         };
     }
-    let ready = Vec::from_iter(
-        pods.iter().filter(|it| health::is_serving(snapshot, it)).filter_map(|it| it.node()),
-    );
+    let ready: Vec<&str> = pods
+        .iter()
+        .filter(|pod| health::is_serving(snapshot, pod))
+        .filter_map(|pod| pod.node())
+        .collect();
     let is_stopped = |node: &&str| event.nodes.iter().any(|it| it == node);
     match BTreeSet::from_iter(&ready).len() {
         _ if is_single => Cause::OneReplica,

@@ -44,7 +44,7 @@ impl<'a> Event<'a> {
                 .snapshot
                 .pods
                 .loaded_in_namespace(namespace)
-                .filter(|it| health::has_worked(it))
+                .filter(|pod| health::has_worked(pod))
             {
                 let claim = pod.spec.claim_names().find(|claim| names.contains(claim));
                 mounts.extend(claim.map(|claim| (pod, format!("claim {claim}"))));
