@@ -52,10 +52,11 @@ pub fn ensure_installed() -> Result<PathBuf, String> {
     if !venv.join("installed").is_file() {
         run(&venv, "python3 -m venv .")?;
         run(&venv, "env bin/pip install uv")?;
+        // GPUStack sets no upper bound, and cannot create a model with sqlmodel 0.0.69, which lacks `parse_obj`.
         run(
             &venv,
             &format!(
-                "env bin/uv pip install --python bin/python --compile-bytecode gpustack=={VERSION}"
+                "env bin/uv pip install --python bin/python --compile-bytecode gpustack=={VERSION} sqlmodel==0.0.48"
             ),
         )?;
 
