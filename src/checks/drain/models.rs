@@ -331,7 +331,12 @@ pub(crate) fn migration_steps(
         std::iter::once(node).chain(&flags_without_models(context)).map(String::as_str),
     ));
     let uncordon = context.kubectl.script(repair::uncordon([node]));
-    let mut steps = migration::steps(node, &drain.to_string(), &uncordon.to_string());
+    let mut steps = migration::steps(
+        node,
+        &drain.to_string(),
+        &uncordon.to_string(),
+        &context.kubectl.prefix()[1..],
+    );
     let split: Vec<_> = rows.iter().filter(|row| row.node == *node && row.role.is_some()).collect();
     if !split.is_empty() {
         steps[1].text.push_str(&format!(". It does not move {}", join_model_names(&split)));
