@@ -30,7 +30,7 @@ use super::impact::conclusion::{Alternatives, Conclusion};
 use super::{new_finding, object_ref};
 
 /// Options shared by the read-only views, such as `placement` and `pdb`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct ViewOptions {
     /// Findings that the user accepted with `--accept`.
     pub accept: Vec<AcceptRule>,

@@ -49,7 +49,7 @@ const COMMAND_EXAMPLES: [(&str, [&str; 2]); 22] = [
     ("leases", ["", "-w"]),
     ("control-plane", ["", "cp-1 cp-2"]),
     ("gpu", ["", "-o wide"]),
-    ("drain", ["cp-1", "cp-1 --prepare"]),
+    ("drain", ["cp-1 --prepare", "n1 n2 --exec 'ssh $NODE reboot' --until reboot"]),
     ("failover-drill", ["", "--max-gap 20s"]),
     ("explain", ["", "pdb-blocks-drain"]),
     ("values", ["lint ha.yaml", "generate -O ha.yaml"]),
@@ -63,7 +63,10 @@ const COMMAND_EXAMPLES: [(&str, [&str; 2]); 22] = [
 
 /// Shared flags that still appear in a command's short help. The other shared flags appear only in
 /// `help COMMAND`.
-const SHORT_HELP_FLAGS: [&str; 10] = [
+const SHORT_HELP_FLAGS: [&str; 13] = [
+    "exec",
+    "until",
+    "move_models",
     "filename",
     "complete",
     "with",

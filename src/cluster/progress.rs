@@ -106,7 +106,7 @@ fn clear(drawn: &mut bool) {
     }
 }
 
-fn terminal_width() -> usize {
+pub(crate) fn terminal_width() -> usize {
     terminal_size::terminal_size_of(io::stderr())
         .map_or(80, |(terminal_size::Width(columns), _)| columns.into())
 }

@@ -60,12 +60,7 @@ impl ReadOnlyCommand for ControlPlaneArgs {
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        let mut first = vec![(Kind::Node, Scope::Cluster)];
-        first.extend(reading::control_plane::initial_lists());
-        let (reader, mut snapshot) = reading::connect_and_read(connection, &first).await?;
-        reading::control_plane::read_remaining(&reader, &mut snapshot).await?;
-        reading::print_request_stats(&reader);
-        Ok(snapshot)
+        read(connection).await
     }
 
     fn assess(
@@ -83,4 +78,13 @@ impl ReadOnlyCommand for ControlPlaneArgs {
         let verdict = document.findings.verdict();
         Ok((document, verdict))
     }
+}
+
+pub(super) async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+    let mut first = vec![(Kind::Node, Scope::Cluster)];
+    first.extend(reading::control_plane::initial_lists());
+    let (reader, mut snapshot) = reading::connect_and_read(connection, &first).await?;
+    reading::control_plane::read_remaining(&reader, &mut snapshot).await?;
+    reading::print_request_stats(&reader);
+    Ok(snapshot)
 }

@@ -2,8 +2,10 @@
 //! it if something unpredicted happens.
 //!
 //! `job` does the work, also for one step of a `script`. `undo` ends a run of an earlier process.
+//! `maintenance` takes several nodes through their drains and their work.
 
 mod job;
+mod maintenance;
 mod models;
 mod report;
 mod script;
@@ -40,20 +42,20 @@ use crate::document::phrasing::{capitalize_clause, with_period};
 use crate::text::shell::escape_command;
 
 use self::job::Job;
+use self::maintenance::MaintenanceFlags;
 use self::script::ScriptFlags;
 
 /// Arguments of `drain`.
 #[derive(Args, Clone, Debug)]
 #[command(
-    after_help = "It asks the preflight first, then you, and then runs the real kubectl drain, \
-        watched. After the first eviction, the node stays cordoned: uncordon it after the \
-        work.\n\nExit codes: 0 drained, as predicted; 1 stopped, stuck, \
+    after_help = "It predicts the drain, asks you, and then runs and watches the real kubectl drain. \
+        Without --until, the node stays cordoned until you uncordon it.\n\nExit codes: 0 drained, as predicted; 1 stopped, stuck, \
         failed, declined, unsafe or an unannounced outage; \
         2 usage; 3 unknown, or the cluster was lost; 130 Ctrl-C."
 )]
 pub struct DrainArgs {
     /// Nodes to drain
-    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac", "wait_until_loaded"], conflicts_with = "selector")]
+    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac", "wait_until_loaded", "plan"], conflicts_with = "selector")]
     pub nodes: Vec<String>,
 
     /// Drain the nodes with these labels
@@ -68,7 +70,7 @@ pub struct DrainArgs {
     #[arg(long = "prepare", visible_alias = "restore")]
     pub restore: bool,
 
-    /// Only undo what a killed drain has left on the nodes
+    /// Only undo what an unfinished run has left
     #[arg(long, conflicts_with_all = ["restore", "dry_run", "output", "phase"])]
     pub undo: bool,
 
@@ -90,6 +92,10 @@ pub struct DrainArgs {
     /// Without it, you confirm the load. With --yes or without a terminal, the default is 20m.
     #[arg(long, value_parser = parse_timeout, value_name = "DURATION")]
     pub load_time: Option<Duration>,
+
+    /// The work on each node.
+    #[command(flatten)]
+    maintenance: MaintenanceFlags,
 
     /// kubectl drain's flags.
     #[command(flatten)]
@@ -120,7 +126,13 @@ pub struct DrainArgs {
 
 impl DrainArgs {
     fn wait_options(&self) -> WaitOptions {
-        let is_attended = (!self.yes || self.script.ask) && can_prompt();
+        // A maintenance with a command asks only once.
+        let asks = if self.maintenance.until.is_some() {
+            self.maintenance.exec.is_none()
+        } else {
+            !self.yes || self.script.ask
+        };
+        let is_attended = asks && can_prompt();
         WaitOptions { load_time: self.load_time, stuck_after: self.stuck_after, is_attended }
     }
 
@@ -151,12 +163,15 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         rbac::print_for_drain(
             "drain",
             &question.request.flags,
-            args.restore || args.undo,
+            args.restore || args.undo || args.maintenance.until.is_some(),
             connection,
         )?;
         return rbac::print_proxy_note();
     }
     if args.drain.dry_run.is_some() && args.drain.allows_dry_runs() {
+        if args.maintenance.until.is_some() {
+            return maintenance::print_plan(args, &question).await;
+        }
         let document = question.ask().await?.document;
         print(&document, &args.output)?;
         return Ok(u8::from(document.findings.verdict() != Verdict::Safe));
@@ -168,7 +183,13 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
     check_report_format(&args.output)?;
     require_kubectl()?;
     exit_unchanged_on_signal();
+    if args.maintenance.until.is_some() {
+        return maintenance::run(args, question).await;
+    }
     if args.undo {
+        if let Some(exit) = maintenance::give_up(args, question).await? {
+            return Ok(exit);
+        }
         return undo::run(args, connection, None, Ending::Revert).await;
     }
     if let Some(phase) = args.script.phase {
@@ -226,7 +247,7 @@ fn decide(
     }
     if let (Some(because), None) = (objection, &plan) {
         let exit = if document.findings.verdict() == Verdict::Unknown { 3 } else { 1 };
-        return Ok(Err(Stop { outcome: RealDrainOutcome::Refused, because, exit }));
+        return Ok(Err(Stop { exit, ..Stop::with_outcome(RealDrainOutcome::Refused, because) }));
     }
 
     if confirm_drain(current, plan.as_ref(), args)? {

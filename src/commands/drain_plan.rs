@@ -39,11 +39,9 @@ use std::time::Duration;
 
 /// Arguments of `drain-plan`.
 #[derive(Args, Clone, Debug)]
-#[command(
-    after_help = "-o sh writes a script that carries the plan out, -o markdown a ticket with \
-        boxes.\n\nExit codes: 0 safe; 1 at-risk or unsafe, or a node that does not drain; 2 \
-        usage; 3 unknown, or the cluster or a file cannot be read."
-)]
+#[command(after_help = "`drain --exec` carries out the plan. -o sh writes it as a script, and \
+        -o markdown as a checklist.\n\nExit codes: 0 safe; 1 at-risk or unsafe, or a node that does not drain; 2 \
+        usage; 3 unknown, or the cluster or a file cannot be read.")]
 pub struct DrainPlanArgs {
     /// Nodes to drain; without names or -l all of them
     #[arg(value_name = "NODE", conflicts_with = "selector")]

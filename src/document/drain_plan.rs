@@ -17,7 +17,7 @@ use crate::document::preflight::DrainCall;
 use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
 
-/// The taint with which the script keeps new pods off the nodes that it has yet to drain.
+/// The taint with which a maintenance keeps new pods off the nodes that it has yet to drain.
 pub(crate) const TO_DO_TAINT: &str = "gpustack-ha/to-do";
 
 /// The order in which to drain nodes, and which of them to drain together.
@@ -33,6 +33,9 @@ pub struct DrainPlan {
     pub flags: Vec<String>,
     #[serde(skip)]
     pub call: DrainCall,
+    /// Whether `drain` follows the plan, so that the user needs no instructions.
+    #[serde(skip)]
+    pub is_automatic: bool,
     /// The steps, in order.
     pub steps: Vec<PlanStep>,
     /// The time that all steps take; absent if a step has no estimate.
@@ -73,9 +76,7 @@ pub struct PlanStep {
     pub nodes: Vec<String>,
     /// Verdict for this drain with its plan, starting from the state that the previous step leaves.
     pub verdict: Verdict,
-    /// Whether the drain is unsafe only until the restarts and extra replicas of its plan are done.
-    #[serde(skip)]
-    pub is_unsafe_unprepared: bool,
+
     /// Whether the verdict excludes findings that the user accepted.
     pub accepted: bool,
     /// Whether the drain may hang, fail or be refused.
@@ -113,9 +114,9 @@ pub struct PlanStep {
     pub commands: Vec<String>,
     /// Commands that wait until the evicted workloads are Ready again, and GPUStack's models answer.
     pub waits: Vec<String>,
-    /// The one of `waits` that is for models. A script counts their replicas when it runs.
-    #[serde(skip)]
-    pub model_wait: Option<String>,
+    /// A sentence that names the Jobs that start over; absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub interrupted_jobs: Option<String>,
     /// The models that have no replica on another node.
     #[serde(skip)]
     pub only_replicas: Vec<ServedModel>,

@@ -46,6 +46,7 @@ pub(crate) mod preparation;
 pub(crate) mod requests;
 pub mod risk;
 pub(crate) mod rollout;
+pub(crate) mod schedule;
 pub mod script;
 pub(crate) mod seconds;
 pub mod statement;

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::object_change::is_name;
 
-/// The shell functions that move models, for the printed steps and for the script of `drain-plan`.
+/// The shell functions that move models, for the printed steps and for `drain --move-models`.
 pub(crate) const MIGRATION_FUNCTIONS: &str = include_str!("migration.sh");
 
 /// The effect of a drain on a model's pod.

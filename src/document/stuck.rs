@@ -24,6 +24,9 @@ pub struct StuckNodes {
     /// Unreachable nodes with pods that are still to be replaced; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub failed_nodes: Vec<FailedNode>,
+    /// The unfinished runs of `drain --exec`; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub maintenances: Vec<MaintenanceRun>,
     /// The nodes that the user asked about; empty for all.
     #[serde(skip)]
     pub selected: Vec<String>,
@@ -170,4 +173,23 @@ pub struct WaitingPod {
     pub needs_action: bool,
     /// What it waits for, in words that follow its name.
     pub why: String,
+}
+
+/// The progress of a run of `drain --exec`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct MaintenanceRun {
+    /// Whether its process is alive.
+    pub running: bool,
+    /// The time of its first start (RFC 3339).
+    pub started: String,
+    /// Number of its steps.
+    pub steps: usize,
+    /// Number of its finished steps.
+    pub finished_steps: usize,
+    /// The nodes of the current step.
+    pub current_nodes: Vec<String>,
+    /// The step and its phase, in words.
+    pub position: String,
 }

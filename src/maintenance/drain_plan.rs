@@ -33,6 +33,7 @@ use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
+use crate::document::plan::describe_interrupted_jobs;
 use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
 use crate::gpustack::install::{self, Installations};
 use crate::gpustack::models::MODEL_KIND;
@@ -132,6 +133,7 @@ pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usi
         verdict,
         flags: request.flag_args.clone(),
         call: request.call(),
+        is_automatic: false,
         leader_moves: UpperBound {
             at_most: max_leader_moves(&all_election_nodes(snapshot), &step_nodes),
         },
@@ -249,12 +251,11 @@ impl Planner<'_> {
             state,
         );
         let model_wait = fixes::one_by_one::model_wait(kubectl, state.snapshot(), &nodes);
-        waits.extend(model_wait.clone());
+        waits.extend(model_wait);
         PlanStep {
             number,
             verdict: prepared.findings.verdict(),
-            is_unsafe_unprepared: document.findings.verdict() == Verdict::Unsafe
-                && prepared.findings.verdict() != Verdict::Unsafe,
+
             accepted: accepted_findings(&prepared.findings).next().is_some(),
             may_block: prepared.drain.outcome.may_block(prepared.drain.certainty),
             estimate: window::estimate_step_duration(document, self.sequence.current_state()),
@@ -283,7 +284,7 @@ impl Planner<'_> {
             ),
             plan,
             waits,
-            model_wait,
+            interrupted_jobs: describe_interrupted_jobs(prepared),
             only_replicas: document
                 .models
                 .iter()

@@ -31,7 +31,7 @@ use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction, WorkloadLoss};
 use crate::document::script::Script;
 use crate::document::stuck::{
-    DrainerTimeout, FailedNode, HeldNode, HeldState, RemainingPod, StuckNodes,
+    DrainerTimeout, FailedNode, HeldNode, HeldState, MaintenanceRun, RemainingPod, StuckNodes,
 };
 use crate::fixes::repair;
 use crate::gpustack::install::Installations;
@@ -39,6 +39,7 @@ use crate::kubernetes::drain::{DrainFlags, DrainerRule};
 use crate::kubernetes::health;
 use crate::kubernetes::workloads;
 use crate::maintenance::records::leftovers;
+use crate::maintenance::records::progress::{self, Progress};
 use crate::remediation;
 use crate::simulation::eviction::baseline::Baseline;
 
@@ -77,11 +78,22 @@ pub(crate) fn assess(
     let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
     let mut provided: Vec<ConditionalResult> = Vec::new();
     let is_selected = |name: &String| selected.is_empty() || selected.contains(name);
+    let mut runs = progress::all(snapshot);
+    runs.retain(|run| run.schedule.nodes().any(is_selected));
+    let maintenances: Vec<_> = runs.iter().map(|run| maintenance_row(snapshot, run)).collect();
+
     for node in snapshot.nodes.loaded().iter().filter(|node| is_selected(&node.metadata.name)) {
         let Some(hold) = drainers::current_hold(snapshot, node) else { continue };
         let request = request_for_node_drainer(snapshot, node, &hold, options);
         let mut drain = preflight::assess(snapshot, installations, &request);
-        let state = classify_held_node(snapshot, node, &hold, &drain);
+        let is_maintained = maintenances
+            .iter()
+            .any(|run| run.running && run.current_nodes.contains(&node.metadata.name));
+        let state = match classify_held_node(snapshot, node, &hold, &drain) {
+            HeldState::BrokenOff if is_maintained => HeldState::Draining,
+            HeldState::Forgotten if is_maintained => HeldState::Drained,
+            state => state,
+        };
         let stuck_count =
             nodes.iter().filter(|node: &&HeldNode| node.state == HeldState::Stuck).count();
         let drainer = hold.drainer_name.and_then(drainers::find_by_name);
@@ -132,8 +144,7 @@ pub(crate) fn assess(
     if closed_or_unreachable_nodes(snapshot).iter().any(is_selected) {
         findings.extend(workloads_waiting_for_nodes(snapshot, options));
     }
-    findings.extend(leftovers::findings(snapshot, &options.kubectl, is_selected));
-    findings.extend(leftovers::taint_finding(snapshot, &options.kubectl));
+    findings.extend(leftovers::with_maintenances(snapshot, &options.kubectl, &runs, is_selected));
     let mut findings = Findings::new(findings, &options.accept);
     findings.dedup_by(Finding::eq);
     nodes.sort_by_key(|node| (node.state, node.since.clone(), node.node.clone()));
@@ -147,6 +158,7 @@ pub(crate) fn assess(
     StuckNodes {
         header: Header { provided, ..header },
 
+        maintenances,
         nodes,
         failed_nodes,
         selected: selected.to_vec(),
@@ -433,4 +445,15 @@ fn is_pod_or_its_budget(object: &ObjectRef, row: &EvictionRow) -> bool {
         _ => false,
     };
     named && object.namespace.as_ref() == Some(&row.namespace)
+}
+
+fn maintenance_row(snapshot: &Snapshot, run: &Progress) -> MaintenanceRun {
+    MaintenanceRun {
+        running: leftovers::is_running(snapshot, run),
+        started: run.started.to_string(),
+        steps: run.schedule.steps.len(),
+        finished_steps: run.finished_steps,
+        current_nodes: run.current_nodes(),
+        position: run.describe(),
+    }
 }

@@ -49,7 +49,7 @@ impl Report for DrainPlan {
         page.add_section("To tick", [Block::TicketOnly(tasks.collect())]);
         page.add_section("Blocked", [blocked_table(&self.blocked, wide).into()]);
         if self.blocked.iter().any(|node| node.refuses_models) {
-            let text = "To plan the nodes that serve models, add '--pod-selector=!runtime.gpustack.ai/workload'. The script then waits for each load.";
+            let text = "To plan the nodes that serve models, add '--pod-selector=!runtime.gpustack.ai/workload'. `drain --exec` then waits for each load.";
             page.add_section("", [Prose::text(text).into()]);
         }
         page.add_section("Fixes", fix_blocks(&self.blocked));
@@ -139,7 +139,7 @@ fn step_commands(step: &PlanStep) -> Vec<Block> {
     blocks
 }
 
-fn describe_preparation(plan: &Plan) -> String {
+pub(super) fn describe_preparation(plan: &Plan) -> String {
     let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps);
     format!("first {}", steps.join(", and "))
 }
@@ -276,7 +276,7 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
 Some(risk) => format!("{}, then check again. If that cannot wait, {}", risk.cure.text, node.remedy.sentence_above_command()),
 None => node.remedy.sentence_above_command(), },
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
-            "fix the unsafe risks first. -o sh prints the plan as a script, which stops before an unsafe step"
+            "fix the unsafe risks first, or accept them"
                 .to_owned()
         }
         None if doc.verdict == Verdict::Unknown => unread.map_or_else(
@@ -284,28 +284,36 @@ None => node.remedy.sentence_above_command(), },
             |finding| finding.remedy.sentence_above_command(),
         ),
         None => "follow the steps below, and after each, uncordon the node and wait until the pods are Ready. \
-            -o sh prints a script that does that"
+            `drain --exec` does that for you"
             .to_owned(),
     };
-    // The script steers pods to nodes that are done, and the simulation does not.
+    // A maintenance steers pods to nodes that are done, and the simulation does not.
     let bound =
         if evictions > doc.pod_moves.at_least && doc.steps.len() > 1 { "up to " } else { "" };
     let totals = totals.map(|totals| Prose::labelled("In all", format!("{bound}{totals}.")));
     let conflict = doc.steps.iter().find_map(|step| step.plan.as_ref()?.helm_conflict.as_ref());
-    let conflict = conflict.map(|text| Prose::labelled("Without the script", with_period(text)));
+    let conflict = if doc.is_automatic {
+        None
+    } else {
+        conflict.map(|text| Prose::labelled("By hand", with_period(text)))
+    };
     let notes = result.iter().map(|it| Prose::labelled(RESULT_LABEL, it)).chain(totals);
     let notes: Vec<Prose> = notes
         .chain(duration_note(doc))
         .chain(conflict)
         .chain(OtherDrainer::notes(&doc.other_drainers))
         .collect();
-    Headline {
+    let headline = Headline {
         plan: result.map(|result| format!("{RESULT_LABEL}: {result}")),
         ..answer.open_with_summary(&summary, risk, wide)
     }
-    .with_notes(notes)
-    .with_notes(own_fix.map(|_| Prose::labelled("Next", with_period(&next))))
-    .with_to_do(with_period(own_fix.map_or(&next, |risk| &risk.cure.text)))
+    .with_notes(notes);
+    if doc.is_automatic && blocked.is_empty() && doc.verdict <= Verdict::AtRisk {
+        return headline;
+    }
+    headline
+        .with_notes(own_fix.map(|_| Prose::labelled("Next", with_period(&next))))
+        .with_to_do(with_period(own_fix.map_or(&next, |risk| &risk.cure.text)))
 }
 
 /// Returns the note with the plan's estimated duration.
@@ -387,8 +395,7 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String>
         let models = abbreviated_list(&step.models, max_names);
         format!("then wait for the load of {models}: Ready is too early")
     });
-    let etcd_note = step
-        .checks_etcd_members
+    let etcd_note = (step.checks_etcd_members && !doc.is_automatic)
         .then(|| "first check that the other etcd members are up".to_owned());
     let by_hand = |code: Code, when: &'static str| {
         let own = doc.findings.iter().filter(move |it| {
@@ -404,6 +411,8 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String>
             }
         })
     };
+    let waits =
+        if doc.is_automatic { [None, None] } else { [describe_waits(step, max_names), model_note] };
     api_note
         .into_iter()
         .chain(etcd_note)
@@ -412,8 +421,8 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String>
         .chain(step.plan.as_ref().map(describe_preparation))
         .chain(by_hand(Code::LocalData, "first"))
         .chain(by_hand(Code::ReplicaNeverReady, "then"))
-        .chain(describe_waits(step, max_names))
-        .chain(model_note)
+        .chain(step.interrupted_jobs.clone())
+        .chain(waits.into_iter().flatten())
         .collect()
 }
 

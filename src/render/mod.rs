@@ -55,6 +55,7 @@ mod requests;
 pub mod risk_block;
 mod risks;
 mod rollout;
+mod script;
 mod spans;
 pub(crate) mod stuck;
 mod stuck_risks;

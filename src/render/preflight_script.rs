@@ -15,7 +15,7 @@ use crate::document::preparation::PreparationStep;
 use crate::text::escape;
 use crate::text::shell::{self, escape_command};
 
-use super::plan_script::{plugin_function, prepare_flag, quote_all, run_id, shell_quote};
+use super::script::{comment, plugin_function, quote_all, run_id, shell_quote};
 
 pub(super) fn script(doc: &DrainPreflight) -> Option<String> {
     let plain = unchanged_drain_plan(doc);
@@ -38,14 +38,19 @@ pub(super) fn script(doc: &DrainPreflight) -> Option<String> {
 
     let body = steps(doc, plan, call).join("\n");
     lines.push(format!("RUN={}", run_id(read_at, &body)));
-    lines.push(plugin_function(&doc.header, call, &doc.cordoned).0);
+    let mut command = r#"kubectl gpustack-ha drain --phase "$@" "--run=$RUN""#.to_owned();
+    if !doc.cordoned.is_empty() {
+        command.push_str(&format!(" --was-cordoned={}", shell_quote(&doc.cordoned.join(","))));
+    }
+    lines.push(comment("ha PHASE NODE...: the plugin checks the cluster again, and records each change on the node."));
+    lines.push(plugin_function(&doc.header, call, &command));
     lines.push(body);
     lines.extend(closing_message(plan, &nodes));
     Some(lines.join("\n") + "\n")
 }
 
-fn comment(text: &str) -> String {
-    format!("# {}", escape(text, false))
+fn prepare_flag(step: &PreparationStep) -> String {
+    format!("--prepare={}", shell_quote(&serde_json::to_string(step).unwrap_or_default()))
 }
 
 fn command_line(command: &impl ToString) -> String {
@@ -73,8 +78,10 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
         direct_undo(&plan.after, &direct)
             .map(|command| format!("  {} || true", command_line(command))),
     );
+    // After a hangup, a pipe may have no reader. A write to it must not end the undo.
+    lines.push("}\ntrap '' PIPE".to_owned());
     lines.push(
-        "}\ntrap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT"
+        r#"trap 'echo "not drained: putting back what was changed" >&2 || true; put_back' EXIT"#
             .to_owned(),
     );
     lines.push("trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n".to_owned());

@@ -51,6 +51,10 @@ impl<'a> NodeRisk<'a> {
 /// Returns the opening with the worst risk, and a block for each other risk.
 pub(super) fn describe(doc: &StuckNodes, wide: bool) -> (Headline, Vec<Block>) {
     let mut risks = stuck_drains(doc);
+    let running = doc.maintenances.iter().filter(|run| run.running);
+    risks.extend(running.map(|run| {
+        NodeRisk::new(format!("A maintenance is running. It is {}", run.position), None)
+    }));
     risks.extend(
         [
             leftovers(doc),

@@ -26,7 +26,7 @@ const STATE: &str = "tests/control_plane/in-cluster/ledger.yaml";
 
 /// A script that imitates a pod. It mounts the ServiceAccount's files on a private tmpfs, and an
 /// `/etc/hosts` with the service names that the examples use.
-const POD_SETUP_SCRIPT: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kubernetes.io && \
+pub const POD_SETUP_SCRIPT: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kubernetes.io && \
     ln -s \"$0\" /var/run/secrets/kubernetes.io/serviceaccount && mount --bind \"$0/hosts\" /etc/hosts && \
     exec env -i KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=6443 \"$@\"";
 

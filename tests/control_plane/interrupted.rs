@@ -33,7 +33,7 @@ const STATE: &str = "tests/control_plane/fixtures/five-nodes.yaml";
 const PHASE_TIMEOUT: Duration = Duration::from_secs(150);
 
 /// A kubectl wrapper that logs each call. `drain` blocks until the file `go` exists, and an uncordon
-/// takes an extra second if the file `slow` exists. The boot ID never changes, and a drill's probes
+/// takes an extra second if the file `slow` exists. A drill's probes
 /// of APIs always succeed.
 const KUBECTL_WRAPPER: &str = r#"#!/bin/sh
 case "$*" in 'gpustack-ha drain '*) exec "$REAL" "$@" ;; esac
@@ -43,7 +43,6 @@ case " $* " in
     while [ ! -f "$FOLDER/go" ]; do /bin/sleep 0.05; done
     exit 0 ;;
   *'"unschedulable":null'*) [ ! -f "$FOLDER/slow" ] || /bin/sleep 1 ;;
-  *bootID*) echo 'first True'; exit 0 ;;
   *" --raw "*) exit 0 ;;
 esac
 exec "$REAL" "$@"
@@ -132,13 +131,9 @@ impl<'a> InterruptTrial<'a> {
     fn command(&self, program: &Path, args: &[&str]) -> Command {
         let _ = fs::remove_dir_all(&self.folder);
         fs::create_dir_all(self.folder.join("bin")).expect("a folder");
-        for (name, text) in
-            [("kubectl", KUBECTL_WRAPPER), ("sleep", "#!/bin/sh\nexec /bin/sleep 0.05\n")]
-        {
-            let file = self.folder.join("bin").join(name);
-            fs::write(&file, text).expect("a program");
-            fs::set_permissions(&file, fs::Permissions::from_mode(0o755)).expect("a program");
-        }
+        let file = self.folder.join("bin/kubectl");
+        fs::write(&file, KUBECTL_WRAPPER).expect("a program");
+        fs::set_permissions(&file, fs::Permissions::from_mode(0o755)).expect("a program");
         let binary = Path::new(plugin_binary());
         let path = [
             self.folder.join("bin").display().to_string(),
@@ -153,6 +148,7 @@ impl<'a> InterruptTrial<'a> {
             .current_dir(&self.folder)
             .env("PATH", path.join(":"))
             .env("FOLDER", &self.folder)
+            .env("UNTIL", "exit")
             .env("REAL", self.components.join("kubectl"))
             .env("KUBECONFIG", self.kubeconfig);
         command
@@ -265,7 +261,8 @@ impl<'a> InterruptTrial<'a> {
             problems.push(format!("{changed:?}"));
         }
         // After a hangup or a closed pipe, no output can be read.
-        let reported = printed.contains(&format!("uncordon {}", self.node));
+        let reported = printed.contains(&format!("uncordon {}", self.node))
+            || printed.contains(&format!("{} --undo", self.node));
         if cordoned
             && matches!(interruption, Interruption::CtrlC | Interruption::Terminate)
             && !reported
@@ -380,10 +377,10 @@ impl<'a> InterruptTrial<'a> {
                 self.create_marker("slow");
             }
             let reached: &dyn Fn(&RunningCommand) -> bool = match (phase, interruption) {
-                (Phase::Reading, _) => &|_| self.kubectl_was_called("drain-preflight"),
+                (Phase::Reading, _) => &|_| self.kubectl_was_called("gpustack-ha/run-"),
                 (Phase::Draining, _) => &|_| self.kubectl_was_called(" drain n5 "),
                 (Phase::Waiting, Interruption::Pipe) => {
-                    &|run| run.output().contains("waiting for a")
+                    &|run| run.output().contains("running your command")
                 }
                 (Phase::Waiting, _) => &|run| run.output().contains("press Enter"),
                 _ => &|_| self.kubectl_was_called(UNCORDON),
@@ -393,6 +390,8 @@ impl<'a> InterruptTrial<'a> {
                 && matches!(phase, Phase::Draining | Phase::Waiting);
             let what = format!("script, {phase:?}");
             problems.extend(self.interrupt(&what, command, interruption, reached, cordoned));
+            let undone = self.run_to_end(binary, &["drain", self.node, "--undo", "--yes"]);
+            self.check("giving up", undone.0 == Some(0), &undone, &mut problems);
         }
         problems
     }
@@ -446,8 +445,7 @@ impl<'a> InterruptTrial<'a> {
         let output = command.env("WORK", "true").env("DONE", "notes").output().expect("sh");
         let printed =
             String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned();
-        let reported =
-            printed.contains("n5 cannot be uncordoned") && printed.contains("uncordon n5");
+        let reported = printed.contains("n5 cannot be uncordoned") && printed.contains("n5 --undo");
         let notes = fs::read_to_string(self.folder.join("notes")).expect("the notes");
         let as_expected = output.status.code() == Some(1) && reported && notes.is_empty();
         self.check(

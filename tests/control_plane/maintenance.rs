@@ -402,20 +402,24 @@ fn wait_until(holds: impl Fn() -> bool) {
 
 /// A TCP proxy to the API server that can be shut down.
 #[derive(Default)]
-struct ClosableProxy {
+pub struct ClosableProxy {
     closed: AtomicBool,
     open: Mutex<Vec<TcpStream>>,
 }
 
 impl ClosableProxy {
-    fn relay(&self, stream: TcpStream) {
+    pub fn relay(&self, stream: TcpStream) {
         if !self.closed.load(Ordering::Relaxed) {
             self.open.lock().expect("the streams").push(stream.try_clone().expect("a socket"));
             relay(stream, "127.0.0.1:6443");
         }
     }
 
-    fn close(&self) {
+    pub fn reopen(&self) {
+        self.closed.store(false, Ordering::Relaxed);
+    }
+
+    pub fn close(&self) {
         self.closed.store(true, Ordering::Relaxed);
         for stream in self.open.lock().expect("the streams").iter() {
             let _ = stream.shutdown(Shutdown::Both);

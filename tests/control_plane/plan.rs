@@ -24,9 +24,9 @@ pub const PLAN_ENV_VAR: &str = "CONTROL_PLANE_PLAN";
 const STATE: &str = "tests/control_plane/fixtures/five-nodes.yaml";
 
 /// The maintenance command. It simulates a reboot by changing the boot ID. On its first run for n1,
-/// it sends Ctrl-C to the script instead.
+/// it also sends Ctrl-C to the script.
 const MAINTENANCE_COMMAND: &str = r#"echo "$NODE" >> worked
-if [ "$NODE" = n1 ] && [ ! -f stopped ]; then touch stopped; kill -INT "$PPID"; exit 0; fi
+if [ "$NODE" = n1 ] && [ ! -f stopped ]; then touch stopped; kill -INT "$PPID"; fi
 kubectl patch node "$NODE" --subresource=status --type=merge -p '{"status": {"nodeInfo": {"bootID": "second"}}}'"#;
 
 pub fn trial() -> Trial {
@@ -93,14 +93,14 @@ fn run_plan_script(cluster: &Cluster, components: &Path, api: &Api, problems: &m
             cordoned.len()
         ));
     }
-    // Each node was worked on once, and only the interrupted one twice.
+    // Each node was worked on once, even the interrupted one.
     let mut worked: Vec<String> = fs::read_to_string(folder.join("worked"))
         .unwrap_or_default()
         .lines()
         .map(str::to_owned)
         .collect();
     worked.sort();
-    if worked != ["n1", "n1", "n2", "n3", "n4", "n5"] {
+    if worked != ["n1", "n2", "n3", "n4", "n5"] {
         problems.push(format!("worked on {worked:?}"));
     }
 }

@@ -1,11 +1,14 @@
 //! Runs `drain`, `failover-drill` and the scripts while somebody else changes the cluster. They all
 //! have only the role that the first release prints for `drain --restore`.
 
+mod connections;
 mod drains;
 mod drills;
 mod kills;
 mod models;
+mod nights;
 pub mod real_gpustack;
+mod resumes;
 mod scene;
 mod scripts;
 
@@ -30,6 +33,8 @@ fn scenarios() -> impl Iterator<Item = &'static Scenario> {
         .iter()
         .chain(scripts::SCENARIOS)
         .chain(drills::SCENARIOS)
+        .chain(nights::SCENARIOS)
+        .chain(connections::SCENARIOS)
         .chain(models::SCENARIOS)
 }
 
@@ -39,7 +44,12 @@ pub fn trials() -> Vec<Trial> {
     let kills = seeds.map(|seed| {
         tools::trial(format!("writes-kills-{seed}"), &[HELM4], move || run(&seed.to_string()))
     });
+    let seeds = switches::seeds_or(sample::first(0..8, 1)).into_iter();
+    let resumes = seeds.map(|seed| {
+        Trial::test(format!("writes-night-kills-{seed}"), move || run(&format!("resumes-{seed}")))
+    });
     kills
+        .chain(resumes)
         .chain(
             scenarios().map(|(name, ..)| Trial::test(format!("writes-{name}"), move || run(name))),
         )
@@ -50,6 +60,11 @@ pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let name = name.to_string_lossy();
     match scenarios().find(|(known, ..)| *known == name) {
         Some((_, workloads, steps)) => scene::run(workloads, components, steps),
+        None if let Some(seed) = name.strip_prefix("resumes-") => {
+            scene::run(resumes::WORKLOADS, components, |scene| {
+                resumes::run(scene, seed.parse().expect("a seed"))
+            })
+        }
         None => {
             scene::run("", components, |scene| kills::run(scene, name.parse().expect("a seed")))
         }

@@ -56,7 +56,8 @@ impl ApiReader {
     ) -> Result<(), ConnectError> {
         let missing = wanted.iter().filter(|(kind, scope)| !into.objects.covered(*kind, scope));
         let kinds: BTreeSet<&str> = missing.map(|(kind, _)| kind.info().plural).collect();
-        let _progress = self.show_progress(format!("reading {}", Vec::from_iter(kinds).join(", ")));
+        let _progress = (!kinds.is_empty())
+            .then(|| self.show_progress(format!("reading {}", Vec::from_iter(kinds).join(", "))));
         self.read_scopes(wanted, into).await
     }
 

@@ -30,6 +30,9 @@ pub(crate) const ACCEPT_ANNOTATION: &str = "gpustack-ha/accept";
 /// The annotation of a node in which a drain records its changes.
 pub(crate) const RECORD_ANNOTATION: &str = "gpustack-ha/record";
 
+/// The start of the annotations of nodes that hold the progress of a maintenance. Its id follows.
+pub(crate) const PROGRESS_ANNOTATION_PREFIX: &str = "gpustack-ha/run-";
+
 /// The annotation of a node that a drain of another node has uncordoned.
 pub(crate) const OPENED_ANNOTATION: &str = "gpustack-ha/uncordoned";
 
@@ -115,7 +118,7 @@ fn deserialize_annotations<'de, D: Deserializer<'de>>(
         fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<StringMap, A::Error> {
             let mut annotations = StringMap::new();
             while let Some(AnnotationKey(name)) = map.next_key()? {
-                match name {
+                match name.as_deref() {
                     Some(LAST_APPLIED_ANNOTATION) => {
                         let manifest: String = map.next_value()?;
                         let mut parts = REMOVED_HPA_VERSIONS.iter().chain([&SETS_REPLICAS]);
@@ -136,7 +139,7 @@ fn deserialize_annotations<'de, D: Deserializer<'de>>(
     }
 
     /// An annotation key; `None` if no rule reads it.
-    struct AnnotationKey(Option<&'static str>);
+    struct AnnotationKey(Option<std::borrow::Cow<'static, str>>);
 
     impl<'de> Deserialize<'de> for AnnotationKey {
         fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -152,7 +155,12 @@ fn deserialize_annotations<'de, D: Deserializer<'de>>(
         }
 
         fn visit_str<E>(self, name: &str) -> Result<Self, E> {
-            Ok(Self(RETAINED_ANNOTATIONS.iter().copied().find(|read| *read == name)))
+            if name.starts_with(PROGRESS_ANNOTATION_PREFIX) {
+                return Ok(Self(Some(name.to_owned().into())));
+            }
+            Ok(Self(
+                RETAINED_ANNOTATIONS.iter().copied().find(|read| *read == name).map(Into::into),
+            ))
         }
     }
 

@@ -37,6 +37,7 @@ impl Job<'_> {
     pub(super) async fn run(&self, run: Run, current: CurrentPreflight) -> (DrainReport, u8) {
         let mut report = report::initial(&current);
         let mut monitor = DrainMonitor::new(current, self.wait.stuck_after);
+        monitor.ignores_other_services = self.after_success == Ending::Pause;
         let guard = RestoreGuard::install(run, Ending::Stop);
 
         let mut result = guard.until_signal(self.prepare(&guard, &mut monitor, &mut report)).await;
@@ -133,7 +134,7 @@ async fn observe_end(
         let why = result.map_or_else(|stop| stop.because, |()| "kubectl has ended".to_owned());
         let because =
             format!("{why}; the cluster does not answer, so what is left is as it was seen last");
-        return Err(Stop { outcome: RealDrainOutcome::Failed, because, exit: 3 });
+        return Err(Stop { exit: 3, ..Stop::with_outcome(RealDrainOutcome::Failed, because) });
     }
 
     if let Err(mut stop) = result {

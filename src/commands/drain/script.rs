@@ -1,10 +1,13 @@
-//! Runs one step for a script of `drain-plan` or `drain-preflight`. Users store those scripts, so
-//! these flags are stable, although they are hidden.
+//! Runs one step for a script of `drain-preflight`, or for an older one of `drain-plan`. Users store
+//! those scripts, so these flags are stable, although they are hidden.
+
+use std::io::{self, Write};
 
 use clap::{Args, ValueEnum};
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::parse_code;
+use crate::commands::common::output::check_write;
 use crate::commands::execution::agreement::Agreement;
 use crate::commands::execution::checks::Question;
 use crate::commands::execution::journal::{CordonRule, Ending};
@@ -101,11 +104,23 @@ pub(super) async fn run(args: &DrainArgs, question: Question, phase: Phase) -> R
             return run_job(args, question, phase).await;
         }
         Phase::CountModels => {
-            return models::count(args, &question.connection, &args.script.was_cordoned).await;
+            let counts = models::count(
+                &models::connect(&question.connection).await?,
+                &args.nodes,
+                &args.script.was_cordoned,
+            )
+            .await?;
+            return check_write(writeln!(io::stdout(), "{}", counts.join(","))).map(|()| 0);
         }
         Phase::CheckModels => {
-            return models::check(args, &question.connection, args.script.announced_outages())
-                .await;
+            models::check(
+                &models::connect(&question.connection).await?,
+                &args.nodes,
+                args.script.announced_outages(),
+                args.wait_options(),
+            )
+            .await?;
+            return Ok(0);
         }
         Phase::Wait => return models::wait(args, &question.connection).await,
         Phase::Uncordon => Ending::Uncordon,
@@ -166,7 +181,7 @@ fn changes_then_waits(pairs: &[[PreparationStep; 2]]) -> Vec<PreparationStep> {
     steps
 }
 
-const NOT_FROM_A_SCRIPT: &str = "no script has this value; plan again";
+pub(super) const NOT_FROM_A_SCRIPT: &str = "no script has this value; plan again";
 
 fn parse_run(text: &str) -> Result<String, &'static str> {
     is_name(text).then(|| text.to_owned()).ok_or(NOT_FROM_A_SCRIPT)
@@ -207,7 +222,7 @@ fn parse_restart(text: &str) -> Result<[PreparationStep; 2], &'static str> {
 }
 
 /// Unlike `--accept`, it also takes `not-assessed`, because a plan may hold only under a condition.
-fn parse_expected(text: &str) -> Result<AcceptRule, String> {
+pub(super) fn parse_expected(text: &str) -> Result<AcceptRule, String> {
     let (code, target) = text
         .split_once('=')
         .map_or((text, Target::All), |(code, name)| (code, Target::Name(name.to_owned())));

@@ -35,7 +35,7 @@ pub(super) async fn run(
     let (commands, clock) = (CommandBuilder::new(connection.to_shell_args()), reader.clock());
 
     let nodes = if let Some(id) = &script {
-        nodes_of_script(&snapshot, &args.nodes, id, ending)
+        nodes_of_script(&snapshot, &args.nodes, id, ending)?
     } else {
         let mut nodes = nodes::resolve(&args.nodes, args.selector.as_ref(), &snapshot)?;
         nodes.retain(|node| record_text(&snapshot, node).is_some());
@@ -61,17 +61,30 @@ pub(super) async fn run(
 }
 
 /// Returns those of `nodes` that have the record of a script.
-fn nodes_of_script(snapshot: &Snapshot, nodes: &[String], id: &str, ending: Ending) -> Vec<String> {
+fn nodes_of_script(
+    snapshot: &Snapshot,
+    nodes: &[String],
+    id: &str,
+    ending: Ending,
+) -> Result<Vec<String>, Stop> {
     let mut own = Vec::new();
     for node in nodes.iter().filter_map(|name| snapshot.nodes.find("", name)) {
-        let record = records::annotation(node).and_then(|text| Record::parse(text).ok());
+        let record = match records::annotation(node).map(Record::parse) {
+            Some(Err(error)) if ending == Ending::Uncordon => {
+                return Err(Stop::new(format!(
+                    "the record on {} {error}, so its cordon and its changes stay",
+                    node.metadata.name
+                )));
+            }
+            record => record.and_then(Result::ok),
+        };
         if record.is_some_and(|record| record.run == id) {
             own.push(node.metadata.name.clone());
         } else if ending == Ending::Uncordon && node.spec.unschedulable {
             log_progress(&describe_kept_cordon(&node.metadata.name));
         }
     }
-    own
+    Ok(own)
 }
 
 fn confirm_undo(

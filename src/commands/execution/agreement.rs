@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::commands::execution::checks::CurrentPreflight;
+use crate::commands::execution::stop::Stop;
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Verdict};
@@ -10,6 +11,7 @@ use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::maintenance::records::rivals::serving_workload;
+use crate::text::shell::shell_quote;
 
 /// The agreed findings, each with the worst verdict that it may cause.
 #[derive(Clone, Debug)]
@@ -67,10 +69,10 @@ impl Agreement {
         &self.available
     }
 
-    /// Describes the worst part of a later preflight that was not agreed.
-    pub(super) fn find_breach(&self, document: &DrainPreflight) -> Option<String> {
+    /// Fails with the worst part of a later preflight that was not agreed.
+    pub(crate) fn check(&self, document: &DrainPreflight) -> Result<(), Stop> {
         if let Some(finding) = self.first_surprise(&document.findings) {
-            return Some(finding.message.clone());
+            return Err(breach(&finding.message, Some(finding)));
         }
         let outage = document.losses.iter().find(|loss| {
             let is_accepted = document
@@ -80,8 +82,10 @@ impl Agreement {
             loss.is_down()
                 && !is_accepted
                 && self.available.iter().any(|key| loss.matches_workload(key))
-        })?;
-        Some(format!("{} may have no Ready pod", outage.name))
+        });
+        let Some(outage) = outage else { return Ok(()) };
+        let finding = document.findings.iter().find(|finding| outage.matches_finding(finding));
+        Err(breach(&format!("{} may have no Ready pod", outage.name), finding))
     }
 
     fn to_findings(findings: &[Finding]) -> Self {
@@ -142,6 +146,16 @@ fn names_workload(value: &str, key: &WorkloadKey) -> bool {
     }
 }
 
+fn breach(what: &str, finding: Option<&Finding>) -> Stop {
+    let acceptable = finding.filter(|finding| finding.code != Code::NotAssessed);
+    let flag = acceptable
+        .map(|finding| shell_quote(&format!("--accept={}", AcceptRule::announced(&finding.key()))));
+    Stop {
+        hint: flag.map(|flag| format!("fix that, or add {flag} to continue despite it")),
+        ..Stop::new(format!("the drain has become worse than planned: {what}"))
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -199,12 +213,14 @@ mod tests {
             Vec::new(),
         );
         let document = assess_drain(&cluster, &question.request);
-        assert!(Agreement::to_findings(&[]).find_breach(&document).is_some());
+        assert!(Agreement::to_findings(&[]).check(&document).is_err());
 
         let mut agreement = Agreement::to_findings(&document.findings);
-        assert_eq!(agreement.find_breach(&document), None);
+        assert!(agreement.check(&document).is_ok());
         agreement.available.insert(WorkloadKey::new("StatefulSet", "app", "db"));
-        assert_eq!(agreement.find_breach(&document).as_deref(), Some("db may have no Ready pod"));
+        assert!(
+            agreement.check(&document).unwrap_err().because.ends_with("db may have no Ready pod")
+        );
     }
 
     #[test]

@@ -9,6 +9,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::objects::LabelSelector;
+use crate::cluster::snapshot::NotReadReason;
 use crate::cluster::snapshot::{Scope, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::nodes;
@@ -144,12 +145,11 @@ impl Question {
                 if rival.run < run.id || !rival.is_live || checks >= CHECKS_OF_A_RIVAL {
                     return Err(rival_stop(&rival, run));
                 }
-            } else if let Some(breach) = agreement.find_breach(&current.document) {
+            } else if let Err(stop) = agreement.check(&current.document) {
                 if checks >= CHECKS_OF_A_RISK {
+                    current.check_complete()?;
                     print_summary(&current.document);
-                    return Err(Stop::new(format!(
-                        "the drain has become worse than planned: {breach}"
-                    )));
+                    return Err(stop);
                 }
             } else {
                 return Ok(current);
@@ -159,11 +159,17 @@ impl Question {
     }
 }
 
-/// Runs the same assessment as `drain-preflight`.
-pub(super) fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> DrainPreflight {
+/// Returns the snapshot with the assumptions that a prediction makes about unread kinds.
+pub(crate) fn with_assumptions(snapshot: &Snapshot) -> Snapshot {
     let mut assumed = snapshot.clone();
     inference::infer_unread_kinds(&mut assumed);
     inference::assume_unread_add_ons(&mut assumed);
+    assumed
+}
+
+/// Runs the same assessment as `drain-preflight`.
+pub(super) fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> DrainPreflight {
+    let assumed = with_assumptions(snapshot);
     let installations =
         install::find(&assumed, request.release.as_deref(), request.namespace.as_deref());
     let mut document = preflight::assess(&assumed, &installations, request);
@@ -197,7 +203,7 @@ impl CurrentPreflight {
         pods.filter_map(|pod| rivals::serving_workload(&self.snapshot, pod)).collect()
     }
 
-    pub(super) fn workloads(&self) -> BTreeSet<WorkloadKey> {
+    pub(crate) fn workloads(&self) -> BTreeSet<WorkloadKey> {
         self.request.nodes.iter().flat_map(|node| self.workloads_on(node)).collect()
     }
 
@@ -208,7 +214,7 @@ impl CurrentPreflight {
     fn find_rival(&self, run: &Run) -> Option<Rival> {
         // A long simulation must not make the heartbeats in the snapshot look old.
         let read_at = self.snapshot.observed_at.unwrap_or_else(|| run.clock.now());
-        rivals::find(&self.snapshot, &run.id, &run.nodes, &self.workloads(), read_at)
+        rivals::find(&self.snapshot, &run.id, &self.request.nodes, &self.workloads(), read_at)
     }
 
     /// Fails if another run holds these nodes, or takes pods from their workloads.
@@ -234,6 +240,15 @@ impl CurrentPreflight {
             )?;
         }
         Ok(())
+    }
+
+    /// Fails if a list has failed. The verdict is then `unknown`, although the next attempt may succeed.
+    pub(crate) fn check_complete(&self) -> Result<(), Stop> {
+        let lists = Kind::ALL.iter().flat_map(|kind| self.snapshot.objects.coverage(*kind));
+        let failed = lists
+            .filter_map(|(_, outcome)| outcome.as_ref().err())
+            .find(|missing| matches!(missing.reason, NotReadReason::Failed(_)));
+        failed.map_or(Ok(()), |missing| Err(Stop::new(missing.to_string()).temporary()))
     }
 
     pub(crate) fn is_cordoned(&self, node: &str) -> bool {

@@ -1,10 +1,8 @@
 //! Runs the real kubectl against the same cluster and as the same user. The child gets its own
 //! process group, so that Ctrl-C reaches it only through this program.
 
-use std::collections::BTreeSet;
 use std::io;
 use std::process::{Output, Stdio};
-use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader};
@@ -14,7 +12,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::commands::common::failure::Failure;
 use crate::text::shell::shell_unquote;
 
-use crate::commands::execution::log_progress;
+use crate::commands::execution::log::log_detail;
 
 const PROGRAM: &str = "kubectl";
 
@@ -46,6 +44,15 @@ impl KubectlRunner {
             flags.push(format!("--context={context}"));
         }
         Self { flags }
+    }
+
+    pub(crate) fn flags(&self) -> &[String] {
+        &self.flags
+    }
+
+    /// Returns whether a flag selects the cluster. Otherwise kubectl uses the service account of its pod.
+    pub(super) fn names_server(&self) -> bool {
+        self.flags.iter().any(|flag| flag.starts_with("--context") || flag.starts_with("--server"))
     }
 
     fn command(&self, words: &[String]) -> std::process::Command {
@@ -96,19 +103,14 @@ impl KubectlRunner {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started.
-    pub(crate) fn spawn(&self, words: &[String]) -> Result<Child, Failure> {
+    pub(crate) fn spawn(&self, words: &[String]) -> Result<RunningKubectl, Failure> {
         let mut command = Command::from(self.command(words));
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
         let mut child =
             command.spawn().map_err(|error| kubectl_missing_error(&error.to_string()))?;
-        let seen = Arc::new(Mutex::new(BTreeSet::new()));
-        if let Some(out) = child.stdout.take() {
-            tokio::spawn(forward_output(out, Arc::clone(&seen)));
-        }
-        if let Some(errors) = child.stderr.take() {
-            tokio::spawn(forward_output(errors, seen));
-        }
-        Ok(child)
+        tokio::spawn(forward_lines(child.stdout.take(), log_detail));
+        let errors = tokio::spawn(forward_lines(child.stderr.take(), log_detail));
+        Ok(RunningKubectl { child, errors })
     }
 }
 
@@ -132,12 +134,24 @@ pub(crate) fn trimmed_output(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).trim().to_owned()
 }
 
-async fn forward_output(stream: impl AsyncRead + Unpin, seen: Arc<Mutex<BTreeSet<String>>>) {
-    let mut lines = BufReader::new(stream).lines();
+pub(crate) struct RunningKubectl {
+    pub child: Child,
+    /// The task that returns the lines of standard error.
+    pub errors: tokio::task::JoinHandle<Vec<String>>,
+}
+
+/// Logs each distinct line of a stream, and returns those lines.
+pub(crate) async fn forward_lines(
+    stream: Option<impl AsyncRead + Unpin>,
+    log: fn(&str),
+) -> Vec<String> {
+    let Some(stream) = stream else { return Vec::new() };
+    let (mut lines, mut seen) = (BufReader::new(stream).lines(), Vec::new());
     while let Ok(Some(line)) = lines.next_line().await {
-        let new = seen.lock().is_ok_and(|mut seen| seen.insert(line.clone()));
-        if new {
-            log_progress(&line);
+        if !seen.contains(&line) {
+            log(&line);
+            seen.push(line);
         }
     }
+    seen
 }

@@ -11,6 +11,7 @@ use super::agreement::Agreement;
 use super::checks::CurrentPreflight;
 use super::journal::Ending;
 use super::model_wait::{ModelWait, WaitOptions};
+use super::objects::WriteError;
 use super::restore::RestoreGuard;
 use super::stop::Stop;
 use super::watch::{DrainMonitor, Stage};
@@ -34,7 +35,7 @@ pub(crate) async fn run(
     let agreement = Agreement::to_outages(&monitor.current, announced);
     for (index, node) in request.nodes.iter().enumerate() {
         // The last preflight is current only for the first node.
-        if index > 0 || agreement.find_breach(&monitor.current.document).is_some() {
+        if index > 0 || agreement.check(&monitor.current.document).is_err() {
             await_replacements(&evicted, &agreement, guard, monitor).await?;
             while !models.poll(&monitor.current.reader).await? {
                 monitor.tick(guard, Stage::Evictions).await?;
@@ -52,12 +53,12 @@ pub(crate) async fn run(
         };
 
         let words = [&["drain".to_owned(), node.clone()], request.flag_args.as_slice()].concat();
-        let mut child = guard.spawn_drain(&words, fallback)?;
+        let mut kubectl = guard.spawn_drain(&words, fallback)?;
         commands.push(request.kubectl.command_line(&words));
         monitor.start_wait();
         let status = loop {
             tokio::select! {
-                status = child.wait() => break status,
+                status = kubectl.child.wait() => break status,
                 ticked = monitor.tick(guard, Stage::Evictions) => ticked?,
             }
             let remaining: Vec<String> =
@@ -66,10 +67,14 @@ pub(crate) async fn run(
         };
         guard.record_drain_exit();
         if !status.is_ok_and(|status| status.success()) {
-            return Err(Stop::with_outcome(
-                RealDrainOutcome::Failed,
-                "kubectl drain ended with an error, see above",
-            ));
+            // The last line has the error that ended it.
+            let error = WriteError::from_stderr(
+                &kubectl.errors.await.unwrap_or_default().pop().unwrap_or_default(),
+            );
+            return Err(Stop {
+                outcome: RealDrainOutcome::Failed,
+                ..error.into_stop("kubectl drain ended with an error")
+            });
         }
         evicted.extend(monitor.current.workloads_on(node));
         models.start(counts);

@@ -12,6 +12,7 @@ use crate::cluster::live::ServerClock;
 use crate::cluster::objects::{FIELD_MANAGER, RECORD_ANNOTATION};
 use crate::document::object_change::{Field, ObjectChange, PlanObject};
 use crate::maintenance::records::evidence::{self, ChangeState};
+use crate::maintenance::records::progress::RecordBackup;
 use crate::maintenance::records::{RENEWAL_SECONDS, Record, RecordError, RecordedChange};
 
 use super::child::KubectlRunner;
@@ -70,9 +71,16 @@ impl Journal {
         rule: CordonRule,
     ) -> Result<(), Stop> {
         let verb = if rule == CordonRule::Skip { "annotated" } else { "cordoned" };
-        let refused = |error: WriteError| Stop::new(format!("{name} cannot be {verb}: {error}"));
+        let refused = |error: WriteError| error.into_stop(&format!("{name} cannot be {verb}"));
         let mut node = NodeRecord::read(&self.kubectl, name, &self.run).map_err(refused)?;
-        let earlier = earlier_record(&node, dead_record)?;
+        // A maintenance opens a node again when it repeats a drain. Its heartbeat has changed the text.
+        let index = self.position(name);
+        let is_reopened = index < self.nodes.len();
+        let earlier = match node.stored_record() {
+            Some(own) if is_reopened && own.run == self.run => Some(own),
+            _ => earlier_record(&node, dead_record)?,
+        };
+        node.is_cordon_unused = is_reopened && self.nodes[index].is_cordon_unused;
 
         let is_resumed = earlier.as_ref().is_some_and(|earlier| earlier.run == self.run);
         node.record.cordoned = earlier.as_ref().is_some_and(|earlier| earlier.cordoned);
@@ -86,7 +94,7 @@ impl Journal {
             node.record.changes = self.adopt(earlier.changes, is_resumed);
         }
         node.record.workloads = workloads;
-        if self.nodes.is_empty() {
+        if index == 0 {
             (node.record.renewed, self.renewed) = (Some(self.clock.now()), Some(Instant::now()));
         }
 
@@ -95,13 +103,59 @@ impl Journal {
             if rule == CordonRule::Skip { CordonEdit::Leave } else { CordonEdit::Set },
         );
         let is_own = node.has_own_cordon();
-        self.nodes.push(node);
+        self.put(node);
         saved.map_err(refused)?;
         if rule == CordonRule::Exclusive && !is_own {
             return Err(foreign_cordon(name));
         }
         self.renew();
         self.check_tenure()
+    }
+
+    /// Takes over a node of a maintenance whose lock this process holds. The backup stands in for
+    /// a record that is missing or damaged.
+    pub(crate) fn resume(&mut self, name: &str, backup: &RecordBackup) -> Result<(), Stop> {
+        let mut node = NodeRecord::read(&self.kubectl, name, &self.run)
+            .map_err(|error| error.into_stop(&format!("cannot read {name}")))?;
+        match node.stored_record() {
+            // Another drain has adopted the cordon and the changes.
+            Some(other) if other.run != self.run => return Ok(()),
+            Some(own) => node.record = own,
+            None => {
+                (node.record.cordoned, node.record.changes) =
+                    (backup.cordoned, backup.changes.clone())
+            }
+        }
+        node.record.changes = self.adopt(std::mem::take(&mut node.record.changes), true);
+        node.may_be_lost = true;
+
+        let index = self.position(name);
+        node.record.renewed = (index == 0).then(|| self.clock.now());
+        self.renewed = Some(Instant::now());
+        self.put(node);
+        self.save(index)
+    }
+
+    /// Returns the index of a node, or the one that it will get.
+    fn position(&self, name: &str) -> usize {
+        self.nodes.iter().position(|node| node.name == name).unwrap_or(self.nodes.len())
+    }
+
+    fn put(&mut self, node: NodeRecord) {
+        match self.nodes.iter_mut().find(|known| known.name == node.name) {
+            Some(known) => *known = node,
+            None => self.nodes.push(node),
+        }
+    }
+
+    /// Lets the run continue if a node is deleted, or its record is damaged.
+    pub(crate) fn allow_losses(&mut self) {
+        self.nodes.iter_mut().for_each(|node| node.may_be_lost = true);
+    }
+
+    pub(super) fn backup(&self, name: &str) -> Option<RecordBackup> {
+        let Record { cordoned, changes, .. } = &self.nodes.get(self.position(name))?.record;
+        Some(RecordBackup { cordoned: *cordoned, changes: changes.clone() })
     }
 
     /// Returns the changes of an earlier process that the cluster confirms, and drops the others.
@@ -171,19 +225,22 @@ impl Journal {
 
     /// Fails if a record is no longer that of this run.
     pub(super) fn check_tenure(&self) -> Result<(), Stop> {
-        self.nodes.iter().try_for_each(|NodeRecord { name, tenure, .. }| match tenure {
-            Tenure::Held => Ok(()),
-            Tenure::Lost => {
-                Err(Stop::new(format!("{name} was deleted, or another user changed its record")))
-            }
-            Tenure::Adopted => Err(Stop::new(format!("another run has taken over {name}"))),
-        })
+        self.nodes.iter().try_for_each(
+            |NodeRecord { name, tenure, may_be_lost, .. }| match tenure {
+                Tenure::Held => Ok(()),
+                Tenure::Lost if *may_be_lost => Ok(()),
+                Tenure::Lost => Err(Stop::new(format!(
+                    "{name} was deleted, or another user changed its record"
+                ))),
+                Tenure::Adopted => Err(Stop::new(format!("another run has taken over {name}"))),
+            },
+        )
     }
 
     fn save(&mut self, index: usize) -> Result<(), Stop> {
         let node = &mut self.nodes[index];
         let saved = node.save(&self.kubectl, CordonEdit::Leave);
-        saved.map_err(|error| Stop::new(format!("{} cannot be annotated: {error}", node.name)))?;
+        saved.map_err(|error| error.into_stop(&format!("{} cannot be annotated", node.name)))?;
         self.renew();
         self.check_tenure()
     }
@@ -265,15 +322,13 @@ impl Journal {
         self.record(change.into())?;
         self.kubectl
             .create_budget(budget, selector)
-            .map_err(|error| Stop::new(format!("cannot create {budget}: {error}")))?;
+            .map_err(|error| error.into_stop(&format!("cannot create {budget}")))?;
         log_progress(&format!("created {budget}"));
         Ok(true)
     }
 
     fn read(&self, object: &PlanObject) -> Result<Value, Stop> {
-        self.kubectl
-            .get(object)
-            .map_err(|error| Stop::new(format!("cannot read {object}: {error}")))
+        self.kubectl.get(object).map_err(|error| error.into_stop(&format!("cannot read {object}")))
     }
 
     fn write(
@@ -295,7 +350,7 @@ impl Journal {
             applies(object).then(|| Patch::of_change(object, &change, manager))
         });
         let is_written = written
-            .map_err(|error| Stop::new(format!("cannot change {}: {error}", change.object)))?;
+            .map_err(|error| error.into_stop(&format!("cannot change {}", change.object)))?;
         if is_written {
             log_progress(&format!("applied {change}"));
         }

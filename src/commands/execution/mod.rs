@@ -5,6 +5,7 @@
 //! the cluster meanwhile. Every other write goes through the `journal`, which records it in a
 //! `node_record` first, and sends it as a conditional patch of `objects`. The guard in `restore`
 //! closes the journal however the process ends. Between nodes, `model_wait` asks the `engines`.
+//! A maintenance also writes its `progress_store` and its `taints`.
 
 pub(crate) mod agreement;
 pub(crate) mod checks;
@@ -14,32 +15,34 @@ pub(crate) mod engines;
 pub(crate) mod evictions;
 pub(crate) mod executable_plan;
 pub(crate) mod journal;
+pub(crate) mod log;
 pub(crate) mod model_wait;
 mod node_record;
 mod objects;
 pub(crate) mod preparation;
+pub(crate) mod progress_store;
 pub(crate) mod restore;
 pub(crate) mod stop;
+pub(crate) mod taints;
 mod undo;
 pub(crate) mod watch;
-mod workloads;
+pub(crate) mod workloads;
 
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-
-use jiff::Zoned;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{Format, OutputFlags};
 use crate::commands::common::output::print;
 use crate::render::page::Report;
 use crate::text::duration::parse_go_duration;
-use crate::text::escape;
+
+pub(crate) use self::log::log_progress;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Logs a timestamped progress message to stderr.
-pub(crate) fn log_progress(text: &str) {
-    crate::tell!("{} {}", Zoned::now().strftime("%H:%M:%S"), escape(text, false));
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Rejects output formats that reports do not support. Call this before changing anything.

@@ -47,6 +47,24 @@ fn progress(count: &ModelCount, engines: &[Engine]) -> Progress {
     }
 }
 
+/// Names a model that lacks replicas. GPUStack's cache can make an instance wait for its pod forever
+/// (`locked_cached` in `gpustack/server/cache.py`).
+fn describe_shortage(
+    count: &ModelCount,
+    back: usize,
+    with_pods: usize,
+    waited: Duration,
+) -> String {
+    const POD_PATIENCE: Duration = Duration::from_mins(3);
+    let text = format!("{} ({back} of {} replicas)", count.model, count.replicas);
+    if with_pods >= count.replicas || waited < POD_PATIENCE {
+        return text;
+    }
+    format!(
+        "{text}. A replica still has no running pod. If GPUStack shows it as starting without a pod, delete that instance"
+    )
+}
+
 pub(crate) struct ModelWait {
     options: WaitOptions,
     counts: Vec<ModelCount>,
@@ -102,9 +120,12 @@ impl ModelWait {
         for (count, model) in self.counts.iter().zip(&models) {
             match progress(count, &model.engines) {
                 Progress::Loaded => {}
-                Progress::Short(back) => {
-                    short.push(format!("{} ({back} of {} replicas)", count.model, count.replicas))
-                }
+                Progress::Short(back) => short.push(describe_shortage(
+                    count,
+                    back,
+                    model.engines.len(),
+                    self.started.elapsed(),
+                )),
                 Progress::Unconfirmed => {
                     names.push(count.model.clone());
                     silent.extend(&model.engines);
@@ -192,6 +213,18 @@ impl ModelWait {
 mod tests {
     use super::Reply::{Answers, Forbidden, Silent};
     use super::*;
+
+    #[test]
+    fn a_replica_without_a_pod_is_named_after_three_minutes() {
+        let count = "app/qwen=2".parse().unwrap();
+        for (pods, minutes, is_named) in [(1, 2, false), (1, 3, true), (2, 30, false)] {
+            assert_eq!(
+                describe_shortage(&count, 1, pods, Duration::from_mins(minutes))
+                    .contains("no running pod"),
+                is_named
+            );
+        }
+    }
 
     #[test]
     fn the_fallback_is_only_for_a_model_that_has_never_answered() {

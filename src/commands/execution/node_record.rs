@@ -10,7 +10,7 @@ use super::child::KubectlRunner;
 use super::objects::{Patch, WriteError};
 
 /// The manager of later updates of a record. The entry of the cordon then keeps its time.
-const RECORD_MANAGER: &str = "gpustack-ha-record";
+pub(super) const RECORD_MANAGER: &str = "gpustack-ha-record";
 
 /// The change of the cordon that goes with a write of the record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,6 +39,8 @@ pub(super) struct NodeRecord {
     pub tenure: Tenure,
     /// Whether this process has set the cordon, and has evicted nothing since.
     pub is_cordon_unused: bool,
+    /// Whether the run continues if the node or its record is lost, because its progress has a backup.
+    pub may_be_lost: bool,
     /// The latest known version of the node.
     node: Value,
     /// The annotations that may be overwritten. A write that timed out may still have succeeded.
@@ -68,13 +70,22 @@ impl NodeRecord {
             record: Record::new(run),
             tenure: Tenure::Held,
             is_cordon_unused: false,
+            may_be_lost: false,
             node,
             known_texts,
         })
     }
 
+    pub(super) fn exists(&self) -> bool {
+        !self.node.is_null()
+    }
+
     pub(super) fn annotation(&self) -> Option<String> {
         annotation(&self.node)
+    }
+
+    pub(super) fn stored_record(&self) -> Option<Record> {
+        Record::parse(&self.annotation()?).ok()
     }
 
     pub(super) fn is_cordoned(&self) -> bool {
@@ -155,6 +166,7 @@ mod tests {
         record.cordoned = true;
         let known_texts = vec![Some("own".to_owned())];
         let mut held = NodeRecord {
+            may_be_lost: false,
             name: "a".to_owned(),
             record,
             tenure: Tenure::Held,

@@ -10,9 +10,13 @@ use crate::document::object_change::{Field, ObjectChange, PlanObject};
 use crate::maintenance::records::evidence;
 
 use super::child::{KubectlRunner, trimmed_output};
+use super::stop::Stop;
 
 /// The attempts of one write, while others keep updating its object.
 const MAX_ATTEMPTS: usize = 8;
+
+/// The attempts of one request after errors of the server. A failure of its storage arrives as a 500.
+const MAX_ATTEMPTS_AFTER_ERRORS: usize = 2;
 
 const AS_JSON: [&str; 2] = ["-o=json", "--show-managed-fields"];
 
@@ -32,8 +36,12 @@ pub(crate) enum WriteError {
 impl WriteError {
     /// kubectl exits 1 for every error, and has the reason only in its text
     /// (`k8s.io/kubectl/pkg/cmd/util/helpers.go`, checkErr).
-    fn from_stderr(text: String) -> Self {
-        const REFUSALS: [&str; 7] = [
+    pub(super) fn from_stderr(stderr: &str) -> Self {
+        const REFUSALS: [&str; 11] = [
+            "You must be logged in",
+            " is forbidden",
+            "cannot delete ",
+            "global timeout reached",
             "(Forbidden)",
             "(BadRequest)",
             "(NotFound)",
@@ -42,10 +50,21 @@ impl WriteError {
             " is invalid",
             "denied the request",
         ];
+        // Lines of klog, such as "E0102 15:04:05", repeat the error for each attempt at the discovery.
+        let is_klog = |line: &str| line.get(1..5).is_some_and(|date| date.parse::<u16>().is_ok());
+        let text = stderr.lines().filter(|line| !is_klog(line)).collect::<Vec<_>>().join(" ");
         if REFUSALS.iter().any(|reason| text.contains(reason)) {
             Self::Refused(text)
         } else {
             Self::Unavailable(text)
+        }
+    }
+
+    /// Builds the stop for a failed action, which `what` describes.
+    pub(super) fn into_stop(self, what: &str) -> Stop {
+        Stop {
+            is_temporary: !matches!(self, Self::Refused(_)),
+            ..Stop::new(format!("{what}: {self}"))
         }
     }
 }
@@ -116,7 +135,11 @@ impl KubectlRunner {
         object: &PlanObject,
         flags: &[&str],
     ) -> Result<String, WriteError> {
-        let mut words = vec![verb, resource, &object.name, "--request-timeout=10s"];
+        let mut words = vec![verb, resource, &object.name];
+        // In a pod without a kubeconfig, this flag makes kubectl ignore the service account (kubernetes/kubernetes#93474).
+        if self.names_server() {
+            words.push("--request-timeout=10s");
+        }
         if !object.namespace.is_empty() {
             words.extend(["-n", &object.namespace]);
         }
@@ -129,7 +152,7 @@ impl KubectlRunner {
             _ => WriteError::Refused(format!("cannot run kubectl: {error}")),
         })?;
         if !output.status.success() {
-            return Err(WriteError::from_stderr(trimmed_output(&output.stderr)));
+            return Err(WriteError::from_stderr(&trimmed_output(&output.stderr)));
         }
         Ok(trimmed_output(&output.stdout))
     }
@@ -155,10 +178,19 @@ impl KubectlRunner {
 
     /// Returns an object, or `null` if it does not exist.
     pub(super) fn get(&self, object: &PlanObject) -> Result<Value, WriteError> {
-        self.request_object("get", object, &["--ignore-not-found"]).map_err(|error| match error {
-            WriteError::Unavailable(text) => WriteError::Unreachable(text),
-            other => other,
-        })
+        let mut errors = 0;
+        loop {
+            match self.request_object("get", object, &["--ignore-not-found"]) {
+                Err(WriteError::Unavailable(text)) => {
+                    errors += 1;
+                    if errors == MAX_ATTEMPTS_AFTER_ERRORS {
+                        return Err(WriteError::Unreachable(text));
+                    }
+                    std::thread::sleep(super::POLL_INTERVAL);
+                }
+                result => return result,
+            }
+        }
     }
 
     /// Sends the patch that `decide` builds from `known`, and returns whether there was one. If the
@@ -169,7 +201,7 @@ impl KubectlRunner {
         known: &mut Value,
         mut decide: impl FnMut(&Value) -> Option<Patch>,
     ) -> Result<bool, WriteError> {
-        let mut attempts = 0;
+        let (mut attempts, mut errors) = (0, 0);
         loop {
             let Some(Patch { body, manager, is_scale }) = decide(known) else { return Ok(false) };
             let (patch, manager) = (format!("-p={body}"), format!("--field-manager={manager}"));
@@ -193,8 +225,15 @@ impl KubectlRunner {
             // A failed test only says that the request is invalid, so the version has to tell.
             let previous = std::mem::replace(known, self.get(object)?);
             attempts += 1;
-            if version(&previous) == version(known) || attempts == MAX_ATTEMPTS {
+            if attempts == MAX_ATTEMPTS {
                 return Err(error);
+            }
+            if version(&previous) == version(known) {
+                errors += 1;
+                if errors == MAX_ATTEMPTS_AFTER_ERRORS || matches!(error, WriteError::Refused(_)) {
+                    return Err(error);
+                }
+                std::thread::sleep(super::POLL_INTERVAL);
             }
         }
     }
@@ -251,11 +290,18 @@ mod tests {
 
     #[test]
     fn only_a_verdict_of_the_server_is_final() {
-        let is_final =
-            |text: &str| matches!(WriteError::from_stderr(text.to_owned()), WriteError::Refused(_));
+        let is_final = |text: &str| matches!(WriteError::from_stderr(text), WriteError::Refused(_));
         assert!(is_final("Error from server (Forbidden): nodes \"n1\" is forbidden"));
         assert!(is_final("The nodes \"n1\" is invalid: : a policy denied request"));
         assert!(!is_final("Error from server (InternalError): failed calling webhook"));
         assert!(!is_final("The connection to the server was refused"));
+    }
+
+    #[test]
+    fn an_error_becomes_one_line_without_the_log_of_kubectl() {
+        let error = WriteError::from_stderr(
+            "E0102 15:04:05.000000 memcache.go:265] no groups\nno route\nto host",
+        );
+        assert_eq!(error.to_string(), "no route to host");
     }
 }

@@ -49,14 +49,24 @@ pub(crate) async fn run(
             {
                 continue;
             }
-            PreparationStep::AwaitReady { object, replicas } => (
-                object,
-                wait(object, |workload| ready_replicas(workload) >= *replicas, guard, monitor)
+            PreparationStep::AwaitReady { object, replicas } => {
+                // A GitOps controller may reset the count. An autoscaler, in contrast, raises it only later.
+                let is_scaled = steps.iter().any(|step| matches!(step, PreparationStep::Change(change) if change.object == *object && change.added_replicas() > 0));
+                (
+                    object,
+                    wait(
+                        object,
+                        |workload| has_replicas(workload, *replicas, is_scaled),
+                        guard,
+                        monitor,
+                    )
                     .await?,
-            ),
-            PreparationStep::AwaitRollout(object) => {
-                (object, wait(object, is_rolled_out, guard, monitor).await?)
+                )
             }
+            PreparationStep::AwaitRollout(object) => (
+                object,
+                wait(object, |deployment| Some(is_rolled_out(deployment)), guard, monitor).await?,
+            ),
         };
         if !is_done {
             log_progress(&format!(
@@ -72,15 +82,24 @@ fn ready_replicas(workload: &Value) -> i64 {
     workload["status"]["readyReplicas"].as_i64().unwrap_or(0)
 }
 
+/// Returns `None` if the workload was scaled up, and has been scaled down again.
+fn has_replicas(workload: &Value, replicas: i64, is_scaled: bool) -> Option<bool> {
+    if is_scaled && workload["spec"]["replicas"].as_i64() < Some(replicas) {
+        return None;
+    }
+    Some(ready_replicas(workload) >= replicas)
+}
+
 fn is_rolled_out(deployment: &Value) -> bool {
     evidence::has_replaced_pods(deployment)
         && Some(ready_replicas(deployment)) >= deployment["spec"]["replicas"].as_i64()
 }
 
-/// Waits until a workload meets a condition. Returns `false` if it was deleted.
+/// Waits until a workload meets a condition. Returns `false` if it was deleted, or if `is_met`
+/// returns `None` because that can no longer happen.
 async fn wait(
     object: &PlanObject,
-    is_met: impl Fn(&Value) -> bool,
+    is_met: impl Fn(&Value) -> Option<bool>,
     guard: &RestoreGuard,
     monitor: &mut DrainMonitor,
 ) -> Result<bool, Stop> {
@@ -101,7 +120,8 @@ async fn wait(
             .await;
         match found.as_deref() {
             Some([]) => return Ok(false),
-            Some([workload]) if is_met(workload) => return Ok(true),
+            Some([workload]) if is_met(workload).is_none() => return Ok(false),
+            Some([workload]) if is_met(workload) == Some(true) => return Ok(true),
             _ => monitor.check_progress(Stage::Preparation, &[object.to_string()])?,
         }
         monitor.tick(guard, Stage::Preparation).await?;

@@ -2,20 +2,21 @@
 //! Ctrl-C, SIGHUP or SIGTERM.
 
 use std::panic;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use tokio::process::Child;
 use tokio::sync::watch;
 
 use crate::cluster::live::ServerClock;
 use crate::cluster::progress::{self, ProgressLine};
 use crate::cluster::signals::{self, Signal};
 use crate::document::kubectl::CommandBuilder;
+use crate::maintenance::records::progress::RecordBackup;
 
-use super::child::KubectlRunner;
+use super::child::{KubectlRunner, RunningKubectl};
 use super::journal::{Ending, Journal, Leftovers};
+use super::lock;
 use super::log_progress;
 use super::stop::Stop;
 
@@ -65,10 +66,6 @@ struct State {
     interrupts: usize,
     /// The reason to stop that a heartbeat has found.
     lost: Option<Stop>,
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl RestoreGuard {
@@ -132,12 +129,16 @@ impl RestoreGuard {
     }
 
     /// Spawns `kubectl drain`. A run that fails from now on ends with `fallback`.
-    pub(crate) fn spawn_drain(&self, words: &[String], fallback: Ending) -> Result<Child, Stop> {
+    pub(crate) fn spawn_drain(
+        &self,
+        words: &[String],
+        fallback: Ending,
+    ) -> Result<RunningKubectl, Stop> {
         self.journal()?.start_evictions();
-        let child = self.0.run.kubectl.spawn(words)?;
+        let kubectl = self.0.run.kubectl.spawn(words)?;
         let mut state = lock(&self.0.state);
-        (state.child, state.fallback) = (child.id(), Some(fallback));
-        Ok(child)
+        (state.child, state.fallback) = (kubectl.child.id(), Some(fallback));
+        Ok(kubectl)
     }
 
     /// Records that `kubectl drain` has exited.
@@ -148,6 +149,23 @@ impl RestoreGuard {
     /// Kills any running drain, and closes the journal. Without an ending, it uses the fallback.
     pub(crate) fn close(&self, ending: Option<Ending>) -> Leftovers {
         self.0.close(ending)
+    }
+
+    /// Makes one attempt to end a phase of a maintenance. The guard stays in force.
+    pub(crate) fn end_phase(&self, ending: Ending) -> Leftovers {
+        lock(&self.0.journal).close(ending)
+    }
+
+    /// Starts an empty journal, without another write to the nodes of the old one.
+    pub(crate) fn reset(&self) {
+        let Run { kubectl, id, clock, .. } = &self.0.run;
+        *lock(&self.0.journal) = Journal::new(kubectl.clone(), id.clone(), *clock);
+        lock(&self.0.state).lost = None;
+    }
+
+    /// Returns the cordon and the changes in the record of a node, if the journal has it.
+    pub(crate) fn backup(&self, node: &str) -> Option<RecordBackup> {
+        lock(&self.0.journal).backup(node)
     }
 }
 

@@ -13,11 +13,11 @@ use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, singular_or_
 use crate::kubernetes::drain::{self, FilterResult};
 use crate::kubernetes::endpoints::PodRoute;
 
+use super::POLL_INTERVAL;
 use super::checks::CurrentPreflight;
 use super::restore::RestoreGuard;
 use super::stop::Stop;
 use super::workloads::WatchedWorkloads;
-use super::{POLL_INTERVAL, log_progress};
 
 /// Maximum number of namespaces whose pods are listed separately. Above it, one cluster-wide list
 /// is used.
@@ -46,6 +46,8 @@ pub(crate) struct DrainMonitor {
     pub leaders: Vec<LeaderMove>,
     /// The latest successful poll.
     pub last: Option<PollResult>,
+    /// Whether only the Services with a pod on the nodes can stop the run. Over a whole night, some other one is bound to fail.
+    pub ignores_other_services: bool,
     /// The value of `--stuck-after`.
     stuck_after: Option<Duration>,
     /// The Services that have a ready endpoint, and are predicted to keep one.
@@ -78,6 +80,7 @@ impl DrainMonitor {
             workloads: WatchedWorkloads::default(),
             leaders: Vec::new(),
             last: None,
+            ignores_other_services: false,
             stuck_after,
             services: Vec::new(),
             released: BTreeMap::new(),
@@ -93,7 +96,9 @@ impl DrainMonitor {
         self.workloads.expect(snapshot, &request.nodes, current.workloads(), &document.losses);
         let must_serve = snapshot.services.loaded().iter().filter(|service| {
             let name = Some(qualified_name(&service.metadata));
-            is_serving(service, snapshot) && document.unserved.iter().all(|row| row.service != name)
+            (!self.ignores_other_services || has_pod_on(service, snapshot, &request.nodes))
+                && is_serving(service, snapshot)
+                && document.unserved.iter().all(|row| row.service != name)
         });
         self.services = must_serve.cloned().collect();
         self.track_leases(snapshot);
@@ -285,7 +290,7 @@ impl DrainMonitor {
                 Some((from, since)) => (from, since.elapsed().as_secs()),
                 None => (previous, 0),
             };
-            log_progress(&format!("{key} is led by {holder}"));
+            super::log::log_detail(&format!("{key} is led by {holder}"));
             self.leaders.push(LeaderMove { lease: key, from, to: holder, gap_seconds: gap });
         }
     }
@@ -323,6 +328,12 @@ fn is_serving(service: &Service, snapshot: &Snapshot) -> bool {
 
 fn qualified_name(meta: &Meta) -> String {
     format!("{}/{}", meta.namespace, meta.name)
+}
+
+fn has_pod_on(service: &Service, snapshot: &Snapshot, nodes: &[String]) -> bool {
+    let Some(route) = PodRoute::for_service(service).next() else { return false };
+    let mut pods = snapshot.pods.loaded_in_namespace(&service.metadata.namespace).iter();
+    pods.any(|pod| nodes.contains(&pod.node_name) && route.is_serving(pod))
 }
 
 #[cfg(test)]

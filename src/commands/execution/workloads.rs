@@ -13,6 +13,7 @@ use crate::document::preflight::WorkloadLoss;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{health, probes};
 use crate::maintenance::records::rivals::serving_workload;
+use jiff::Timestamp;
 
 /// The time that a pod may take to load a model, unless its probes allow more.
 const MIN_START_SECONDS: u32 = 30 * 60;
@@ -29,7 +30,8 @@ struct Watched {
     /// The pods that are predicted to have no Ready replacement until the uncordon.
     lost: i64,
     is_outage_announced: bool,
-    was_down: bool,
+    /// The time at which it was first seen without a Ready pod.
+    down_since: Option<Timestamp>,
     now: Observation,
     /// The name and the start of each pod that was ever Ready.
     seen_ready: BTreeSet<(String, Time)>,
@@ -117,7 +119,9 @@ impl WatchedWorkloads {
                 to_evict: saturating_i64(to_evict.count()),
                 start_seconds: unready.iter().filter_map(|pod| start_seconds(current, pod)).max(),
             };
-            watched.was_down |= watched.before > 0 && watched.now.ready == 0;
+            if watched.before > 0 && watched.now.ready == 0 {
+                watched.down_since.get_or_insert(current.observed_at.unwrap_or_default());
+            }
             watched
                 .seen_ready
                 .extend(ready.iter().map(|pod| (pod.metadata.name.clone(), pod.status.start_time)));
@@ -154,9 +158,16 @@ impl WatchedWorkloads {
 
     /// Returns the workloads that had no Ready pod, although the preflight did not announce that.
     pub(crate) fn unannounced_outages(&self) -> Vec<ObjectRef> {
-        let down =
-            self.0.iter().filter(|(_, watched)| watched.was_down && !watched.is_outage_announced);
+        let down = self
+            .0
+            .iter()
+            .filter(|(_, watched)| watched.down_since.is_some() && !watched.is_outage_announced);
         down.map(|(key, _)| workload_ref(key)).collect()
+    }
+
+    /// Returns the start of each outage, by `kind/namespace/name`.
+    pub(crate) fn outage_starts(&self) -> impl Iterator<Item = (String, Timestamp)> {
+        self.0.iter().filter_map(|(key, watched)| Some((key.to_string(), watched.down_since?)))
     }
 
     /// Returns the workloads that have fewer Ready pods than before the run, those without any first.
@@ -175,7 +186,7 @@ impl WatchedWorkloads {
 }
 
 /// Returns the time that an unready pod may need, or `None` if it has a fault.
-fn start_seconds(snapshot: &Snapshot, pod: &Pod) -> Option<u32> {
+pub(crate) fn start_seconds(snapshot: &Snapshot, pod: &Pod) -> Option<u32> {
     if health::fault(snapshot, pod, MIN_START_SECONDS).is_some() {
         return None;
     }

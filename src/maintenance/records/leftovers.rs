@@ -20,6 +20,7 @@ use crate::kubernetes::clock;
 use crate::simulation::apply::edit::was_read;
 
 use super::evidence::{self, ChangeState};
+use super::progress::{self, Progress};
 use super::{Record, RecordError};
 
 /// Reports the records on the selected nodes, with one finding for each run.
@@ -33,7 +34,9 @@ pub(crate) fn findings(
     for node in snapshot.nodes.loaded().iter().filter(|node| is_selected(&node.metadata.name)) {
         match super::annotation(node).map(Record::parse) {
             Some(Ok(record)) => runs.entry(record.run.clone()).or_default().push((node, record)),
-            Some(Err(error)) => findings.push(unreadable(&node.metadata.name, error, kubectl)),
+            Some(Err(error)) => {
+                findings.push(unreadable(&node.metadata.name, RECORD_ANNOTATION, error, kubectl))
+            }
             None => {}
         }
     }
@@ -48,9 +51,73 @@ pub(crate) fn findings(
     findings
 }
 
-/// Reports the taint of the script of `drain-plan`, which needs no record.
-pub(crate) fn taint_finding(snapshot: &Snapshot, kubectl: &CommandBuilder) -> Option<Finding> {
-    let nodes = snapshot.nodes.loaded().iter();
+/// Reports all that is left for `stuck`. A running maintenance has left nothing yet, and a stopped one gets one finding.
+pub(crate) fn with_maintenances(
+    snapshot: &Snapshot,
+    kubectl: &CommandBuilder,
+    maintenances: &[Progress],
+    is_selected: impl Fn(&String) -> bool,
+) -> Vec<Finding> {
+    let held: Vec<String> = super::all(snapshot)
+        .filter(|(_, record)| maintenances.iter().any(|progress| progress.run == record.run))
+        .map(|(node, _)| node.metadata.name.clone())
+        .collect();
+    let mut all = findings(snapshot, kubectl, |node| is_selected(node) && !held.contains(node));
+    all.extend(
+        maintenances
+            .iter()
+            .filter(|progress| !is_running(snapshot, progress))
+            .filter_map(|progress| of_stopped_maintenance(snapshot, progress, kubectl)),
+    );
+
+    let damaged = progress::unreadable(snapshot).into_iter().filter(|(node, ..)| is_selected(node));
+    all.extend(damaged.map(|(node, key, error)| unreadable(node, &key, error, kubectl)));
+    all.extend(taint_finding(snapshot, kubectl));
+    all
+}
+
+/// Returns whether a maintenance was alive when the snapshot was taken. Without that time, nothing shows it.
+pub(crate) fn is_running(snapshot: &Snapshot, progress: &Progress) -> bool {
+    clock::now(snapshot).is_some_and(|now| progress.is_live(now))
+}
+
+fn of_stopped_maintenance(
+    snapshot: &Snapshot,
+    progress: &Progress,
+    kubectl: &CommandBuilder,
+) -> Option<Finding> {
+    let nodes = progress.current_nodes();
+    let records: Vec<_> =
+        super::all(snapshot).filter(|(_, record)| record.run == progress.run).collect();
+    let mut left = if records.is_empty() {
+        Vec::new()
+    } else {
+        of_run(snapshot, &records, true, kubectl).evidence
+    };
+    left.push("its progress".to_owned());
+
+    let undo = kubectl.script(PlanAction::Shell(kubectl.command_to_undo_run(&nodes)));
+    Some(
+        finding(
+            nodes.first()?,
+            Severity::AtRisk,
+            format!("a maintenance has stopped {}", progress.describe()),
+        )
+        .with_evidence(left)
+        .with_consequence("its remaining nodes do not get their work")
+        .with_remedy(
+            Remedy::new("run its command again to resume it, or give it up").with_command(undo),
+        ),
+    )
+}
+
+/// Reports the taint of an older script of `drain-plan`, which has no progress in the cluster.
+fn taint_finding(snapshot: &Snapshot, kubectl: &CommandBuilder) -> Option<Finding> {
+    let maintenances = progress::all(snapshot);
+    let planned: std::collections::BTreeSet<&String> =
+        maintenances.iter().flat_map(|progress| progress.schedule.nodes()).collect();
+    let nodes =
+        snapshot.nodes.loaded().iter().filter(|node| !planned.contains(&node.metadata.name));
     let tainted =
         nodes.filter(|node| node.spec.taints.iter().any(|taint| taint.key == TO_DO_TAINT));
     let names: Vec<String> = tainted.map(|node| node.metadata.name.clone()).collect();
@@ -84,17 +151,14 @@ fn finding(node: &str, severity: Severity, message: String) -> Finding {
     .on_node(node)
 }
 
-fn unreadable(node: &str, error: RecordError, kubectl: &CommandBuilder) -> Finding {
+fn unreadable(node: &str, key: &str, error: RecordError, kubectl: &CommandBuilder) -> Finding {
     let remedy = match error {
         RecordError::Newer => Remedy::new("upgrade the plugin, and run `stuck` again"),
-        RecordError::Garbled => {
-            Remedy::new("read the annotation, and then remove it").with_command(
-                kubectl.script(edit_nodes("annotate", &[node.to_owned()], RECORD_ANNOTATION)),
-            )
-        }
+        RecordError::Garbled => Remedy::new("read the annotation, and then remove it")
+            .with_command(kubectl.script(edit_nodes("annotate", &[node.to_owned()], key))),
     };
     finding(node, Severity::AtRisk, format!("the record of a drain of {node} {error}"))
-        .with_fact(format!("annotation {RECORD_ANNOTATION}"))
+        .with_fact(format!("annotation {key}"))
         .with_consequence("that drain may have left changes")
         .with_remedy(remedy)
 }

@@ -6,6 +6,7 @@
 
 pub(crate) mod evidence;
 pub(crate) mod leftovers;
+pub(crate) mod progress;
 pub(crate) mod rivals;
 
 use std::collections::BTreeSet;
@@ -89,12 +90,8 @@ impl Record {
 
     /// Parses an annotation, and drops the changes that no plan makes.
     pub(crate) fn parse(text: &str) -> Result<Self, RecordError> {
-        let json: serde_json::Value = serde_json::from_str(text).or(Err(RecordError::Garbled))?;
-        if json["version"].as_u64() > Some(VERSION) {
-            return Err(RecordError::Newer);
-        }
-        let mut record = Self::deserialize(json).or(Err(RecordError::Garbled))?;
-        if record.version != VERSION || !is_name(&record.run) {
+        let mut record: Self = parse_versioned(text)?;
+        if !is_name(&record.run) {
             return Err(RecordError::Garbled);
         }
         record.changes.retain(|recorded| recorded.change.is_plausible());
@@ -118,11 +115,9 @@ pub(crate) fn all(snapshot: &Snapshot) -> impl Iterator<Item = (&Node, Record)> 
 
 /// Returns the runs that have renewed a record recently.
 pub(crate) fn live_runs(snapshot: &Snapshot, now: Timestamp) -> BTreeSet<String> {
-    // A time in the far future must not keep a run alive.
-    let is_recent = |time: Timestamp| time.as_second().abs_diff(now.as_second()) <= EXPIRY_SECONDS;
     let records = all(snapshot).map(|(_, record)| record);
     records
-        .filter(|record| record.renewed.is_some_and(is_recent))
+        .filter(|record| record.renewed.is_some_and(|time| is_recent(time, now)))
         .map(|record| record.run)
         .collect()
 }
@@ -133,6 +128,20 @@ pub(crate) fn required_lists(snapshot: &Snapshot) -> Vec<(Kind, Scope)> {
     let kinds: BTreeSet<Kind> =
         changes.filter_map(|recorded| recorded.change.object.resource.kind()).collect();
     kinds.into_iter().map(|kind| (kind, Scope::Cluster)).collect()
+}
+
+fn parse_versioned<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, RecordError> {
+    let json: serde_json::Value = serde_json::from_str(text).or(Err(RecordError::Garbled))?;
+    match json["version"].as_u64() {
+        Some(VERSION) => T::deserialize(json).or(Err(RecordError::Garbled)),
+        Some(version) if version > VERSION => Err(RecordError::Newer),
+        _ => Err(RecordError::Garbled),
+    }
+}
+
+/// Returns whether a heartbeat is fresh. A time in the far future must not keep a run alive.
+fn is_recent(time: Timestamp, now: Timestamp) -> bool {
+    time.as_second().abs_diff(now.as_second()) <= EXPIRY_SECONDS
 }
 
 #[cfg(test)]

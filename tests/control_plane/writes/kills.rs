@@ -19,8 +19,7 @@ use super::scene::{Scene, budget, finish, until, workload};
 pub const VARIANTS: u64 = 3;
 
 /// A kubectl that kills its parent after write number `KILL_AFTER`. Heartbeats do not count.
-const KILLING_KUBECTL: &str = r#"#!/bin/sh
-"$REAL" "$@" || exit
+const KILLING_KUBECTL: &str = r#""$REAL" "$@" || exit
 case " $* " in *" patch "* | *" create "* | *" delete "* | *" drain "*) ;; *) exit 0 ;; esac
 printf '%s\n' "$*" | sed -E 's/"renewed[^,}]*//; s/"resourceVersion"[^,}]*//; s/,"spec":\{"unschedulable":true\}//; s/--field-manager=[^ ]*//' >> writes
 [ "$(sort -u writes | wc -l)" -lt "$KILL_AFTER" ] || kill -9 "$PPID"
@@ -59,21 +58,17 @@ fn release(seed: u64, more: usize) -> (Vec<Value>, &'static [&'static str]) {
 }
 
 pub fn run(scene: &Scene<'_>, seed: u64) -> Step {
-    scene.admin("mkdir -p killing chart/templates")?;
+    scene.admin("mkdir -p chart/templates")?;
     scene.write("chart/Chart.yaml", &"{apiVersion: v2, name: app, version: 1.0.0}");
-    scene.write("killing/kubectl", &KILLING_KUBECTL);
-    fs::set_permissions(scene.folder.join("killing/kubectl"), fs::Permissions::from_mode(0o755))
-        .expect("a program");
+    let killing = scene.wrap_kubectl(KILLING_KUBECTL)?;
 
     for writes in 1.. {
         reset(scene, seed)?;
         let before = specs(scene)?;
-        let real = scene.components.join("kubectl");
-        let environment =
-            format!("env REAL={} KILL_AFTER={writes} PATH=\"$PWD/killing:$PATH\"", real.display());
-        let result = finish(
-            scene.start(&format!("{environment} kubectl-gpustack_ha drain a --restore --yes")),
-        );
+
+        let result = finish(scene.start(&format!(
+            "{killing} KILL_AFTER={writes} kubectl-gpustack_ha drain a --restore --yes"
+        )));
         result.expect(137, "")?;
 
         // The last write removes the record, and hands the cordon to the user.

@@ -39,8 +39,9 @@ pub fn run_trial(venv: &Path, components: &Path) -> Vec<String> {
         let mut stack = Stack { scene, venv, processes: BTreeMap::new(), key: String::new() };
         let result = stack.start().and_then(|()| {
             with_client(scene, &["one", "two"], || {
-                stack.run_script()?;
+                stack.run_maintenance()?;
                 stack.paste_steps()?;
+                stack.refuse_unchecked_model()?;
                 stack.give_up()
             })
         });
@@ -90,13 +91,10 @@ impl Stack<'_> {
     }
 
     /// Starts GPUStack in a PID namespace, so that its subprocesses end with it.
-    ///
-    /// The server's cache is off. It can store a list that changed while it was read (`locked_cached` in
-    /// `gpustack/server/cache.py`). A replica whose watch starts from that list never gets its pod.
     fn spawn_gpustack(&mut self, name: &str, flags: &str) {
         let (venv, root) = (self.venv.display(), env!("CARGO_MANIFEST_DIR"));
         self.spawn(name, &format!(
-            "unshare --pid --fork --kill-child --mount-proc env GPUSTACK_SERVER_CACHE_TTL_SECONDS=-1 GPUSTACK_RUNTIME_DEPLOY=Kubernetes \
+            "unshare --pid --fork --kill-child --mount-proc env GPUSTACK_RUNTIME_DEPLOY=Kubernetes \
              GPUSTACK_RUNTIME_KUBERNETES_NAMESPACE=default GPUSTACK_RUNTIME_KUBERNETES_NODE_NAME={name} \
              '{venv}/bin/python' '{root}/tests/control_plane/writes/start_gpustack.py' start --data-dir $PWD/{name} \
              --gateway-mode disabled --system-default-container-registry {EMPTY} {flags}"
@@ -182,12 +180,10 @@ impl Stack<'_> {
         self.until_settled()
     }
 
-    fn deploy(&self, mut model: Value) -> Result<Value, String> {
-        json_patch::merge(
-            &mut model,
-            &json!({"source": "local_path", "local_path": self.scene.folder.join("empty"), "backend": "test-custom", "backend_version": "v1",
-            "cluster_id": 1, "categories": ["llm"], "env": {"GPUSTACK_MODEL_VRAM_CLAIM": "10000000000"}}),
-        );
+    fn deploy(&self, fields: Value) -> Result<Value, String> {
+        let mut model = json!({"source": "local_path", "local_path": self.scene.folder.join("empty"), "backend": "test-custom", "backend_version": "v1",
+            "cluster_id": 1, "categories": ["llm"], "env": {"GPUSTACK_MODEL_VRAM_CLAIM": "10000000000"}});
+        json_patch::merge(&mut model, &fields);
         self.call("POST", "models", &model)
     }
 
@@ -261,14 +257,9 @@ impl Stack<'_> {
         ensure(!result.output.contains(&self.key), "the key was printed").map(|()| result)
     }
 
-    fn run_script(&mut self) -> Step {
+    fn run_maintenance(&mut self) -> Step {
         let (scene, before) = (self.scene, self.settings());
-        scene.admin(&format!(
-            "kubectl gpustack-ha drain-plan {SKIP_MODELS} --fail-on=never -o sh > plan.sh"
-        ))?;
-        let run = self.start_as_user(&format!(
-            "{WORK} MOVE_MODELS=1 MOVE_MINUTES=10 STUCK_AFTER=10m sh plan.sh"
-        ));
+        let run = self.start_as_user(&format!("MOVE_MINUTES=10 kubectl gpustack-ha drain a b c {SKIP_MODELS} --yes --move-models --stuck-after 10m --until reboot --exec 'touch reboot-$NODE'"));
         let (result, reboots) = models::serve_reboots(scene, run, |node| self.reboot(node))?;
 
         result.expect(0, "waiting for two")?;
@@ -336,6 +327,25 @@ impl Stack<'_> {
             .map_err(|error| format!("{error}:\n{}", run.output()))?;
         run.interrupt(Interruption::CtrlC);
         finish(run).expect(130, "")
+    }
+
+    /// GPUStack calls a replica without a health path `running` before its load, so a move would remove the only loaded one.
+    fn refuse_unchecked_model(&self) -> Step {
+        let version = json!({"image_name": "test/engine:load-20", "custom_framework": "cuda", "run_command": "serve --port {{port}}"});
+        self.call("POST", "inference-backends", &json!({"backend_name": "unchecked-custom", "default_version": "v1", "version_configs": {"v1": version}}))?;
+        let model = self
+            .deploy(json!({"name": "unchecked", "replicas": 1, "backend": "unchecked-custom"}))?;
+        self.until_settled()?;
+
+        let (node, before) = (self.node_of("unchecked"), self.settings());
+        let line = format!(
+            "kubectl gpustack-ha drain {node} {SKIP_MODELS} --yes --move-models --until exit --exec true"
+        );
+        with_client(self.scene, &["unchecked"], || {
+            self.finish(self.start_as_user(&line))?.expect(1, "cannot move unchecked")
+        })?;
+        self.expect_settings(&before)?;
+        self.call("DELETE", &format!("models/{}", model["id"]), &Value::Null).map(drop)
     }
 
     /// Stops moves that have not finished. None may remove the only running replica, or another user's count.

@@ -70,8 +70,10 @@ pub fn run(
 
 fn state(workloads: &str) -> String {
     let (mut place, mut objects) = (json!({}), Vec::new());
+    let mut last_node = 'c';
     for (name, layout) in workloads.split(' ').filter_map(|word| word.split_once(':')) {
         let nodes: Vec<char> = layout.trim_end_matches('!').chars().collect();
+        last_node = nodes.iter().copied().fold(last_node, char::max);
         let object = workload(name, nodes.len());
         place[format!("{}/default/{name}", str_at(&object, "/kind"))] = json!(nodes);
         objects.push(object);
@@ -79,7 +81,7 @@ fn state(workloads: &str) -> String {
             objects.push(budget(name, nodes.len()));
         }
     }
-    let nodes = ["a", "b", "c"].map(|name| json!({"name": name}));
+    let nodes: Vec<Value> = ('a'..=last_node).map(|name| json!({"name": name})).collect();
     let head = json!({"kind": "State", "title": "", "rule": "", "nodes": nodes, "place": place, "steps": [{"drain": {"nodes": ["a"]}}]});
     objects.iter().fold(head.to_string(), |text, object| format!("{text}\n---\n{object}"))
 }
@@ -156,7 +158,10 @@ impl Scene<'_> {
         command.envs([("PATH", path.as_str()), ("NO_COLOR", "1"), ("COLUMNS", "80")]);
         command.env(
             "WORK",
-            format!("touch worked; KUBECONFIG={} {REBOOT}", self.admin_config.display()),
+            format!(
+                "echo $NODE >> $HOME/worked; KUBECONFIG={} {REBOOT} > /dev/null",
+                self.admin_config.display()
+            ),
         );
         command
     }
@@ -254,6 +259,34 @@ impl Scene<'_> {
     pub fn set_record(&self, text: &impl ToString) {
         let patch = json!({"metadata": {"annotations": {RECORD: text.to_string()}}});
         self.api.merge_patch("/api/v1/nodes/a", &patch).expect("a node");
+    }
+
+    /// Makes a killed maintenance look dead immediately. `script-killed` waits for a real heartbeat to expire.
+    pub fn expire_heartbeats(&self) {
+        for node in self.api.list("/api/v1/nodes") {
+            let annotations = node["metadata"]["annotations"].as_object().into_iter().flatten();
+            for (key, text) in annotations.filter(|(key, _)| key.starts_with("gpustack-ha/run-")) {
+                let mut progress: Value = text.as_str().expect("a text").parse().expect("JSON");
+                progress["renewed"] = json!("2020-01-01T00:00:00Z");
+                let patch = json!({"metadata": {"annotations": {key: progress.to_string()}}});
+                self.api
+                    .merge_patch(
+                        &format!("/api/v1/nodes/{}", str_at(&node, "/metadata/name")),
+                        &patch,
+                    )
+                    .expect("a node");
+            }
+        }
+    }
+
+    /// Installs a script that calls kubectl as `$REAL`. Returns the `env` command that puts it on the `PATH`.
+    pub fn wrap_kubectl(&self, script: &str) -> Result<String, String> {
+        self.write("wrapper", &format!("#!/bin/sh\n{script}\n"));
+        self.admin("install -D wrapper wrapped/kubectl")?;
+        Ok(format!(
+            r#"env REAL={} PATH="$PWD/wrapped:$PATH""#,
+            self.components.join("kubectl").display()
+        ))
     }
 
     /// Runs `stuck`, and pastes the undo that it prints.

@@ -21,18 +21,19 @@ pub const SCENARIOS: &[Scenario] = &[
     ("script-without-steps", "db:a!", script_without_steps),
     ("script-one-by-one", "web:ab!", script_one_by_one),
     ("script-of-the-first-release", "web:aa", script_of_the_first_release),
+    ("script-with-phases", "web:aa solo:a", script_with_phases),
     ("guard-resume", "web:ab", guard_resume),
 ];
 
 const RUN: &str = "sh plan.sh";
 
-fn save(scene: &Scene<'_>, arguments: &str) -> Step {
+pub fn save(scene: &Scene<'_>, arguments: &str) -> Step {
     scene
         .admin(&format!("kubectl gpustack-ha {arguments} --fail-on=never -o sh > plan.sh"))
         .map(drop)
 }
 
-fn expect_finished(scene: &Scene<'_>, replicas: i64) -> Step {
+pub fn expect_finished(scene: &Scene<'_>, replicas: i64) -> Step {
     scene.expect_spec(WEB, "replicas", replicas)?;
     scene.expect_spec("a", "unschedulable", ())?;
     scene.expect_no_trace()
@@ -44,7 +45,7 @@ fn script_values(scene: &Scene<'_>) -> Step {
     until("six pods", || scene.ready("web") == 6)?;
     let result = finish(scene.start(RUN));
     expect_finished(scene, 6)?;
-    result.expect(0, "has changed since the plan")
+    result.expect(0, "DONE")
 }
 
 fn script_interrupted(scene: &Scene<'_>) -> Step {
@@ -134,7 +135,7 @@ fn script_killed(scene: &Scene<'_>) -> Step {
     save(scene, "drain-plan a")?;
     finish(scene.start("env WORK='kill -9 $PPID' sh plan.sh")).expect(137, "")?;
     scene.expect_spec(WEB, "replicas", 3)?;
-    finish(scene.start(RUN)).expect(0, "done")?;
+    finish(scene.start("sh plan.sh --resume redo")).expect(0, "DONE")?;
     expect_finished(scene, 2)
 }
 
@@ -150,7 +151,7 @@ fn script_new_node(scene: &Scene<'_>) -> Step {
     until_printed(&run, "press Enter")?;
     scene.admin("kubectl delete node a && kubectl create --validate=false -f node.json")?;
     run.press("\n");
-    finish(run).expect(0, "done")?;
+    finish(run).expect(0, "DONE")?;
     expect_finished(scene, 2)
 }
 
@@ -176,9 +177,15 @@ fn script_of_the_first_release(scene: &Scene<'_>) -> Step {
     expect_finished(scene, 2)
 }
 
+/// Commit 71ec5311 wrote this script, which calls the hidden flags of `drain`.
+fn script_with_phases(scene: &Scene<'_>) -> Step {
+    finish(scene.start("sh released/phases.sh")).expect(0, "undid replicas=3")?;
+    expect_finished(scene, 2)
+}
+
 fn guard_resume(scene: &Scene<'_>) -> Step {
     save(scene, "drain-plan a")?;
-    finish(scene.start("env WORK=false sh plan.sh")).expect(1, "still cordoned: a")?;
-    finish(scene.start(RUN)).expect(0, "done")?;
+    finish(scene.start("env WORK=false sh plan.sh")).expect(1, "Still cordoned: a")?;
+    finish(scene.start(RUN)).expect(0, "DONE")?;
     expect_finished(scene, 2)
 }

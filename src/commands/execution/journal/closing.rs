@@ -154,13 +154,13 @@ pub(crate) fn describe_kept_cordon(node: &str) -> String {
 }
 
 fn uncordon(kubectl: &KubectlRunner, node: &mut NodeRecord, left: &mut Leftovers) {
-    let was_own = node.record.cordoned;
+    let was_own = node.has_own_cordon();
     match left.check_reachable().and_then(|()| node.save(kubectl, CordonEdit::Lift)) {
         Err(error) if node.record.cordoned => {
             left.add_failure(&format!("{} cannot be uncordoned", node.name), &error)
         }
         _ if node.is_cordoned() => left.notes.push(describe_kept_cordon(&node.name)),
-        Ok(()) if was_own => log_progress(&format!("uncordoned {}", node.name)),
+        Ok(()) if was_own && node.exists() => log_progress(&format!("uncordoned {}", node.name)),
         _ => {}
     }
 }

@@ -1,0 +1,120 @@
+//! Prints how a maintenance has ended.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Write};
+use std::time::Duration;
+
+use crate::cluster::progress::terminal_width;
+use crate::commands::execution::log::hanging_lines;
+use crate::commands::execution::stop::Stop;
+use crate::document::phrasing::{capitalize_clause, format_duration, pluralize, with_period};
+use crate::document::schedule::Schedule;
+use crate::maintenance::records::progress::Progress;
+use crate::text::escape;
+use crate::text::shell::escape_command;
+
+/// The results that this process has seen.
+#[derive(Default)]
+pub(super) struct Totals {
+    pub outage_seconds: BTreeMap<String, i64>,
+    /// The changes and cordons that stay, one clause each.
+    pub notes: BTreeSet<String>,
+}
+
+pub(super) fn format_time(time: Duration) -> String {
+    format_duration(i64::try_from(time.as_secs()).unwrap_or(i64::MAX))
+}
+
+pub(super) fn print_note(text: &str) {
+    crate::tell!("{}", hanging_lines("", &escape(text, false), terminal_width()));
+}
+
+/// Prints clauses as sentences. The run has ended, so a closed pipe changes nothing.
+fn print_block(mut label: &str, clauses: &[String]) {
+    let _ = writeln!(io::stdout());
+    for clause in clauses {
+        let sentence = with_period(&capitalize_clause(clause));
+        let _ = writeln!(
+            io::stdout(),
+            "{}",
+            hanging_lines(&format!("{label:<9}"), &escape(&sentence, false), terminal_width())
+        );
+        label = "";
+    }
+}
+
+/// Prints the end of a run that has nothing left to do, and returns its exit code.
+fn print_end(schedule: &Schedule, mut clauses: Vec<String>) -> u8 {
+    if schedule.left_out.is_empty() {
+        print_block("DONE", &clauses);
+        return 0;
+    }
+    let names: Vec<&str> = schedule.left_out.iter().map(String::as_str).collect();
+    clauses.push(format!("The plan left out: {}", names.join(", ")));
+    clauses.push(
+        "To do: check those nodes with `drain-plan`, and select only them in the next run"
+            .to_owned(),
+    );
+    print_block("PARTIAL", &clauses);
+    1
+}
+
+pub(super) fn print_without_steps(schedule: &Schedule) -> u8 {
+    print_end(schedule, vec!["Nothing was changed".to_owned()])
+}
+
+pub(super) fn print_done(progress: &Progress, totals: &Totals, time: Duration) -> u8 {
+    let (nodes, time) = (pluralize(progress.finished_nodes().len(), "node"), format_time(time));
+    let is_resumed = progress.revision > 0;
+    let mut clauses = vec![if is_resumed {
+        format!("{nodes}. The resumed part took {time}")
+    } else {
+        format!("{nodes} in {time}")
+    }];
+
+    let outages: Vec<String> = totals
+        .outage_seconds
+        .iter()
+        .map(|(name, seconds)| format!("{name} for about {}", format_duration(*seconds)))
+        .collect();
+    for (label, names) in [
+        ("Down as planned", &outages),
+        ("Skipped, because they were deleted or replaced", &progress.deleted),
+    ] {
+        if !names.is_empty() {
+            clauses.push(format!("{label}: {}", names.join(", ")));
+        }
+    }
+    clauses.extend(totals.notes.iter().cloned());
+    if totals.notes.is_empty() {
+        clauses.push("Nothing is left to undo".to_owned());
+    }
+    print_end(&progress.schedule, clauses)
+}
+
+/// Prints why the run has stopped. `undo` is the command that gives it up, if it can be resumed.
+pub(super) fn print_stopped(
+    stop: &Stop,
+    progress: &Progress,
+    totals: &Totals,
+    undo: Option<String>,
+) {
+    let mut clauses = vec![stop.because.clone()];
+    clauses.extend(totals.notes.iter().filter(|note| **note != stop.because).cloned());
+    clauses.extend(stop.hint.iter().map(|hint| format!("To do: {hint}")));
+    let Some(undo) = undo else { return print_block("STOPPED", &clauses) };
+
+    let cordoned: Vec<&str> = progress
+        .step
+        .nodes
+        .iter()
+        .filter(|(_, node)| node.backup.cordoned)
+        .map(|(name, _)| name.as_str())
+        .collect();
+    if !cordoned.is_empty() {
+        clauses.push(format!("Still cordoned: {}", cordoned.join(", ")));
+    }
+    clauses.push(format!("It stopped {}. The same command resumes it", progress.describe()));
+    print_block("STOPPED", &clauses);
+    let _ = writeln!(io::stdout(), "\nTo give up instead:\n  {}", escape_command(&undo, false));
+}

@@ -1,0 +1,218 @@
+//! Chooses the next action of `drain --exec`, from the recorded phases and the current nodes.
+
+use std::time::Duration;
+
+use crate::cluster::objects::Node;
+use crate::maintenance::records::progress::{NodePhase, NodeProgress};
+
+/// The time for which a node must stay Ready, if it is unknown whether its work reboots it. The node
+/// controller notices a silent kubelet after 50 s (`--node-monitor-grace-period`).
+const REBOOT_WATCH: Duration = Duration::from_mins(1);
+
+/// The event that ends the work on a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum WorkEnd {
+    Exit,
+    Reboot,
+    Replacement,
+    /// A reboot, or a minute without any sign of one.
+    PossibleReboot,
+}
+
+/// The state of a node, compared with its recorded UID and boot ID.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NodeChange {
+    Unchanged,
+    Rebooted,
+    /// Another node has its name.
+    Recreated,
+    Deleted,
+}
+
+impl NodeChange {
+    pub(crate) fn between(recorded: &NodeProgress, node: Option<&Node>) -> Self {
+        let Some(node) = node else { return Self::Deleted };
+        let boot_id = &node.status.node_info.boot_id;
+        if node.metadata.uid != recorded.uid {
+            Self::Recreated
+        } else if !boot_id.is_empty() && *boot_id != recorded.boot_id {
+            Self::Rebooted
+        } else {
+            Self::Unchanged
+        }
+    }
+
+    pub(crate) fn is_removal(self) -> bool {
+        matches!(self, Self::Recreated | Self::Deleted)
+    }
+}
+
+/// The current facts about one node of a step.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct NodeFacts {
+    pub change: NodeChange,
+    /// The time for which it was seen Ready since its work; `None` if it is not Ready.
+    pub ready_for: Option<Duration>,
+    /// Whether this process has drained it, and it is still cordoned.
+    pub is_drained: bool,
+    /// Whether there is a new Ready node for each removed node of the step.
+    pub has_replacement: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct WorkRules {
+    pub end: WorkEnd,
+    /// Whether a person does the work, and so can be asked again.
+    pub is_manual: bool,
+    /// The time to wait for an effect of work whose result is unknown.
+    pub grace: Duration,
+}
+
+/// An action for one node. A step takes the lowest action of its nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum NextAction {
+    /// Leaves out a node that was deleted before its work.
+    Skip,
+    Enter(NodePhase),
+    /// Stops the run, because only the user can tell whether the work was done.
+    StopUnsure,
+    Work,
+    Wait(NodeEvent),
+    /// Drains the nodes. A resumed step first waits for its other nodes, which would count as failed.
+    Drain,
+    /// Uncordons the nodes, waits for their workloads, and undoes the preparation.
+    Settle,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum NodeEvent {
+    Reboot,
+    PossibleReboot,
+    Ready,
+    Deletion,
+    Replacement,
+}
+
+pub(crate) fn choose(phase: NodePhase, node: NodeFacts, rules: WorkRules) -> NextAction {
+    let has_rebooted = matches!(node.change, NodeChange::Rebooted | NodeChange::Recreated);
+    let (has_effect, effect) = match rules.end {
+        WorkEnd::Exit => (false, None),
+        WorkEnd::Reboot | WorkEnd::PossibleReboot => (has_rebooted, Some(NodeEvent::Reboot)),
+        WorkEnd::Replacement => (node.change.is_removal(), Some(NodeEvent::Deletion)),
+    };
+
+    match phase {
+        NodePhase::Prepare | NodePhase::Drain if node.change.is_removal() => NextAction::Skip,
+        NodePhase::Drain if node.is_drained => NextAction::Work,
+        NodePhase::Prepare | NodePhase::Drain => NextAction::Drain,
+        NodePhase::Work | NodePhase::Failed if has_effect => NextAction::Enter(NodePhase::Return),
+        NodePhase::Work | NodePhase::Failed => match (effect, node.ready_for) {
+            (Some(effect), None) => NextAction::Wait(effect),
+            _ if phase == NodePhase::Failed || rules.is_manual => {
+                NextAction::Enter(NodePhase::Prepare)
+            }
+            (Some(effect), Some(time)) if time < rules.grace => NextAction::Wait(effect),
+            _ => NextAction::StopUnsure,
+        },
+        NodePhase::Return => awaited_event(node, rules.end, has_effect)
+            .map_or(NextAction::Enter(NodePhase::Settle), NextAction::Wait),
+        NodePhase::Settle => NextAction::Settle,
+    }
+}
+
+/// Returns the event that a node still needs after its command has succeeded.
+fn awaited_event(node: NodeFacts, end: WorkEnd, has_effect: bool) -> Option<NodeEvent> {
+    match end {
+        WorkEnd::Replacement if !has_effect => Some(NodeEvent::Deletion),
+        WorkEnd::Replacement if node.has_replacement => None,
+        WorkEnd::Replacement => Some(NodeEvent::Replacement),
+        WorkEnd::Exit if node.change == NodeChange::Deleted => None,
+        WorkEnd::Reboot if !has_effect => Some(NodeEvent::Reboot),
+        _ if node.ready_for.is_none() => Some(NodeEvent::Ready),
+        WorkEnd::PossibleReboot if !has_effect && node.ready_for < Some(REBOOT_WATCH) => {
+            Some(NodeEvent::PossibleReboot)
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::NextAction::{Enter, Skip, StopUnsure, Wait};
+    use super::NodeChange::{Deleted, Rebooted, Recreated, Unchanged};
+    use super::NodePhase::{Drain, Failed, Prepare, Return, Settle, Work};
+    use super::WorkEnd::{Exit, PossibleReboot, Reboot, Replacement};
+    use super::*;
+
+    const RULES: WorkRules =
+        WorkRules { end: Reboot, is_manual: false, grace: Duration::from_mins(2) };
+    const NODE: NodeFacts = NodeFacts {
+        change: Unchanged,
+        ready_for: Some(Duration::ZERO),
+        is_drained: false,
+        has_replacement: false,
+    };
+
+    #[test]
+    fn the_action_follows_from_the_phase_and_the_node() {
+        for (end, phase, change, ready_seconds, expected) in [
+            (Reboot, Prepare, Unchanged, Some(0), NextAction::Drain),
+            (Reboot, Drain, Rebooted, Some(0), NextAction::Drain),
+            (Reboot, Prepare, Deleted, None, Skip),
+            (Replacement, Drain, Recreated, Some(0), Skip),
+            (Reboot, Work, Rebooted, Some(0), Enter(Return)),
+            (Reboot, Work, Unchanged, None, Wait(NodeEvent::Reboot)),
+            (Reboot, Work, Unchanged, Some(119), Wait(NodeEvent::Reboot)),
+            (Reboot, Work, Unchanged, Some(120), StopUnsure),
+            (PossibleReboot, Work, Unchanged, Some(120), StopUnsure),
+            (Exit, Work, Rebooted, Some(0), StopUnsure),
+            (Replacement, Work, Rebooted, Some(120), StopUnsure),
+            (Replacement, Work, Deleted, None, Enter(Return)),
+            (Reboot, Failed, Unchanged, Some(0), Enter(Prepare)),
+            (Reboot, Failed, Unchanged, None, Wait(NodeEvent::Reboot)),
+            (Reboot, Failed, Rebooted, Some(0), Enter(Return)),
+            (Exit, Failed, Rebooted, Some(0), Enter(Prepare)),
+            (Reboot, Return, Unchanged, Some(900), Wait(NodeEvent::Reboot)),
+            (Reboot, Return, Deleted, None, Wait(NodeEvent::Reboot)),
+            (Reboot, Return, Rebooted, None, Wait(NodeEvent::Ready)),
+            (Reboot, Return, Rebooted, Some(0), Enter(Settle)),
+            (Reboot, Return, Recreated, Some(0), Enter(Settle)),
+            (Exit, Return, Unchanged, None, Wait(NodeEvent::Ready)),
+            (Exit, Return, Unchanged, Some(0), Enter(Settle)),
+            (Exit, Return, Deleted, None, Enter(Settle)),
+            (PossibleReboot, Return, Unchanged, Some(59), Wait(NodeEvent::PossibleReboot)),
+            (PossibleReboot, Return, Unchanged, Some(60), Enter(Settle)),
+            (PossibleReboot, Return, Rebooted, Some(0), Enter(Settle)),
+            (Replacement, Return, Rebooted, Some(0), Wait(NodeEvent::Deletion)),
+            (Replacement, Return, Deleted, None, Wait(NodeEvent::Replacement)),
+            (Reboot, Settle, Rebooted, Some(0), NextAction::Settle),
+        ] {
+            let node =
+                NodeFacts { change, ready_for: ready_seconds.map(Duration::from_secs), ..NODE };
+            assert_eq!(
+                choose(phase, node, WorkRules { end, ..RULES }),
+                expected,
+                "{end:?} {phase:?} {node:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn only_a_node_that_was_just_drained_gets_its_work() {
+        for phase in [Prepare, Drain, Work, Failed, Return, Settle] {
+            let action = choose(phase, NodeFacts { is_drained: true, ..NODE }, RULES);
+            assert_eq!(action == NextAction::Work, phase == Drain);
+        }
+    }
+
+    #[test]
+    fn a_person_is_asked_again() {
+        assert_eq!(choose(Work, NODE, WorkRules { is_manual: true, ..RULES }), Enter(Prepare));
+    }
+
+    #[test]
+    fn a_ready_replacement_ends_the_wait() {
+        let node = NodeFacts { change: Deleted, ready_for: None, has_replacement: true, ..NODE };
+        assert_eq!(choose(Return, node, WorkRules { end: Replacement, ..RULES }), Enter(Settle));
+    }
+}
