@@ -307,7 +307,7 @@ pub(crate) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot
                 Some(_) => "GPUStack starts it there again by itself".to_owned(),
                 None => "no GPUStack worker on the node starts it again".to_owned(),
             })
-            .with_remedy(move_remedy(&rows, format!("move it first: `drain-preflight {node} -o wide` has the commands, and the script of drain-plan does it with MOVE_MODELS=1")));
+            .with_remedy(move_remedy(&rows, format!("move it first: `drain-preflight {node} -o wide` has the commands, and `drain --exec` does it with --move-models")));
             reboot.findings.extend([finding]);
         }
     }

@@ -78,6 +78,7 @@ fn tee(scene: &Scene<'_>) -> Step {
 }
 
 /// A real server does not fail on demand, so kubectl pretends that its first write got a 500.
+/// `docs/maintenance.md` shows the output of this test. `VERBOSE=1` prints it.
 fn storage_error(scene: &Scene<'_>) -> Step {
     let environment = scene.wrap_kubectl(
         r#"case " $* " in *" patch "*)

@@ -1,8 +1,6 @@
 //! Kills `drain --restore` after each of its writes, and pastes the undo that `stuck` prints.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::time::Duration;
 
 use serde_json::{Value, json};

@@ -25,7 +25,7 @@ pub const SCENARIOS: &[Scenario] = &[
 pub const PODS: &str = "/api/v1/namespaces/default/pods";
 pub const SKIP_MODELS: &str = "'--pod-selector=!runtime.gpustack.ai/workload'";
 /// Like `ssh NODE reboot`, this ends before the machine stops.
-pub const WORK: &str = "WORK='touch reboot-$NODE'";
+const WORK: &str = "WORK='touch reboot-$NODE'";
 
 /// Returns the pods of a model, or of all for an empty name.
 pub fn pods_of(api: &Api, model: &str) -> Vec<Value> {

@@ -216,6 +216,7 @@ fn screen(scene: &Scene<'_>) -> Step {
     ensure(log.contains("restart") && !log.contains("down"), "solo was not moved first")
 }
 
+/// `docs/reboots.md` shows the output of this test. `VERBOSE=1` prints it.
 fn six_nodes(scene: &Scene<'_>) -> Step {
     scene.admin("kubectl label nodes --all pool=gpu")?;
     let run = scene.at_prompt(r#"drain -l pool=gpu --exec "$WORK" --until reboot"#)?;

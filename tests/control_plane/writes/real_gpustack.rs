@@ -19,7 +19,7 @@ use crate::terminal::{ExitResult, Interruption, RunningCommand};
 use crate::tools::{self, JQ, POSTGRES};
 use crate::{harness, sample};
 
-use super::models::{self, SKIP_MODELS, WORK, count_answering, with_client};
+use super::models::{self, SKIP_MODELS, count_answering, with_client};
 use super::scene::{self, Scene, finish};
 
 /// The variable that names GPUStack's virtual environment in the trial's own process.

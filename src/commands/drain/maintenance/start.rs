@@ -205,9 +205,9 @@ pub(super) fn resume(
     question: &Question,
     done: &DoneFile,
 ) -> Result<Progress, Stop> {
-    if let Some(how) = args.maintenance.resume {
-        resolve_unfinished_work(&mut progress, how);
-    }
+    let position = progress.describe();
+    let resolved =
+        args.maintenance.resume.and_then(|how| resolve_unfinished_work(&mut progress, how));
     let remaining =
         progress.schedule.steps[progress.finished_steps..].iter().flat_map(|step| step.keys());
     // The work may have changed the labels of its node.
@@ -255,8 +255,9 @@ pub(super) fn resume(
     print_note(&format!(
         "Resuming the maintenance of {}. It stopped {}.",
         progress.started.strftime("%F %R UTC"),
-        progress.describe()
+        position
     ));
+    resolved.iter().for_each(|sentence| print_note(sentence));
     let Schedule { outages, only_replicas, findings, .. } = &progress.schedule;
     for (label, names) in [
         ("Done before", progress.finished_nodes()),
@@ -270,7 +271,8 @@ pub(super) fn resume(
     Ok(progress)
 }
 
-fn resolve_unfinished_work(progress: &mut Progress, how: Resume) {
+/// Applies `--resume`, and returns a sentence about its effect.
+fn resolve_unfinished_work(progress: &mut Progress, how: Resume) -> Option<String> {
     let step = &mut progress.step;
     if how == Resume::Skip
         && !step.nodes.is_empty()
@@ -278,17 +280,21 @@ fn resolve_unfinished_work(progress: &mut Progress, how: Resume) {
     {
         step.ready.clear();
         step.models = Some(Vec::new());
+        return Some("This step no longer waits for its workloads.".to_owned());
     }
     // In a step of several nodes, the answer is for the one that the user was asked about.
     let is_unfinished =
         |node: &NodeProgress| (NodePhase::Work..NodePhase::Settle).contains(&node.phase);
     let stopped_at = step.stopped_at.take();
     let unfinished = step.nodes.iter_mut().filter(|(_, node)| is_unfinished(node));
-    if let Some((_, node)) =
-        unfinished.min_by_key(|(name, node)| (Some(*name) != stopped_at.as_ref(), node.phase))
-    {
-        node.phase = if how == Resume::Redo { NodePhase::Prepare } else { NodePhase::Settle };
-    }
+    let (name, node) =
+        unfinished.min_by_key(|(name, node)| (Some(*name) != stopped_at.as_ref(), node.phase))?;
+    let (phase, effect) = match how {
+        Resume::Redo => (NodePhase::Prepare, "runs again"),
+        Resume::Skip => (NodePhase::Settle, "counts as done"),
+    };
+    node.phase = phase;
+    Some(format!("The work on {name} {effect}."))
 }
 
 /// Says what happens on each node, and asks the user.
@@ -307,6 +313,11 @@ pub(super) fn confirm_work(
     };
     crate::tell!("");
     print_note(&format!("After each drain, the plugin {work}, and {end}."));
+    if flags.move_models {
+        print_note(
+            "It first moves the models that have no other replica, except for those with roles.",
+        );
+    }
     if flags.until == Some(Until::Guess) {
         print_note(
             "That is a guess. To state what ends the work, set UNTIL to exit, reboot or replaced.",
