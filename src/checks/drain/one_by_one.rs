@@ -195,7 +195,12 @@ fn downgrade_to_possible(finding: Finding) -> Finding {
         Severity::Unsafe => Severity::AtRisk,
         other => other,
     };
-    Finding { severity, certainty: Certainty::Possible, ..finding }
+    let message = if finding.certainty == Certainty::Certain && severity > Severity::Info {
+        format!("it may happen that {}", finding.message)
+    } else {
+        finding.message
+    };
+    Finding { severity, message, certainty: Certainty::Possible, ..finding }
 }
 
 /// Appends the rows and the outcome of the next drain.
