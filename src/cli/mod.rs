@@ -41,6 +41,7 @@ pub struct Cli {
 
 /// The commands.
 #[derive(Debug, Subcommand)]
+#[allow(clippy::large_enum_variant, reason = "a process parses one command")]
 pub enum Command {
     /// A question.
     #[command(flatten)]

@@ -126,7 +126,7 @@ fn script_cordon(scene: &Scene<'_>) -> Step {
 
     // A plan that knows of the cordon does the work, but the cordon is still not its own.
     save(scene, "drain-plan a")?;
-    finish(scene.start(RUN)).expect(0, "a stays cordoned")?;
+    finish(scene.start(RUN)).expect(0, "stays cordoned, because")?;
     scene.expect_spec("a", "unschedulable", true)?;
     scene.expect_no_trace()
 }
