@@ -227,13 +227,15 @@ fn compare(cases: &[Case], documents: &[Value], endings: &[Ending]) -> Vec<Strin
     for ((case, document), real) in cases.iter().zip(documents).zip(endings) {
         let (predicted, best) = predicted_endings(case, document);
         // The PDB overlooks the workers of a new leader only briefly, and kubectl may not retry just then.
-        let missed_window = case.budget.is_some()
-            && real.lowest == predicted.lowest + 1
-            && real.lowest < case.replicas();
+        let missed_window =
+            case.budget.as_ref().is_some_and(|budget| !budget["spec"]["minAvailable"].is_number())
+                && real.lowest == predicted.lowest + 1
+                && real.lowest < case.replicas();
         let is_possible = (predicted.finishes..=best.finishes).contains(&real.finishes)
             && (real.lowest == predicted.lowest || missed_window)
             && (predicted.after..=best.after).contains(&real.after);
-        let grade = match (predicted == best && !missed_window, is_possible) {
+        let grade = match (predicted == best, is_possible) {
+            (_, true) if missed_window => "pessimistic",
             (true, true) => "exact",
             (false, true) => "among the possible",
             (_, false) => "wrong",

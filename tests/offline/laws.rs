@@ -353,9 +353,16 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
             }
         }
         // A gap can leave one workload's cell open, although another makes the event at-risk anyway.
-        let has_open_cell = each["verdict"] == "at-risk" && !list(&each["notAssessed"]).is_empty();
-        let worst = if has_open_cell { rank(&json!("unknown")) } else { rank(&each["verdict"]) };
-        for row in rows.iter().filter(|row| rank(&row[column]) > worst) {
+        let is_open = |row: &Value| {
+            row[column] == "unknown"
+                && list(&each["notAssessed"])
+                    .iter()
+                    .any(|gap| text(&gap["what"]).contains(text(&row["name"])))
+        };
+        for row in rows.iter().filter(|row| {
+            rank(&row[column]) > rank(&each["verdict"])
+                && !(each["verdict"] == "at-risk" && is_open(row))
+        }) {
             violations.push(format!("{column} is worse than {command} says: {row}"));
         }
     }
