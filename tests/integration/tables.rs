@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use serde_json::Value;
 
@@ -70,6 +71,8 @@ fn parse_expected(expect: &Value, reports: &Value) -> Expected {
     }
 }
 
+static STATES: LazyLock<BTreeMap<String, Expected>> = LazyLock::new(expectations_by_state);
+
 /// Returns the expectations of the control-plane states by name, and of the offline cases by `FILE:
 /// CASE`.
 fn expectations_by_state() -> BTreeMap<String, Expected> {
@@ -103,7 +106,7 @@ fn link_targets(cell: &str) -> BTreeSet<String> {
 
 #[test]
 fn every_public_report_has_the_verdict_of_its_state() {
-    let states = expectations_by_state();
+    let states = &*STATES;
     let mut documented: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     let rows = table_rows("tests/reports.md");
     assert!(!rows.is_empty());
@@ -133,7 +136,7 @@ fn every_public_report_has_the_verdict_of_its_state() {
         }
         documented.entry(name).or_default().extend(reports.iter().cloned());
     }
-    for (name, expected) in &states {
+    for (name, expected) in states {
         let documented = documented.remove(name.as_str()).unwrap_or_default();
         assert_eq!(
             expected.reports, documented,
@@ -175,7 +178,7 @@ fn rust_files(folder: &Path, files: &mut BTreeSet<String>) {
 
 #[test]
 fn every_rule_has_a_positive_and_a_negative_state() {
-    let states = expectations_by_state();
+    let states = &*STATES;
     let mut files = BTreeSet::new();
     rust_files(&repo_path("src/kubernetes"), &mut files);
     for row in &table_rows("tests/rules.md") {

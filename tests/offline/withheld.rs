@@ -83,8 +83,7 @@ fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(),
     let arguments = recording.arguments();
     let mut problems = Vec::new();
     for kinds in sets {
-        let answer =
-            recording.input.without_kinds(kinds).run_in_process(&arguments, Formats::Json)?;
+        let answer = recording.input.without_kinds(kinds).run_in_process(&arguments, formats())?;
         let names: Vec<&str> = kinds.iter().map(|kind| kind.info().plural).collect();
         let names = names.join(" and ");
         let mut problem = |text: String| problems.push(format!("without {names}: {text}"));
@@ -134,7 +133,7 @@ fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
         complete.require_document()?;
         let full = complete.verdict();
         for (kind, input) in &partial {
-            let answer = input.run_in_process(&arguments, Formats::Json)?;
+            let answer = input.run_in_process(&arguments, formats())?;
             let verdict = answer.verdict();
             let name = kind.info().plural;
             let mut problem =
@@ -162,3 +161,8 @@ fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
 
 /// Kinds whose absence must not change the verdict, because they only identify leaders.
 const IRRELEVANT_KINDS: &[Kind] = &[Kind::Lease];
+
+/// Returns the output to compute. The quick suite skips the search for fixes, which these tests do not read.
+fn formats() -> Formats {
+    if crate::sample::is_quick() { Formats::Verdicts } else { Formats::Json }
+}
