@@ -26,7 +26,7 @@ jobs:
           sha256sum --check --ignore-missing checksums.txt
           sudo tar --extract --gzip --file "$archive" --directory /usr/local/bin kubectl-gpustack_ha
       - name: Does the change go through?
-        # A single replica is down in every rollout. The next step fails if the change adds that.
+        # Some workloads go down in each of their rollouts, so accept that here. The next step finds new outages.
         run: kubectl gpustack-ha rollout-preflight -f cluster.json --with "$CHANGE" --accept by-design,single-replica -o github
       - name: Does it make a drain or a failure worse?
         run: kubectl gpustack-ha audit -f cluster.json --with "$CHANGE" --since cluster.json --fail-on new -o github

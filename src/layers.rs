@@ -1,7 +1,7 @@
 //! Checks that top-level folders import only the folders below them.
 //!
 //! The test looks for `crate::folder` paths, which is how this crate refers to other folders.
-//! Comments and test modules are skipped. `docs/architecture.md` explains the layers.
+//! Comments and test modules are skipped. `docs/contributing/architecture.md` explains the layers.
 
 use std::collections::BTreeSet;
 use std::fs;

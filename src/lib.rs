@@ -8,7 +8,7 @@
 //! [`what_if`] turns the commands and manifests of `--with` into edits.
 //! [`commands`] ties these together for [`cli`], and [`render`] prints the document.
 //!
-//! `docs/architecture.md` follows a drain through all of it.
+//! `docs/contributing/architecture.md` follows a drain through all of it.
 
 // Both macros panic on a closed pipe. Use `tell!` for standard error, and
 // `commands::common::output` for standard output.

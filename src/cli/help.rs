@@ -82,7 +82,7 @@ const SHORT_HELP_FLAGS: [&str; 13] = [
 /// The output formats that only some commands have.
 const SPECIAL_FORMATS: [(Format, &[&str]); 2] = [
     (Format::Sh, &["drain-preflight", "drain-plan"]),
-    (Format::Prometheus, &["drain-preflight", "node-failure", "verify", "stuck"]),
+    (Format::Prometheus, &["audit", "drain-preflight", "node-failure", "verify", "stuck"]),
 ];
 
 const TEMPLATE: &str =

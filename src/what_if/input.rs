@@ -182,9 +182,10 @@ fn read_manifest_file(path: &str) -> Result<Input, String> {
         Some(index) if input.objects[index]["terraform_version"].is_string() => {
             Err(other_tools::TERRAFORM.to_owned())
         }
-        Some(index) => {
-            Err(format!("object {} of {name} is no manifest: it has no kind", index + 1))
-        }
+        Some(index) => Err(format!(
+            "object {} of {name} is no manifest: it has no kind. For Helm values, pass a `helm upgrade` command, or the output of `helm template`",
+            index + 1
+        )),
         None => Ok(input),
     }
 }

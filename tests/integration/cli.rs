@@ -1154,22 +1154,52 @@ fn the_manual_shows_what_is_printed() {
 
 fn assert_output_is_current(path: &str) {
     let page = read_repo_file(path);
-    let (before, block) = page.split_once(OUTPUT_START_MARKER).unwrap();
-    let (words, _) = block.split_once(" -->").unwrap();
-    let arguments = shlex::split(words).unwrap();
-    let output = isolated_binary().args(arguments).env("COLUMNS", "100").output().unwrap();
-    assert!(!output.stdout.is_empty(), "{words}");
-    let shown = String::from_utf8(output.stdout).unwrap();
-    let after = block.split_once(OUTPUT_END_MARKER).unwrap().1;
-    let text = format!(
-        "{before}{OUTPUT_START_MARKER}{words} -->\n```\n{shown}```\n{OUTPUT_END_MARKER}{after}"
-    );
+    let mut parts = page.split(OUTPUT_START_MARKER);
+    let mut text = parts.next().unwrap().to_owned();
+    for block in parts {
+        let (words, _) = block.split_once(" -->").unwrap();
+        assert!(text.ends_with(&format!(" {words}\n```\n\n")), "{path} has the command: {words}");
+        let output = isolated_binary()
+            .args(shlex::split(words).unwrap())
+            .env("COLUMNS", "100")
+            .output()
+            .unwrap();
+        assert!(!output.stdout.is_empty(), "{words}");
+        let (shown, after) = (stdout_of(&output), block.split_once(OUTPUT_END_MARKER).unwrap().1);
+        text.push_str(&format!(
+            "{OUTPUT_START_MARKER}{words} -->\n```\n{shown}```\n{OUTPUT_END_MARKER}{after}"
+        ));
+    }
+
     if switches::BLESS.is_on() {
         fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join(path), text).unwrap();
     } else {
         assert_eq!(page, text, "`BLESS=1 cargo test --test integration the_manual` updates it");
     }
-    assert!(page.contains(&format!(" {words}\n")), "{path} has the command: {words}");
+}
+
+#[test]
+fn the_commands_of_the_manual_parse() {
+    let pages = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs"))
+        .unwrap()
+        .map(|file| file.unwrap().path());
+    let mut count = 0;
+    for path in pages.filter(|path| path.is_file() && !path.ends_with("reference.md")) {
+        let page = fs::read_to_string(path).unwrap();
+        // Commands in sample output are indented by two spaces, and those in a list by three.
+        for line in page
+            .lines()
+            .filter_map(|line| line.trim_start_matches("   ").strip_prefix("kubectl gpustack-ha "))
+        {
+            let words = shlex::split(line)
+                .unwrap()
+                .into_iter()
+                .take_while(|word| word != ">" && word != "|");
+            Cli::try_parse_from(std::iter::once("plugin".to_owned()).chain(words)).expect(line);
+            count += 1;
+        }
+    }
+    assert!(count > 30);
 }
 
 /// Splits a command line at whitespace and strips double quotes, which is enough for the documented

@@ -115,7 +115,8 @@ fn anchors(page: &str) -> Vec<String> {
 
 #[test]
 fn every_link_leads_to_a_file_and_a_heading() {
-    let folders = [".", "docs", "tests", "tests/control_plane", "tests/values"];
+    let folders =
+        [".", "docs", "docs/contributing", "tests", "tests/control_plane", "tests/values"];
     let files = folders.into_iter().flat_map(|folder| fs::read_dir(folder).unwrap());
     let paths = files.map(|file| file.unwrap().path());
     let mut broken = Vec::new();
@@ -137,4 +138,30 @@ fn every_link_leads_to_a_file_and_a_heading() {
         }
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
+
+/// Returns the number at the start of each cell of a table row.
+fn figures(row: &str) -> Vec<u32> {
+    row.split('|').filter_map(|cell| cell.trim().split([' ', ',']).next()?.parse().ok()).collect()
+}
+
+#[test]
+fn each_figure_matches_its_source() {
+    let [readme, accuracy] =
+        ["README.md", "docs/accuracy.md"].map(|path| fs::read_to_string(path).unwrap());
+    let section = readme.split("\n## ").find(|section| section.starts_with("Accuracy")).unwrap();
+    let rows: Vec<&str> = section.lines().filter(|line| line.contains(char::is_numeric)).collect();
+    assert!(!rows.is_empty());
+    for row in rows {
+        let anchor = row.split_once("accuracy.md#").expect(row).1.split(')').next().unwrap();
+        let source = accuracy.split("\n#").find(|section| anchors(section)[0] == anchor).unwrap();
+        let claimed = figures(row);
+        assert!(
+            source
+                .lines()
+                .any(|line| figures(line).windows(claimed.len()).any(|found| found == claimed)),
+            "{row}"
+        );
+    }
+    assert!(readme.contains(&format!("Rust {} or newer", env!("CARGO_PKG_RUST_VERSION"))));
 }

@@ -59,6 +59,29 @@ fn the_page_of_drainers_is_current() {
     assert_up_to_date(&files);
 }
 
+#[test]
+fn the_page_of_codes_is_current() {
+    let output = crate::snapshot::run_binary(&["explain", "-o", "json"]);
+    let document: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    let mut rows = Vec::new();
+    for entry in document["codes"].as_array().unwrap() {
+        let [code, meaning] = ["code", "meaning"].map(|field| entry[field].as_str().unwrap());
+        let severities: Vec<String> = serde_json::from_value(entry["severities"].clone()).unwrap();
+        rows.push(format!(
+            "| [`{code}`](../src/document/explain/{code}.md) | {} | {meaning} |\n",
+            severities.join(", ")
+        ));
+    }
+    rows.sort();
+
+    let head = "# Finding codes\n\nEach code links to its rules, an example and its fix. `kubectl gpustack-ha explain CODE` prints the same text.\n\
+        This page is generated from that command.\n\n| code | severity | meaning |\n|---|---|---|\n";
+    assert_up_to_date(&BTreeMap::from([(
+        docs_path("codes.md"),
+        [head, &rows.concat()].concat().into_bytes(),
+    )]));
+}
+
 fn add_man_page(pages: &mut BTreeMap<PathBuf, Vec<u8>>, command: Command, name: &str) {
     let mut page = Vec::new();
     let man = clap_mangen::Man::new(command).title(name).manual("kubectl gpustack-ha");

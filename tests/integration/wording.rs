@@ -39,7 +39,8 @@ fn each_help_starts_with_two_examples_and_fits_on_one_screen() {
 
 #[test]
 fn docs_and_explanations_use_kubernetes_terms() {
-    let folders = ["docs", "src/document/explain"].map(|folder| fs::read_dir(folder).unwrap());
+    let folders = ["docs", "docs/contributing", "src/document/explain"]
+        .map(|folder| fs::read_dir(folder).unwrap());
     let files =
         folders.into_iter().flatten().map(|file| file.unwrap().path()).chain(["README.md".into()]);
     let mut wrong = Vec::new();
