@@ -56,8 +56,12 @@ impl ApiReader {
     ) -> Result<(), ConnectError> {
         let missing = wanted.iter().filter(|(kind, scope)| !into.objects.covered(*kind, scope));
         let kinds: BTreeSet<&str> = missing.map(|(kind, _)| kind.info().plural).collect();
-        let _progress = (!kinds.is_empty())
-            .then(|| self.show_progress(format!("reading {}", Vec::from_iter(kinds).join(", "))));
+        let kinds: Vec<&str> = kinds.into_iter().collect();
+        if kinds.is_empty() {
+            return self.read_scopes(wanted, into).await;
+        }
+
+        let _progress = self.show_progress(format!("reading {}", kinds.join(", ")));
         self.read_scopes(wanted, into).await
     }
 
