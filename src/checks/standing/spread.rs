@@ -72,15 +72,17 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         let Some((node, pods)) = crowded.filter(|(_, pods)| pods.len() > 1) else {
             continue;
         };
+        let has_unscheduled = workload.pods.iter().any(|pod| pod.node().is_none());
+        let noun = if has_unscheduled { "scheduled replicas" } else { "replicas" };
         let name = &workload.key.name;
         let mut finding = workload_finding(
             workload,
             Code::ReplicasShareNode,
             severity,
             if pods.len() == replicas {
-                format!("all {replicas} replicas of {name} are on {node}")
+                format!("all {replicas} {noun} of {name} are on {node}")
             } else {
-                format!("{} of the {replicas} replicas of {name} are on {node}", pods.len())
+                format!("{} of the {replicas} {noun} of {name} are on {node}", pods.len())
             },
         )
         .on_node((*node).to_owned())
