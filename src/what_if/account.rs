@@ -13,6 +13,7 @@ use crate::checks::rollout::{
 };
 use crate::checks::workload_ref;
 use crate::cluster::change_lookups::{NotValidated, ObjectId, Presence, ServerAnswer};
+use crate::cluster::kinds::Kind;
 use crate::cluster::objects::DigestedTemplate;
 use crate::cluster::objects::{InferencePool, from_json};
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
@@ -36,6 +37,8 @@ use super::{other_kinds, server, waiting};
 #[derive(Debug, Default)]
 pub(super) struct Account {
     pub summary: ChangeSummary,
+    /// The kind, namespace and name of the objects that kubectl commands edit.
+    edited: BTreeSet<(Kind, String, String)>,
     pub effects: SideEffects,
     pub gaps: BTreeSet<Gap>,
     /// The kinds that are not simulated, because they run no pods.
@@ -464,14 +467,25 @@ impl Account {
 
     /// Adds the edits of a kubectl command, which is not sent to the API server.
     pub(super) fn add_edits(&mut self, edits: &[ObjectEdit]) {
-        self.summary.objects += edits.len();
-        self.summary.simulated += edits.len();
-        let namespaces = edits.iter().map(|it| it.namespace.clone()).filter(|it| !it.is_empty());
-        self.summary.namespaces.extend(namespaces);
+        for edit in edits {
+            if self.edited.insert((edit.kind, edit.namespace.clone(), edit.name.clone())) {
+                self.count_simulated(edit);
+            }
+        }
+    }
+
+    fn count_simulated(&mut self, edit: &ObjectEdit) {
+        self.summary.objects += 1;
+        self.summary.simulated += 1;
+        if !edit.namespace.is_empty() {
+            self.summary.namespaces.insert(edit.namespace.clone());
+        }
     }
 
     fn count(&mut self, manifests: &Manifests, snapshot: &Snapshot) {
-        self.add_edits(&manifests.objects);
+        for edit in &manifests.objects {
+            self.count_simulated(edit);
+        }
         let summary = &mut self.summary;
         summary.objects += manifests.others.len() + manifests.hooks.len();
         summary.hooks += manifests.hooks.len();
