@@ -147,3 +147,56 @@ fn of_budgets(snapshot: &Snapshot) -> Vec<String> {
         })
         .collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    /// Returns the contradictions of a Deployment with one Ready pod.
+    fn of_deployment(replicas: u8, set_replicas: u8, reported: u8) -> Vec<String> {
+        of_workloads(&snapshot(&format!(
+            "
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: web, namespace: shop}}
+spec: {{replicas: {replicas}}}
+status: {{readyReplicas: {reported}}}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: web-1
+  namespace: shop
+  ownerReferences: [{{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}}]
+spec: {{replicas: {set_replicas}}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web-1-a
+  namespace: shop
+  ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, controller: true}}]
+status: {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}
+"
+        )))
+    }
+
+    #[test]
+    fn the_spec_and_the_status_are_compared_with_the_pods() {
+        assert_eq!(
+            of_deployment(3, 1, 1),
+            ["Deployment shop/web asks for 3 replicas, but has 1 pod."]
+        );
+        assert_eq!(
+            of_deployment(2, 2, 2),
+            ["Deployment shop/web reports 2 Ready pods, but has 1 pod."]
+        );
+    }
+
+    #[test]
+    fn a_controller_that_is_catching_up_is_no_contradiction() {
+        assert!(of_deployment(3, 3, 1).is_empty());
+        assert!(of_deployment(1, 1, 0).is_empty());
+    }
+}

@@ -155,6 +155,32 @@ fn a_component_at_zero_replicas_is_down_although_its_pods_are_left() {
 }
 
 #[test]
+fn a_component_whose_pods_were_deleted_is_down_only_in_complete_files() {
+    let mut objects = example("gpustack");
+    objects.retain(|object| {
+        object["kind"] != "Pod" || !object["metadata"]["name"].to_string().contains("kueue")
+    });
+    for line in ["verify --complete", "audit --complete"] {
+        assert_shows(&run(&objects, line), &["UNSAFE", "has no pod in the files"]);
+    }
+    assert!(!screen(&run(&objects, "verify")).contains("workload-down"));
+}
+
+#[test]
+fn an_unscheduled_replica_is_not_said_to_share_a_node() {
+    let mut objects = example("shop");
+    let mut pending =
+        objects.iter().find(|object| object["spec"]["nodeName"] == "n3").unwrap().clone();
+    json_patch::merge(
+        &mut pending,
+        &json!({"metadata": {"name": "checkout-new"}, "spec": {"nodeName": null}}),
+    );
+    pending["status"] = json!({"phase": "Pending"});
+    objects.push(pending);
+    assert_shows(&run(&objects, "placement -A -o json"), &["all 2 scheduled replicas of checkout"]);
+}
+
+#[test]
 fn pdbs_alone_are_shown_by_their_status() {
     let mut objects = example("shop");
     objects.retain(|object| object["kind"] == "PodDisruptionBudget");
@@ -184,6 +210,19 @@ fn the_example_gets_its_values_without_complete() {
         &run(&example("gpustack"), "placement"),
         &["To do: run 3 replicas", "values generate", "--complete"],
     );
+}
+
+#[test]
+fn two_commands_on_one_object_count_it_once() {
+    let output = run_binary(&[
+        "rollout-preflight",
+        "--complete",
+        "-f",
+        concat!(env!("CARGO_MANIFEST_DIR"), "/examples/shop.yaml"),
+        "--with=kubectl scale deployment web -n shop --replicas=3",
+        "--with=kubectl rollout restart deployment web -n shop",
+    ]);
+    assert_shows(&output, &["has 1 object."]);
 }
 
 fn with_password(password: &str) -> Vec<Value> {

@@ -115,6 +115,13 @@ impl RootCause {
         Self::in_workload(state, Fault::NotCreated, predicate, remedy)
     }
 
+    pub(super) fn missing_from_files(state: &WorkloadState<'_, '_>) -> Self {
+        let remedy = Remedy::new(
+            "capture the cluster again, or omit --complete if the files lack some pods",
+        );
+        Self::in_workload(state, Fault::NotCreated, "has no pod in the files", remedy)
+    }
+
     /// Returns the cause of a workload whose pods the kubelet does not admit.
     pub(super) fn rejected(state: &WorkloadState<'_, '_>, pod: &Pod) -> Self {
         let node = pod.node().unwrap_or("its node");

@@ -106,12 +106,27 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
     /// Returns whether it may have Ready pods that were not read.
     pub(super) fn is_partly_read(&self) -> bool {
         let snapshot = self.facts.snapshot;
-        if self.desired == 0 && self.pods.is_empty() {
+        if self.desired == 0 && self.pods.is_empty() || self.has_lost_reported_pods() {
             return false;
         }
-        let reported = self.deployment().map_or(0, |deployment| deployment.status.ready_replicas);
+
         snapshot.pods.in_namespace(&self.key.namespace).is_err()
-            || reported > saturating_i64(self.pods.len())
+            || self.reported_ready() > saturating_i64(self.pods.len())
+    }
+
+    fn reported_ready(&self) -> i64 {
+        self.deployment().map_or(0, |deployment| deployment.status.ready_replicas)
+    }
+
+    /// Returns whether complete files have no pod of a part of GPUStack that reports Ready ones.
+    /// Any other workload may have started while a busy cluster was captured.
+    fn has_lost_reported_pods(&self) -> bool {
+        let snapshot = self.facts.snapshot;
+        snapshot.complete
+            && self.pods.is_empty()
+            && self.reported_ready() > 0
+            && snapshot.pods.in_namespace(&self.key.namespace).is_ok()
+            && self.is_part_of_gpustack()
     }
 
     /// Returns why it lacks working pods, or `None` if it lacks none.
@@ -130,6 +145,9 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
     pub(super) fn own_cause(&self) -> Option<RootCause> {
         if self.desired == 0 {
             return Some(RootCause::scaled_to_zero(self));
+        }
+        if self.has_lost_reported_pods() {
+            return Some(RootCause::missing_from_files(self));
         }
         let is_complete = self.ready >= self.desired;
         if is_complete && self.ready == saturating_i64(self.pods.len()) {
