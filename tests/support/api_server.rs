@@ -1,6 +1,6 @@
 //! A fake API server on loopback that serves paginated lists and can inject faults.
 
-use std::io::{BufRead, BufReader, Write};
+use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::sync::{Arc, Mutex};
@@ -115,19 +115,34 @@ pub fn is_kind(object: &Value, kind: Kind) -> bool {
     Kind::from_type_meta(version, object["kind"].as_str().unwrap_or_default()) == Some(kind)
 }
 
+/// Returns the request line. It also reads the body, because closing would otherwise reset the connection.
+fn read_request(stream: &TcpStream) -> Option<String> {
+    let mut reader = BufReader::new(stream);
+    let lines = reader.by_ref().lines().map_while(Result::ok);
+    let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
+    let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
+    reader.read_exact(&mut vec![0; length.unwrap_or(0)]).ok()?;
+    head.into_iter().next()
+}
+
 fn serve(
     stream: TcpStream,
     objects: &[Value],
     reply: &impl Fn(&ListRequest) -> Reply,
     log: &Mutex<Vec<ListRequest>>,
 ) {
-    let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
-    let Some(request) = lines.next() else { return };
-    while lines.next().is_some_and(|line| !line.is_empty()) {}
-    let mut words = request.split(' ');
-    assert_eq!(words.next(), Some("GET"), "nothing but GET is ever sent");
-    let target = words.next().unwrap_or_default();
+    let Some(request) = read_request(&stream) else { return };
+    let target = request.split(' ').nth(1).unwrap_or_default();
     let mut stream = &stream;
+    if !request.starts_with("GET ") {
+        assert!(target.contains("dryRun=All"), "a write is not a dry run: {request}");
+        let _ = stream.write_all(&status_response(
+            "403 Forbidden",
+            "",
+            "pods is forbidden: User \"u\" cannot create resource \"pods\"",
+        ));
+        return;
+    }
     // Ignore write errors: the client may close the connection early.
     let _ = match parse_list_request(target) {
         None => stream.write_all(&non_list_response(target)),
