@@ -1,6 +1,7 @@
 //! Checks that the examples in `explain` match the tool's findings on recorded clusters. `BLESS=1
 //! cargo test --test integration examples::` updates them.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::process::Command;
 
@@ -173,8 +174,11 @@ fn format_example(finding: &Value) -> String {
 #[test]
 fn explain_examples_match_real_findings() {
     let mut outdated = Vec::new();
+    let mut documents = BTreeMap::new();
     for (code, command, cluster) in EXAMPLES {
-        let document = run_on_recording(command, cluster);
+        let document = documents
+            .entry((command, cluster))
+            .or_insert_with(|| run_on_recording(command, cluster));
         let mut findings = document["findings"].as_array().unwrap().iter();
         let finding = findings.find(|finding| finding["code"] == **code);
         let shown =

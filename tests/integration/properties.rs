@@ -40,7 +40,7 @@ static CLUSTERS: LazyLock<Vec<Vec<Value>>> = LazyLock::new(|| {
     });
     files.sort();
     let read = |path| {
-        let list: Value = serde_saphyr::from_str(&fs::read_to_string(path).unwrap()).unwrap();
+        let list: Value = serde_yaml::from_str(&fs::read_to_string(path).unwrap()).unwrap();
         list["items"].as_array().unwrap().clone()
     };
     files.iter().map(read).collect()

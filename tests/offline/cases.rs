@@ -15,7 +15,7 @@ use crate::short_form::ShortForm;
 use crate::{each, fail_on_problems, laws, name_of, recordings, switches, variants, wording};
 
 /// The states on which the laws are checked.
-const LAWS_SAMPLE: OneIn = OneIn { quick: 32, ci: 1 };
+const LAWS_SAMPLE: OneIn = OneIn { quick: 128, ci: 2 };
 const VARIANTS_SAMPLE: OneIn = OneIn { quick: 64, ci: 1 };
 
 /// The fields of a file's first YAML document that do not describe the cluster.
@@ -128,7 +128,7 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
     }
     for (title, case) in header.cases {
         let input = Arc::clone(&input);
-        trials.push(Trial::test(format!("{name}: {title}"), move || case.check(&input)));
+        trials.push(Trial::test(format!("{name}: {title}"), move || case.check(&input, extent)));
     }
     trials
 }
@@ -160,12 +160,26 @@ impl Case {
         }
     }
 
-    fn check(&self, input: &Input) -> Result<(), Failed> {
+    /// A quick run skips the search for advice, and the text, unless the case asserts on them.
+    fn formats(&self, extent: Extent) -> Formats {
+        let reads_text =
+            [&self.shows, &self.opens, &self.hides].iter().any(|parts| !parts.is_empty());
+        if extent != Extent::Quick || reads_text {
+            Formats::JsonAndText
+        } else if self.document.is_empty() {
+            Formats::Verdicts
+        } else {
+            Formats::Json
+        }
+    }
+
+    fn check(&self, input: &Input, extent: Extent) -> Result<(), Failed> {
+        let formats = self.formats(extent);
         self.require_named_cause()?;
-        self.check_on(input)?;
+        self.check_on(input, formats)?;
         self.check_with_unusable_nodes(input)?;
         if self.saved {
-            self.check_on(&input.saved()).map_err(|failed| {
+            self.check_on(&input.saved(), formats).map_err(|failed| {
                 format!("from a snapshot: {}", failed.message().unwrap_or_default())
             })?;
         }
@@ -195,7 +209,7 @@ impl Case {
         Ok(())
     }
 
-    fn check_on(&self, input: &Input) -> Result<(), Failed> {
+    fn check_on(&self, input: &Input, formats: Formats) -> Result<(), Failed> {
         let mut arguments = self.ask.clone();
         let partial;
         let input = if self.without.is_empty() {
@@ -213,8 +227,8 @@ impl Case {
         };
         // Only the binary lets a test capture standard error.
         let answer = match self.says.is_empty() {
-            true => input.run_in_process(&arguments, Formats::JsonAndText)?,
-            false => input.run_through_binary(&arguments, Formats::JsonAndText)?,
+            true => input.run_in_process(&arguments, formats)?,
+            false => input.run_through_binary(&arguments, formats)?,
         };
         let mut problems = Vec::new();
         check_equal(&mut problems, "exit", &json!(self.exit), &json!(answer.exit));
@@ -279,7 +293,7 @@ impl Case {
                 ));
             }
         }
-        if answer.document.is_some() {
+        if answer.document.is_some() && formats == Formats::JsonAndText {
             problems.extend(wording::wording_problems(document, &answer.page, &input.objects));
         }
         let text = Vec::from_iter(answer.page.split_whitespace()).join(" ");

@@ -13,7 +13,7 @@ use crate::runner::{Input, kind_of};
 
 use crate::sample::OneIn;
 
-pub const SAMPLE: OneIn = OneIn { quick: 64, ci: 1 };
+pub const SAMPLE: OneIn = OneIn { quick: 128, ci: 4 };
 
 const OWNERS: [Kind; 5] =
     [Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];

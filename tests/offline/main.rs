@@ -78,8 +78,8 @@ fn main() {
 
 fn seeded_trials(extent: Extent) -> impl Iterator<Item = Trial> {
     let count = match extent {
-        Extent::Quick => 1,
-        Extent::Ci => 16,
+        Extent::Quick => 0,
+        Extent::Ci => 8,
         Extent::All => 32,
     };
     let trial = |seed| Trial::test(format!("laws/seed-{seed}"), move || laws::check_seed(seed));

@@ -27,10 +27,14 @@ const WORDING_SAMPLE: OneIn = OneIn { quick: 64, ci: 4 };
 const BINARY_SAMPLE: OneIn = OneIn { quick: 32, ci: 4 };
 
 pub fn trials(extent: Extent) -> Vec<Trial> {
+    // The comparison with the real drain needs neither the advice nor the text.
+    let formats = if extent == Extent::Quick { Formats::Verdicts } else { Formats::JsonAndText };
     let mut trials = Vec::new();
     for file in all() {
         let name = &file.name;
-        trials.push(Trial::test(format!("recorded/{name}"), || check_against_reality(file)));
+        trials.push(Trial::test(format!("recorded/{name}"), move || {
+            check_against_reality(file, formats)
+        }));
         if extent.includes(name, BINARY_SAMPLE) {
             trials.push(Trial::test(format!("binary/{name}"), || check_binary(file.load())));
         }
@@ -93,7 +97,7 @@ pub struct Recording {
 impl Recording {
     fn read(file: &Path) -> Self {
         let text = fs::read_to_string(file).expect("the recording");
-        let list: Value = serde_saphyr::from_str(&text).expect("YAML");
+        let list: Value = serde_yaml::from_str(&text).expect("YAML");
         let mut objects = list["items"].as_array().expect("a list").clone();
         if !objects.iter().any(|object| is_kind(object, Kind::PriorityClass)) {
             objects.extend(system_classes());
@@ -125,12 +129,12 @@ impl Recording {
 }
 
 /// The answer must match the real drain and the state's `expect`.
-fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
+fn check_against_reality(file: &RecordingFile, formats: Formats) -> Result<(), Failed> {
     let reality = fs::read_to_string(file.path.with_extension("reality.json"))?;
     let reality: Reality = serde_json::from_str(&reality)?;
     let recording = file.load();
     let (arguments, expect) = (recording.complete_arguments(), &recording.state.expect);
-    let answer = recording.input.run_in_process(&arguments, Formats::JsonAndText)?;
+    let answer = recording.input.run_in_process(&arguments, formats)?;
     let document = answer.require_document()?;
     let mut problems = compare::check_reality(expect, &reality);
     problems.extend(compare::check_expectations(expect, document));
@@ -139,7 +143,13 @@ fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
     if answer.exit != default_exit_code(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
     }
-    problems.extend(wording::wording_problems(document, &answer.page, &recording.input.objects));
+    if formats == Formats::JsonAndText {
+        problems.extend(wording::wording_problems(
+            document,
+            &answer.page,
+            &recording.input.objects,
+        ));
+    }
     fail_on_problems(problems)
 }
 

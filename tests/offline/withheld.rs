@@ -15,6 +15,9 @@ use crate::{default_exit_code, fail_on_problems};
 /// The recordings from which each kind is withheld.
 const SAMPLE: OneIn = OneIn { quick: 128, ci: 16 };
 
+/// The kinds that are withheld from the views.
+const KINDS_SAMPLE: OneIn = OneIn { quick: 8, ci: 1 };
+
 /// The files in `examples/` that hold a cluster.
 const EXAMPLES: &[&str] = &["high-availability", "two-kueue-replicas"];
 
@@ -34,7 +37,7 @@ pub fn trials(extent: Extent) -> Vec<Trial> {
     for name in examples {
         for view in VIEWS {
             let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("examples/{name}.yaml"));
-            let test = move || check_view_without_kinds(view, &file);
+            let test = move || check_view_without_kinds(view, &file, extent);
             trials.push(Trial::test(format!("withheld-{view}/{name}"), test));
         }
     }
@@ -117,11 +120,11 @@ const VIEWS: &[&str] = &["placement", "leases", "pdb"];
 
 /// Withholds each kind from a view. The verdict must stay the same, or become unknown with the
 /// missing kind named, or come with an assumption about that kind.
-fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
+fn check_view_without_kinds(view: &str, file: &Path, extent: Extent) -> Result<(), Failed> {
     let documents: Vec<Value> = serde_saphyr::from_multiple(&fs::read_to_string(file)?)?;
     let input = Input::new(documents.into_iter().filter(|document| !document.is_null()).collect());
-    let partial =
-        Vec::from_iter(Kind::ALL.iter().map(|kind| (kind, input.without_kinds(&[*kind]))));
+    let kinds = Kind::ALL.iter().filter(|kind| extent.includes(kind.info().kind, KINDS_SAMPLE));
+    let partial: Vec<_> = kinds.map(|kind| (kind, input.without_kinds(&[*kind]))).collect();
     let mut problems = Vec::new();
     for all in [false, true] {
         let mut arguments = vec![view.to_owned()];
