@@ -271,13 +271,15 @@ impl<'a> Simulator<'a> {
         let constraints: Vec<_> = parts
             .map(|part| NodeConstraints::from_spec(&part.rollout.workload.template().spec))
             .collect();
-        let mut usable = snapshot.nodes.loaded().iter().filter(|node| {
-            !node.spec.unschedulable
-                && constraints
-                    .iter()
-                    .any(|own| could_ever_run(snapshot, node, own) == Decision::Fits)
-        });
-        usable.nth(SMALL_CLUSTER).is_none()
+        *self.has_few_nodes.lock().entry(constraints).or_insert_with_key(|constraints| {
+            let mut usable = snapshot.nodes.loaded().iter().filter(|node| {
+                !node.spec.unschedulable
+                    && constraints
+                        .iter()
+                        .any(|own| could_ever_run(snapshot, node, own) == Decision::Fits)
+            });
+            usable.nth(SMALL_CLUSTER).is_none()
+        })
     }
 
     /// Returns whether a rollout certainly finishes, and keeps its spread. This is much cheaper than

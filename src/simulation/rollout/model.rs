@@ -6,6 +6,8 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
+use foldhash::HashMap;
+
 use crate::catalog::drainers::current_hold;
 use crate::catalog::replicas::LeaderOnly;
 use crate::cluster::ids::NodeId;
@@ -17,12 +19,15 @@ use crate::document::phrasing::format_duration;
 use crate::gpustack::tenants;
 use crate::kubernetes::admission;
 use crate::kubernetes::api_extensions::{self, Extension};
+use crate::kubernetes::cache::Cache;
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::health;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::{Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
-use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, Placement, PreparedPod};
+use crate::kubernetes::scheduling::{
+    self, Decision, IncomingPod, NodeConstraints, NodeSet, Placement, PreparedPod,
+};
 use crate::kubernetes::webhook_failures::{self, CallFailure};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::kubernetes::{node_plugins, preemption, probes, readiness, runnability, startup};
@@ -52,6 +57,8 @@ pub(crate) struct Simulator<'a> {
     /// Whether only room counts: nodes, ports, volumes and quotas.
     room_only: bool,
     lowest_priority: OnceLock<i64>,
+    /// Whether only a few nodes suit any of these constraints. Most workloads have the same ones.
+    pub(super) has_few_nodes: Cache<HashMap<Vec<NodeConstraints>, bool>>,
     /// The most runs of one prediction, if a rough answer is enough.
     pub run_limit: Option<usize>,
 }
@@ -106,6 +113,7 @@ impl<'a> Simulator<'a> {
         }
         let (backends, webhooks, pending, lowest_priority) = Default::default();
         Self {
+            has_few_nodes: Cache::default(),
             run_limit: None,
             placement,
             backends,
