@@ -147,7 +147,8 @@ impl Patch {
 /// Returns the patch of a workload as a fix.
 ///
 /// # Errors
-/// Fails if the owner reverts it, or if it overlaps pods that must run alone.
+/// Fails if the owner reverts it, or if it overlaps pods that must run alone. That includes a
+/// component of GPUStack for which `Recreate` is recommended.
 pub(crate) fn change(
     context: FixContext<'_>,
     workload: &Workload,
@@ -158,10 +159,17 @@ pub(crate) fn change(
     }
     if patch != Patch::Resume
         && let Some(recommended) = Recommended::find(context, &workload.key())
-        && recommended.recommendation.wanted.recreates == (patch != Patch::SurgeFirst)
-        && let Ok(fix) = recommended.fix(Field::Strategy)
     {
-        return Ok(fix);
+        let (recreates, surges) =
+            (recommended.recommendation.wanted.recreates, patch == Patch::SurgeFirst);
+        if recreates && surges && recommended.setting(Field::Strategy).is_some() {
+            return Err(Blocker::NotApplicable);
+        }
+        if (recreates || surges)
+            && let Ok(fix) = recommended.fix(Field::Strategy)
+        {
+            return Ok(fix);
+        }
     }
     patch_only(context, workload, patch)
 }
