@@ -131,9 +131,16 @@ impl Owner<'_> {
             self.kubectl(&format!("apply -n {namespace} -f {file}"))
         } else {
             let mut helm = Command::new(self.program);
-            helm.args(["upgrade", "--install", "web", "-n", namespace])
-                .arg(self.chart.path())
-                .args(helm_flags);
+            helm.args([
+                "upgrade",
+                "--install",
+                crate::upgrades::SKIP_OPENAPI,
+                "web",
+                "-n",
+                namespace,
+            ])
+            .arg(self.chart.path())
+            .args(helm_flags);
             helm.env("KUBECONFIG", &self.harness.cluster.kubeconfig).env("HOME", self.chart.path());
             helm.output().expect("Helm")
         };

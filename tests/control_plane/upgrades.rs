@@ -20,6 +20,7 @@ use crate::sample;
 use crate::switches;
 use crate::tools::{self, HELMS};
 
+pub use derive::SKIP_OPENAPI;
 use derive::Upgrade;
 use observe::Outcome;
 use release::{Prediction, Site};
@@ -108,7 +109,7 @@ fn sample_size() -> usize {
     match switches::UPGRADES.value() {
         Some(selection) => selection.parse().unwrap_or(MAX_UPGRADES),
         None if sample::is_exhaustive() => 200,
-        None => 9,
+        None => 4,
     }
 }
 

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::os::unix::fs::symlink;
+use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -14,7 +14,8 @@ use serde_json::Value;
 use crate::api::{Api, has_condition, str_at};
 use crate::harness::{Harness, plugin_binary};
 use crate::kubelet::Kubelets;
-use crate::{observed, settling};
+use crate::upgrades::SKIP_OPENAPI;
+use crate::{observed, sample, settling};
 
 use super::lasting;
 use super::runtime::{self, NAMESPACE, StopOnDrop, WORKER};
@@ -232,6 +233,22 @@ pub fn ready_nodes(api: &Api) -> BTreeMap<String, BTreeSet<String>> {
     nodes
 }
 
+/// Except with `ALL=1`, Helm skips its OpenAPI validation, which takes much of its time.
+fn install_helm(helm: &Path, destination: &Path) {
+    if sample::is_exhaustive() {
+        return symlink(helm, destination).expect("a link");
+    }
+    let script = format!(
+        r#"#!/bin/sh
+case $1 in install | upgrade) verb=$1; shift; set -- "$verb" {SKIP_OPENAPI} "$@" ;; esac
+exec '{}' "$@"
+"#,
+        helm.display()
+    );
+    fs::write(destination, script).expect("a script");
+    fs::set_permissions(destination, fs::Permissions::from_mode(0o755)).expect("a mode");
+}
+
 /// A shell with the plugin, kubectl and Helm on its `PATH`, in a directory with the chart.
 pub struct User<'a> {
     pub api: &'a Api,
@@ -253,11 +270,11 @@ impl<'a> User<'a> {
         for (target, name) in [
             (Path::new(plugin_binary()), "bin/kubectl-gpustack_ha"),
             (&components.join("kubectl"), "bin/kubectl"),
-            (helm, "bin/helm"),
             (chart, "chart"),
         ] {
             symlink(target, folder.join(name)).expect("a link");
         }
+        install_helm(helm, &folder.join("bin/helm"));
         Self {
             api: &harness.api,
             kubelets: &harness.kubelets,

@@ -34,7 +34,10 @@ const EXPECTED_KEYS: [&[&str]; 2] = [
 
 pub fn run(user: &User<'_>) -> Step {
     install(user)?;
-    search_without_knowledge(user)?;
+    // This renders the real chart many times. The rounds also search the small charts.
+    if crate::sample::is_exhaustive() {
+        search_without_knowledge(user)?;
+    }
 
     let upgrades = [
         &format!("{UPGRADE} -f operator.yaml"),
