@@ -49,15 +49,10 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
         state.probe.iter().map(|probe| start_probe(&cluster.kubeconfig, probe, &stop)).collect();
 
     let (ended, output, late_output) = run_drain(cluster, api, state, drain, &missing_before);
-    let settle = || {
-        let quiet_period = settle_period(api, state, &missing_before);
-        let has_recovered = || has_recovered(api, &missing_before);
-        settling::settle(api, quiet_period, Duration::from_secs(60), has_recovered);
-        has_recovered()
-    };
-    if !settle() && settling::skip_backoff(api) {
-        settle();
-    }
+    let quiet_period = settle_period(api, state, &missing_before);
+    settling::settle_without_backoff(api, quiet_period, Duration::from_secs(60), || {
+        has_recovered(api, &missing_before)
+    });
     stop.store(true, Ordering::Relaxed);
 
     let after = api.list("/api/v1/pods");
@@ -149,7 +144,7 @@ fn uncordon(cluster: &Cluster, api: &Api, drain: &Drain) {
         api.list_cached("/api/v1/pods").iter().all(|pod| ready(pod))
             && settling::missing_pods(api).is_empty()
     };
-    settling::settle(api, QUIET_PERIOD, Duration::from_secs(60), complete);
+    settling::settle_without_backoff(api, QUIET_PERIOD, Duration::from_secs(60), complete);
 }
 
 /// Returns whether `kubectl drain --dry-run=server` succeeds within 8 s. Like a real drain, it

@@ -10,7 +10,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
@@ -115,13 +115,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
 /// Waits until the rollouts are `done` or have stalled. A controller's backoff is not a stall, but
 /// a full quota makes it longer than `PATIENCE`.
 fn wait_for_rollouts(scene: &Harness, done: impl Fn() -> bool) {
-    let start = Instant::now();
-    loop {
-        settling::settle(&scene.api, PATIENCE, DEADLINE, &done);
-        if done() || start.elapsed() > DEADLINE || !settling::skip_backoff(&scene.api) {
-            return;
-        }
-    }
+    settling::settle_without_backoff(&scene.api, PATIENCE, DEADLINE, done);
 }
 
 fn write_list<'a>(scene: &Harness, name: &str, objects: impl Iterator<Item = &'a Value>) -> String {

@@ -38,6 +38,23 @@ pub fn settle(api: &Api, quiet_period: Duration, deadline: Duration, done: impl 
     }
 }
 
+/// Like [`settle`], but does not mistake a controller's backoff for a settled cluster.
+pub fn settle_without_backoff(
+    api: &Api,
+    quiet_period: Duration,
+    deadline: Duration,
+    done: impl Fn() -> bool,
+) {
+    let start = Instant::now();
+    settle(api, quiet_period, deadline, &done);
+    while !done() && skip_backoff(api) {
+        settle(api, quiet_period, deadline, &done);
+        if start.elapsed() > deadline {
+            return;
+        }
+    }
+}
+
 /// Makes the controllers that lack pods try again now, and returns whether that created a pod.
 ///
 /// Each rejected pod doubles a controller's backoff, so a short outage of a webhook can delay the
