@@ -65,6 +65,7 @@ fn compare_with_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, Stri
     let mut tries = 0;
     loop {
         let mut live = run_to_document(&mut preflight_command(cluster, drain))?;
+        record::drop_assumed_calls(&mut live);
         let mut command = Command::new(plugin_binary());
         command.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig).arg("-O").arg(&file);
         let output = command.stdin(Stdio::null()).output().map_err(|error| error.to_string())?;

@@ -62,6 +62,15 @@ pub fn drop_assumed_routes(document: &mut Value) {
     }
 }
 
+/// Removes the assumption about webhooks that a probe did not reach. Only a live run sends probes.
+pub fn drop_assumed_calls(document: &mut Value) {
+    if let Some(assumed) = document.get_mut("assumed").and_then(Value::as_array_mut) {
+        assumed.retain(|assumption| {
+            assumption["why"] != "another admission rule answered the dry run first"
+        });
+    }
+}
+
 /// Writes `tests/clusters/recorded/<state>.yaml` and `<state>.reality.json`.
 pub fn write_recording(state: &Path, captured: &Path, reality: &Reality) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");

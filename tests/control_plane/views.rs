@@ -238,6 +238,7 @@ fn without_volatile_fields(document: &Value) -> Value {
     }
     without_ages(&mut document);
     record::drop_assumed_routes(&mut document);
+    record::drop_assumed_calls(&mut document);
     document
 }
 
