@@ -18,7 +18,7 @@ use libtest_mimic::Trial;
 use crate::harness::{self, Harness};
 use crate::sample;
 use crate::switches;
-use crate::tools::{self, HELMS};
+use crate::tools::{self, HELM3, HELM4};
 
 pub use derive::SKIP_OPENAPI;
 use derive::Upgrade;
@@ -37,8 +37,9 @@ const MIN_SAFE_PERCENT: usize = 95;
 /// The number of harmless upgrades from which that share is checked.
 const MIN_SAMPLE: usize = 40;
 
-pub fn trials() -> [Trial; 2] {
-    HELMS.map(|helm| {
+pub fn trials() -> impl Iterator<Item = Trial> {
+    let versions = if switches::UPGRADES.value().is_some() { 2 } else { 1 };
+    sample::first([HELM4, HELM3], versions).map(|helm| {
         tools::trial(format!("upgrades-{}", helm.name()), &[helm], move || {
             harness::run_isolated_trial(&[(HELM_ENV_VAR, &helm.path()?)])
         })
