@@ -79,7 +79,7 @@ impl BusyCluster {
         let mut used = u64::from(agents) * self.nodes as u64;
         let (mut all, mut misses): (Vec<Workload>, usize) = (Vec::new(), 0);
         while used < share((self.percent_full + 10).min(100)) && misses < MAX_CONSECUTIVE_MISFITS {
-            let mut next = Workload::random(all.len() + misses, self.team_count(), &mut rng);
+            let mut next = Workload::random(all.len(), self.team_count(), &mut rng);
             if next.place(&mut free, &mut rng) {
                 used += next.total_milli_cpu();
                 all.push(next);
