@@ -31,9 +31,11 @@ const CLUSTER_COUNT: usize = 100;
 const NODE_COUNTS: [usize; 7] = [10, 20, 30, 50, 100, 200, 300];
 const FULL_PERCENTS: [u32; 6] = [50, 60, 70, 80, 90, 95];
 
-/// A command is not repeated once its runs add up to this time.
-const TIME_BUDGET: Duration = Duration::from_secs(2);
-const MAX_REPETITIONS: usize = 5;
+/// The time of a single run varies too much.
+const MIN_REPETITIONS: usize = 3;
+/// Further repetitions stop once the runs add up to this time.
+const TIME_BUDGET: Duration = Duration::from_secs(4);
+const MAX_REPETITIONS: usize = 25;
 
 fn main() {
     let words: Vec<String> = std::env::args().skip(1).filter(|word| word != "--bench").collect();
@@ -193,7 +195,7 @@ fn print_row(name: &str, label: &str, times: [Duration; 2], unknown_count: &str)
 }
 
 fn median_time(measure: &mut dyn FnMut() -> Duration) -> Duration {
-    let mut times = Vec::new();
+    let mut times: Vec<Duration> = (0..MIN_REPETITIONS).map(|_| measure()).collect();
     while times.len() < MAX_REPETITIONS && times.iter().sum::<Duration>() < TIME_BUDGET {
         times.push(measure());
     }
