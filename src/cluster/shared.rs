@@ -222,6 +222,7 @@ impl<T: Pooled + fmt::Debug> fmt::Debug for Shared<T> {
 impl<T: Pooled> PartialEq for Shared<T> {
     fn eq(&self, other: &Self) -> bool {
         match (&self.0, &other.0) {
+            (None, None) => true,
             (Some(one), Some(another)) if Arc::ptr_eq(one, another) => true,
             _ => **self == **other,
         }
