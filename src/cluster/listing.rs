@@ -488,7 +488,7 @@ impl Listing<PodDisruptionBudget> {
 /// The function is not generic, so the sort is compiled once for all kinds.
 fn sorting_swaps<'k>(key: &dyn Fn(usize) -> (&'k str, &'k str), count: usize) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).rev().collect();
-    order.sort_by_key(|index| key(*index));
+    order.sort_by_cached_key(|index| key(*index));
     for index in 0..count {
         // An earlier swap moved this element, so follow it to its current index.
         while order[index] < index {

@@ -1,7 +1,9 @@
 //! Consistency checks on input files: invalid object names, and references that contradict
 //! `--complete`.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
+
+use foldhash::HashSet;
 
 use super::captures::has_kubelets;
 use crate::cluster::hint::Hint;
@@ -57,7 +59,7 @@ pub(super) fn namespaces_lacking_owners(
     kind: Kind,
     complete: bool,
 ) -> BTreeSet<&str> {
-    let mut owners = BTreeSet::new();
+    let mut owners = HashSet::default();
     for pod in objects
         .pods
         .loaded()
@@ -156,7 +158,7 @@ pub(super) fn pods_on_missing_nodes(objects: &Listings) -> Vec<Pod> {
 pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
     let absent = |kind: &Kind| !kind.is_supplementary() && !objects.covered(*kind, &Scope::Cluster);
     let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
-    let mut references: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
+    let mut references: BTreeMap<Kind, HashSet<(&str, &str)>> = BTreeMap::new();
     for meta in Kind::ALL.iter().flat_map(|kind| objects.metas(*kind)) {
         for owner in &meta.owner_references {
             if let Some(kind) = Kind::from_type_meta(&owner.api_version, &owner.kind) {
@@ -206,10 +208,10 @@ fn only_terminating_pods_have_owners(objects: &Listings) -> bool {
 /// controller kind, refer to at most one controller, or have controllers only on terminating pods.
 /// A cluster with real kubelets never qualifies: it has too many workloads for a whole kind to
 /// vanish while its pods run.
-fn is_thorough(objects: &Listings, references: &BTreeMap<Kind, BTreeSet<(&str, &str)>>) -> bool {
+fn is_thorough(objects: &Listings, references: &BTreeMap<Kind, HashSet<(&str, &str)>>) -> bool {
     let controllers = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let referenced: usize =
-        controllers.iter().filter_map(|kind| references.get(kind)).map(BTreeSet::len).sum();
+        controllers.iter().filter_map(|kind| references.get(kind)).map(HashSet::len).sum();
     objects.was_attempted(Kind::PriorityClass)
         && !has_kubelets(objects)
         && (referenced < 2

@@ -1,6 +1,6 @@
 //! Remembers the files of the objects that a note may name.
 
-use std::collections::{BTreeMap, BTreeSet};
+use foldhash::{HashMap, HashSet};
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
@@ -9,8 +9,8 @@ use crate::cluster::objects::{Meta, Pod};
 /// The file of each workload and PDB, and of the pods on each node.
 #[derive(Clone, Debug, Default)]
 pub struct Origins {
-    objects: BTreeMap<(Kind, String, String), String>,
-    pods_by_node: BTreeMap<String, String>,
+    objects: HashMap<(Kind, String, String), String>,
+    pods_by_node: HashMap<String, String>,
 }
 
 impl Origins {
@@ -19,7 +19,7 @@ impl Origins {
         match kind {
             Kind::Pod => {
                 let ids = listings.pods.loaded().ids().skip(first);
-                let nodes: BTreeSet<&str> =
+                let nodes: HashSet<&str> =
                     ids.map(|id| listings.pods.at(id)).filter_map(Pod::node).collect();
                 self.pods_by_node
                     .extend(nodes.into_iter().map(|node| (node.to_owned(), file.to_owned())));

@@ -49,6 +49,27 @@ fn error_text(content: impl AsRef<[u8]>) -> String {
 }
 
 #[test]
+fn remembers_the_file_of_each_workload_and_pod() {
+    let directory = TempDir::new().unwrap();
+    let paths = ["one", "two"].map(|name| {
+        let path = directory.path().join(format!("{name}.yaml"));
+        let content = format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}}}\n---\n\
+             apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{nodeName: {name}}}\n"
+        );
+        fs::write(&path, content).unwrap();
+        path
+    });
+    let snapshot = read(&paths, false).unwrap();
+
+    for (name, path) in ["one", "two"].into_iter().zip(&paths) {
+        let meta = &snapshot.deployments.find("default", name).unwrap().metadata;
+        assert_eq!(snapshot.origins.file_of(Kind::Deployment, meta), path.to_str());
+        assert_eq!(snapshot.origins.file_of_pods_on(name), path.to_str());
+    }
+}
+
+#[test]
 fn reads_all_yaml_layouts() {
     assert_eq!(pod_names(&load(POD).unwrap()), ["x/a"]);
     let several = format!(
