@@ -282,15 +282,11 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     if !budgets.missing.is_empty() {
         return Vec::new();
     }
-    let unprotected = facts
-        .workloads
-        .iter()
-        .filter(|workload| {
-            needs_budget(workload) && budget::can_protect(facts.snapshot, &workload.key)
-        })
-        .filter(|workload| {
-            budgets.protecting(workload).all(|analysis| lets_all_go(analysis, workload))
-        });
+    let unprotected = facts.workloads.iter().filter(|workload| {
+        needs_budget(workload)
+            && budgets.protecting(workload).all(|analysis| lets_all_go(analysis, workload))
+            && budget::can_protect(facts.snapshot, &workload.key)
+    });
     unprotected
         .map(|workload| {
             let replicas = workload.desired.unwrap_or_default();
