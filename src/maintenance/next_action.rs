@@ -154,6 +154,24 @@ mod tests {
     };
 
     #[test]
+    fn a_node_is_compared_by_its_uid_and_boot_id() {
+        let recorded =
+            NodeProgress { uid: "first".into(), boot_id: "old".into(), ..NodeProgress::default() };
+        assert_eq!(NodeChange::between(&recorded, None), Deleted);
+        for (uid, boot_id, expected) in [
+            ("first", "old", Unchanged),
+            ("first", "", Unchanged),
+            ("first", "new", Rebooted),
+            ("second", "new", Recreated),
+        ] {
+            let mut node = Node::default();
+            node.metadata.uid = uid.into();
+            node.status.node_info.boot_id = boot_id.into();
+            assert_eq!(NodeChange::between(&recorded, Some(&node)), expected, "{uid} {boot_id}");
+        }
+    }
+
+    #[test]
     fn the_action_follows_from_the_phase_and_the_node() {
         for (end, phase, change, ready_seconds, expected) in [
             (Reboot, Prepare, Unchanged, Some(0), NextAction::Drain),

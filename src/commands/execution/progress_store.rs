@@ -209,3 +209,23 @@ fn may_overwrite(stored: Option<&str>, holder: &str) -> bool {
         Progress::parse(text).ok().is_none_or(|progress| progress.holder == holder)
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::schedule::Schedule;
+
+    #[test]
+    fn only_its_own_or_a_damaged_copy_may_be_overwritten() {
+        let steps = vec![[("n1".to_owned(), String::new())].into()];
+        let schedule = Schedule { steps, ..Schedule::default() };
+        let mut progress = Progress::new("run".into(), jiff::Timestamp::UNIX_EPOCH, None, schedule);
+        progress.holder = "first".into();
+        let stored = serde_json::to_string(&progress).unwrap();
+
+        assert!(may_overwrite(Some(&stored), "first"));
+        assert!(!may_overwrite(Some(&stored), "second"));
+        assert!(may_overwrite(Some("{"), "second"));
+        assert!(!may_overwrite(None, "first"));
+    }
+}
