@@ -9,9 +9,11 @@ use crate::catalog::drainers::Drainer;
 use crate::checks::drain::preflight::DrainRequest;
 use crate::checks::results;
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::live::ApiReader;
 use crate::cluster::objects::LabelSelector;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::reading::webhooks::{self, ProbeScope};
 use crate::document::accepted::AcceptRule;
 use crate::document::drain_plan::DrainPlan;
 use crate::document::drained_by::DrainedBy;
@@ -204,7 +206,14 @@ impl ReadOnlyCommand for DrainPlanArgs {
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        all_kinds::read(connection).await
+        let (reader, mut snapshot) = all_kinds::read_and_keep_reader(connection).await?;
+        self.probe_webhooks(&reader, &mut snapshot).await;
+        Ok(snapshot)
+    }
+
+    async fn probe_webhooks(&self, reader: &ApiReader, snapshot: &mut Snapshot) {
+        let allows_dry_runs = self.drain.allows_dry_runs();
+        webhooks::probe(reader, snapshot, ProbeScope::All, allows_dry_runs).await;
     }
 
     fn namespace(&self, _: &Snapshot, connection: &ConnectionFlags) -> Option<String> {

@@ -17,8 +17,11 @@ use crate::{kueue, load, sample};
 /// Holds the state file for the process of the trial.
 pub const WORKING_ENV_VAR: &str = "CONTROL_PLANE_WORKING";
 const WEBHOOKS: &str = "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations/kueue-mutating-webhook-configuration";
-const COMMANDS: [&str; 2] =
-    ["kubectl gpustack-ha verify", "kubectl gpustack-ha drain-preflight n1"];
+const COMMANDS: [&str; 3] = [
+    "kubectl gpustack-ha verify",
+    "kubectl gpustack-ha drain-preflight n1",
+    "kubectl gpustack-ha audit",
+];
 const ASSUMPTION: &str = "the API server can call";
 
 pub fn trials() -> Vec<Trial> {
@@ -118,6 +121,10 @@ fn break_webhook(harness: &Harness, user: &User<'_>, state: &Path) -> Step {
     let stranger = k8s_openapi::ByteString(CertificateAuthority::new().pem().into_bytes());
     edit_webhook(user, &json!({"caBundle": stranger}));
     expect_opening(user, "does not trust the certificate of webhook mpod.kb.io")?;
+    let plan = user.run("kubectl gpustack-ha drain-plan").page;
+    ensure(!plan.starts_with("SAFE") && plan.contains("certificate"), &plan)?;
+    let skipped = user.run("kubectl gpustack-ha verify --dry-run=none").page;
+    ensure(skipped.contains(ASSUMPTION), &skipped)?;
     let sent = probes(harness).len();
     for command in COMMANDS {
         for flag in ["--as=released", "--dry-run=none"] {

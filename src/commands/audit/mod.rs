@@ -11,7 +11,10 @@ use clap::Args;
 use crate::checks::results::ViewOptions;
 use crate::checks::workload_ref;
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::flags::DryRunMode;
+use crate::commands::reading::webhooks::{self, ProbeScope};
 use crate::document::accepted::AcceptRule;
 use crate::document::audit::Audit;
 use crate::document::finding::Finding;
@@ -136,7 +139,14 @@ impl ReadOnlyCommand for AuditArgs {
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        all_kinds::read(connection).await
+        let (reader, mut snapshot) = all_kinds::read_and_keep_reader(connection).await?;
+        self.probe_webhooks(&reader, &mut snapshot).await;
+        Ok(snapshot)
+    }
+
+    async fn probe_webhooks(&self, reader: &ApiReader, snapshot: &mut Snapshot) {
+        let allows_dry_runs = self.dry_run.dry_run != Some(DryRunMode::None);
+        webhooks::probe(reader, snapshot, ProbeScope::All, allows_dry_runs).await;
     }
 
     fn values_directory(&self) -> Option<&Path> {
