@@ -15,8 +15,10 @@ use crate::commands::execution::stop::Stop;
 use crate::commands::execution::workloads::start_seconds;
 use crate::document::object_change::is_name;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
+use crate::kubernetes::scheduling;
 use crate::kubernetes::workloads::replica_set;
 use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::maintenance::next_action::WorkEnd;
 use crate::maintenance::records::rivals::serving_workload;
 
 use super::runner::Runner;
@@ -36,6 +38,8 @@ struct PodCounts {
     active: usize,
     /// The desired replicas; `None` for a kind that is not read.
     desired: Option<usize>,
+    /// The pods that need a node which the work has deleted for good.
+    stranded: usize,
 }
 
 impl PodCounts {
@@ -43,7 +47,7 @@ impl PodCounts {
     fn missing(self, expected: usize, waited: Duration) -> usize {
         let possible =
             self.desired.unwrap_or(if waited < CREATION_GRACE { expected } else { self.active });
-        expected.min(possible).saturating_sub(self.ready)
+        expected.min(possible.saturating_sub(self.stranded)).saturating_sub(self.ready)
     }
 }
 
@@ -82,6 +86,12 @@ fn pods_by_workload(snapshot: &Snapshot) -> BTreeMap<String, Vec<&Pod>> {
         }
     }
     pods
+}
+
+/// Counts the unschedulable pods whose rules keep them apart from other pods.
+fn count_waiting_for_own_node(pods: &[&Pod]) -> usize {
+    let waits = |pod: &&&Pod| pod.node().is_none() && scheduling::depends_on_other_pods(&pod.spec);
+    pods.iter().filter(waits).count()
 }
 
 /// Splits `kind/namespace/name`.
@@ -143,9 +153,19 @@ impl Runner<'_> {
         Ok(snapshot)
     }
 
+    /// Counts the nodes of the step that are deleted, unless it has waited for their replacements.
+    fn count_lost_nodes(&self) -> usize {
+        if self.args.maintenance.work_end() == WorkEnd::Replacement {
+            return 0;
+        }
+        let nodes = self.progress.step.nodes.keys();
+        nodes.filter(|name| self.cluster.snapshot.nodes.find("", name).is_none()).count()
+    }
+
     async fn are_pods_back(&mut self) -> Result<bool, Stop> {
         let snapshot = self.read_workloads().await?;
         let mut pods = pods_by_workload(&snapshot);
+        let lost_nodes = self.count_lost_nodes();
         let waited = self.step.wait.as_ref().map(|(start, _)| start.elapsed()).unwrap_or_default();
         let (mut names, mut missing, mut patience) = (Vec::new(), 0, POD_PATIENCE);
 
@@ -167,6 +187,11 @@ impl Runner<'_> {
                 ready: ready.len(),
                 active: ready.len() + unready.len(),
                 desired: desired_replicas(&snapshot, parts),
+                stranded: if ready.is_empty() {
+                    0
+                } else {
+                    count_waiting_for_own_node(&unready).min(lost_nodes)
+                },
             };
             if let short @ 1.. = counts.missing(*expected, waited) {
                 names.push(name.to_owned());
@@ -230,8 +255,15 @@ mod tests {
             (2, 2, None, 60, 0),
             (2, 3, None, 600, 1),
         ] {
-            let counts = PodCounts { ready, active, desired };
+            let counts = PodCounts { ready, active, desired, stranded: 0 };
             assert_eq!(counts.missing(3, Duration::from_secs(seconds)), expected, "{counts:?}");
         }
+    }
+
+    #[test]
+    fn a_pod_that_needs_a_deleted_node_is_not_awaited() {
+        let counts = PodCounts { ready: 2, active: 3, desired: Some(3), stranded: 1 };
+        assert_eq!(counts.missing(3, Duration::ZERO), 0);
+        assert_eq!(PodCounts { ready: 1, ..counts }.missing(3, Duration::ZERO), 1);
     }
 }
