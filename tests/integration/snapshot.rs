@@ -134,7 +134,7 @@ fn assert_round_trip(
         if live != read {
             let pairs = live.lines().zip(read.lines()).filter(|(live, read)| live != read);
             let lines: Vec<String> = pairs
-                .take(4)
+                .take(8)
                 .map(|(live, read)| format!("  live  {live}\n  files {read}"))
                 .collect();
             problems.push(format!("{}:\n{}", command.join(" "), lines.join("\n")));

@@ -165,6 +165,9 @@ async fn read_for_failures(
         all_kinds::common_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
     let lists: Vec<_> = missing.map(|kind| (kind, Scope::Cluster)).collect();
     reader.read(&lists, snapshot).await?;
+    let namespaces =
+        snapshot.deployments.loaded().iter().map(|own| own.metadata.namespace.to_string());
+    all_kinds::read_forbidden_kinds(reader, snapshot, &namespaces.collect()).await?;
     if !spec.include_control_plane {
         control_plane::read_installer_data(reader, snapshot).await?;
     }
