@@ -8,6 +8,7 @@ worker:
     minAvailable: 2
   topologySpreadConstraints:
     - maxSkew: 1
+      minDomains: 3
       topologyKey: kubernetes.io/hostname
       whenUnsatisfiable: DoNotSchedule
 
@@ -20,6 +21,7 @@ kueue:
     # The chart adds no labelSelector here. Without one, the spread counts no pod.
     topologySpreadConstraints:
       - maxSkew: 1
+        minDomains: 3
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: DoNotSchedule
         labelSelector:
@@ -52,6 +54,7 @@ csi-driver-nfs:
     # The replicas bind the same host port, so they must never share a node.
     topologySpreadConstraints:
       - maxSkew: 1
+        minDomains: 2
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: DoNotSchedule
         labelSelector:

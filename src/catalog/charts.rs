@@ -1,5 +1,7 @@
 //! The public Helm charts whose keys are known, and the versions in which they were rendered.
 
+use crate::gpustack::components::ComponentId;
+
 /// A major and a minor version.
 type Version = (u32, u32);
 
@@ -37,6 +39,22 @@ pub(super) const KYVERNO: Chart = chart("kyverno", (3, 0), (3, 9));
 pub(super) const METRICS_SERVER: Chart = chart("metrics-server", (3, 11), (3, 13));
 /// hashicorp/vault-helm.
 pub(super) const VAULT: Chart = chart("vault", (0, 27), (0, 34));
+/// kubernetes-sigs/kueue: `charts/kueue`.
+const KUEUE: Chart = chart("kueue", (0, 9), (0, 18));
+/// kubernetes-sigs/node-feature-discovery: `deployment/helm/node-feature-discovery`.
+const NFD: Chart = chart("node-feature-discovery", (0, 18), (0, 19));
+/// kubernetes-csi/csi-driver-nfs: `charts`.
+const NFS: Chart = chart("csi-driver-nfs", (4, 6), (4, 13));
+
+/// Returns the public chart of a component that GPUStack's operator bundles.
+pub(crate) const fn of_component(id: ComponentId) -> Option<&'static Chart> {
+    match id {
+        ComponentId::Kueue => Some(&KUEUE),
+        ComponentId::NfdMaster | ComponentId::NfdGc => Some(&NFD),
+        ComponentId::NfsController => Some(&NFS),
+        ComponentId::Worker | ComponentId::S3Controller | ComponentId::SnapshotController => None,
+    }
+}
 
 impl Chart {
     /// Returns whether a release is of this chart, given the `helm.sh/chart` labels of its objects.

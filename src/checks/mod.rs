@@ -134,7 +134,7 @@ pub(crate) fn describe_rejection(
     let effect =
         |what: &str| Statement::new(format!("the API server {rejects} {what} {period}").trim_end());
     if let Some(place) = admission::pod_creation_outage_scope(snapshot, webhooks) {
-        return Some(effect(&format!("new pods{place}")));
+        return Some(Statement { rejects_new_pods: true, ..effect(&format!("new pods{place}")) });
     }
     let example = admission::affected_requests(snapshot, webhooks).into_iter().next()?;
     Some(Statement {

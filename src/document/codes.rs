@@ -167,8 +167,8 @@ codes! {
         volume at the same time.";
     RolloutBreaksSpread "rollout-breaks-spread": "A rollout leaves replicas less evenly spread than \
         their constraint allows.";
-    ToleratesEverything "tolerates-everything": "A component tolerates every taint, including that \
-        of a cordon.";
+    ToleratesEverything "tolerates-everything": "A component tolerates the taint of a cordon or of \
+        a drainer.";
     TaintNotTolerated "taint-not-tolerated": "A component does not tolerate the taint of a node \
         that it runs on or needs.";
     WebhookSingleEndpoint "webhook-single-endpoint": "One pod alone serves a webhook that the API \

@@ -305,7 +305,9 @@ impl Fix {
     pub(crate) fn shown_actions(&self) -> impl Iterator<Item = &PlanAction> {
         let is_rendered = |action: &PlanAction| matches!(action, PlanAction::CreateBudget { .. });
         let actions = if self.needs_chart { &[] } else { self.actions.as_slice() };
-        actions.iter().filter(move |action| self.values.is_empty() || !is_rendered(action))
+        actions
+            .iter()
+            .filter(move |action| self.settings().next().is_none() || !is_rendered(action))
     }
 
     /// Returns whether its Helm values make the whole change, so that it needs no command.

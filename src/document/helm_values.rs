@@ -119,12 +119,14 @@ pub struct HelmSetting {
     pub value: HelmValue,
     /// The release to set it in, if the cluster shows that.
     pub release: Option<ReleaseRef>,
+    /// Whether `values generate` writes it.
+    pub is_generated: bool,
 }
 
 impl HelmSetting {
     /// Creates a setting from a dot-separated path and a value.
     pub fn new(path: impl Into<String>, value: impl Into<HelmValue>) -> Self {
-        Self { path: path.into(), value: value.into(), release: None }
+        Self { path: path.into(), value: value.into(), release: None, is_generated: false }
     }
 
     pub(crate) fn in_release(self, release: ReleaseRef) -> Self {

@@ -143,7 +143,7 @@ const fn title_of_code(code: Code) -> &'static str {
 }
 
 /// The position of a problem in the order of harm. A greater one is worse.
-pub(crate) type Rank = (HarmClass, bool, bool, Severity, Certainty, bool, Harm);
+pub(crate) type Rank = (HarmClass, bool, bool, Severity, Certainty, bool, bool, Harm);
 
 impl Problem {
     /// Returns the rank that orders problems and risks in every command.
@@ -175,6 +175,7 @@ impl Problem {
             finding.severity,
             certainty,
             is_primary,
+            finding.statement.as_ref().is_some_and(|statement| statement.rejects_new_pods),
             finding.harm,
         )
     }
@@ -402,6 +403,12 @@ pub struct Cure {
     /// The commands that are needed along with the Helm values.
     #[serde(skip)]
     pub beside_values: Option<Script>,
+    /// The part of it that the upgrade with the values of `values generate` does not make.
+    #[serde(skip)]
+    pub beside_generated: Option<Box<Self>>,
+    /// Whether it is a step in words that `values generate` completes.
+    #[serde(skip)]
+    pub leads_to_generate: bool,
     /// The `costs` that arise only if a command stands in for the values.
     #[serde(skip)]
     pub stopgap_costs: Vec<String>,
@@ -459,7 +466,11 @@ impl Cure {
 
         let needed = fixes.iter().filter(|fix| !fix.is_made_by_values());
         let needed = PlanAction::merge_all(needed.flat_map(|fix| fix.shown_actions().cloned()));
+        let (generated, others): (Vec<&Fix>, Vec<&Fix>) =
+            fixes.iter().partition(|fix| fix.values.iter().any(|value| value.is_generated));
+        let is_mixed = !generated.is_empty() && !others.is_empty();
         Self {
+            beside_generated: is_mixed.then(|| Box::new(Self::from_fixes(&others, kubectl))),
             kind: if is_conditional { CureKind::IfSupported } else { CureKind::Proven },
             commands: PlanCommand::from_actions(kubectl, actions),
             values: fixes.iter().flat_map(|it| it.values.clone()).collect(),
@@ -471,6 +482,11 @@ impl Cure {
             shown: script_of(kubectl, shown),
             ..Self::in_words(describe_fixes(fixes))
         }
+    }
+
+    /// Returns whether `values generate` writes some of its values.
+    pub(crate) fn is_generated(&self) -> bool {
+        self.leads_to_generate || self.values.iter().any(|value| value.is_generated)
     }
 
     /// Returns whether it has commands or Helm values.

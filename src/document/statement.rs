@@ -17,6 +17,8 @@ pub struct Statement {
     /// The other objects that are affected.
     pub others: Option<Detail>,
     pub details: Vec<Detail>,
+    /// Whether the effect is that the API server rejects all new pods of some namespaces.
+    pub rejects_new_pods: bool,
 }
 
 /// A label and its text.

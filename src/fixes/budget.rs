@@ -14,6 +14,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction};
 use crate::document::chart_goal::ChartGoal;
 use crate::document::finding::ObjectRef;
+use crate::document::helm_values::HelmSetting;
 use crate::document::object_change::UNMATCHED_LABEL;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::settings::budget_setting;
@@ -255,11 +256,14 @@ pub(crate) fn allow_one_eviction(
         .map_or(0, |scaler| (replicas - scaler.spec.min_replicas.unwrap_or(1)).max(0));
     let fewest = budget.status.expected_pods.max(replicas) - spare;
     let change = BudgetEdit::allow_one(snapshot, budget, fewest);
+    if rendered.is_some() && budget.spec.min_available == Some(IntOrPercent::Int(replicas - 1)) {
+        return Err(Blocker::NotApplicable);
+    }
     let mut fix = lasting_edit(snapshot, budget, &change)?;
     let (field, value) = change.threshold(budget);
     fix.goals.push(ChartGoal::Threshold { budget: budget.metadata.name.clone(), field, value });
     // This is the way out if the recommended replicas do not fit.
-    if rendered.is_some() {
+    if rendered.is_some_and(|own| own.is_bundled()) {
         fix.costs.retain(|cost| !matches!(cost, Cost::Helm(..)));
         fix.values
             .extend(context.setting(key, |id| budget_setting(id, (replicas - 1).try_into().ok()?)));
@@ -296,15 +300,20 @@ pub(super) fn of_workload<'a>(
 /// # Errors
 /// Fails if it has or may have a PDB, because two fail every eviction.
 pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
-    let fix = create_only(context, key)?;
+    let fix = create_only(context, key, None)?;
     match Recommended::find(context, key) {
-        Some(recommended) if !fix.values.is_empty() => recommended.fix(Field::Budget),
+        Some(own) if own.recommendation.subject.keys.budget.is_some() => own.fix(Field::Budget),
         _ => Ok(fix),
     }
 }
 
 /// Like [`create`], without the other settings that a component of GPUStack needs for it.
-pub(super) fn create_only(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
+/// `value` is the setting with which its chart renders the PDB.
+pub(super) fn create_only(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    value: Option<HelmSetting>,
+) -> Result<Fix, Blocker> {
     let snapshot = context.snapshot;
     if !can_protect(snapshot, key) {
         return Err(Blocker::NotApplicable);
@@ -326,7 +335,9 @@ pub(super) fn create_only(context: FixContext<'_>, key: &WorkloadKey) -> Result<
     });
     let selector = selector.ok_or(Blocker::NotApplicable)?;
     let mut costs = Vec::new();
-    if let Owner::Helm(_) = Owner::of_workload(context, key) {
+    if value.is_none()
+        && let Owner::Helm(_) = Owner::of_workload(context, key)
+    {
         costs.push(Cost::Trade(
             "if the chart can render a PDB, enable that instead. Two PDBs fail every eviction"
                 .to_owned(),
@@ -338,10 +349,7 @@ pub(super) fn create_only(context: FixContext<'_>, key: &WorkloadKey) -> Result<
     let mut fix = Fix {
         costs,
         text: format!("add a PDB for {} that allows one eviction at a time", key.name),
-        values: context
-            .setting(key, |id| budget_setting(id, (replicas - 1).try_into().ok()?))
-            .into_iter()
-            .collect(),
+        values: value.into_iter().collect(),
         goals: vec![ChartGoal::Budget(fewest)],
         ..create_named(key, "poddisruptionbudget", key.name.clone(), &selector.match_labels)
     };

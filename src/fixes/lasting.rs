@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use super::owner::Owner;
-use super::recommended::Recommended;
+use super::recommended::{self, Recommended};
 use crate::catalog::{models, operators, scalable};
 use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
@@ -18,7 +18,7 @@ use crate::gpustack::values::Field;
 use crate::gpustack::values::ZONE_LABEL;
 use crate::kubernetes::autoscaling;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
+use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Obstacle};
 use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
 use crate::simulation::rollout::Workload;
 
@@ -60,10 +60,10 @@ pub(crate) fn with_replicas(
     let mut plain = scale::scale_if_supported(context, key, replicas)?;
     if let Some(recommended) = Recommended::find(context, key) {
         let recommendation = &recommended.recommendation;
-        return if recommendation.changes(Field::Replicas) {
+        return if recommendation.raises_replicas() {
             Ok(vec![recommended.fix(Field::Replicas)?])
-        } else if recommendation.nodes.ready <= recommendation.wanted.replicas {
-            Err(Blocker::NoOtherNode)
+        } else if recommendation.nodes.usable <= recommendation.wanted.replicas {
+            Err(Blocker::NoOtherNode(recommendation.nodes.step_to_gain_node()))
         } else {
             Err(Blocker::NoHelmValue)
         };
@@ -240,6 +240,24 @@ pub(crate) fn shared_port_step(snapshot: &Snapshot, key: &WorkloadKey) -> Option
     Some(format!("{}, as `placement -n {}` shows", fix.text, key.namespace))
 }
 
+/// Says what would let a pod be scheduled. It never advises loosening a recommended rule.
+pub(crate) fn scheduling_step(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    obstacle: Obstacle,
+) -> String {
+    let name = &key.name;
+    let (Obstacle::Spread, Some(recommended)) = (obstacle, Recommended::find(context, key)) else {
+        return obstacle.describe_step(name);
+    };
+    match recommended.recommendation.nodes.step_to_gain_node() {
+        Some(step) => {
+            format!("{step}, or add a node, because each replica of {name} needs its own")
+        }
+        None => format!("add a node, because each replica of {name} needs its own"),
+    }
+}
+
 /// Returns the fixes for replicas that all run on one node.
 pub(crate) fn for_shared_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix> {
     let mut by_node: BTreeMap<_, Vec<&Pod>> = BTreeMap::new();
@@ -267,6 +285,9 @@ pub(crate) fn for_shared_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec
 
 /// Returns the fixes for a spread that keeps a replacement Pending while it counts a failed node.
 pub(crate) fn for_spread_over_failed_node(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix> {
+    if let Some(fix) = recommended::whole_fix(context, key) {
+        return vec![fix];
+    }
     let replicas = more_replicas(context, key).into_iter().flatten();
     spread::without_tainted_nodes(context, key).into_iter().chain(replicas).collect()
 }
@@ -278,6 +299,9 @@ pub(crate) fn for_blocking_budget(
     budget: &PodDisruptionBudget,
     key: &WorkloadKey,
 ) -> Vec<Fix> {
+    if let Some(fix) = recommended::lowering_fix(context, key) {
+        return vec![fix];
+    }
     let replicas = match (&budget.spec.max_unavailable, &budget.spec.min_available) {
         (None, Some(IntOrPercent::Int(count))) => Some(count.saturating_add(1)),
         _ => None,
@@ -338,7 +362,10 @@ pub(crate) fn replica_step(snapshot: &Snapshot, key: &WorkloadKey, blocker: &Blo
         (Blocker::Operator { owner, .. } | Blocker::AutoscalerOwned(owner), ..) => {
             Remedy::new(format!("raise the replicas of {name} in {owner}, if it supports that"))
         }
-        (Blocker::NoOtherNode, ..) => {
+        (Blocker::NoOtherNode(Some(step)), ..) => {
+            Remedy::new(format!("{step}, or add a node, so that {name} can run another replica"))
+        }
+        (Blocker::NoOtherNode(None), ..) => {
             Remedy::new(format!("add a node that can run another replica of {name}"))
         }
         // Its linear mode has `min`, and its ladder mode a number for each step.

@@ -57,11 +57,13 @@ impl<'a> FixContext<'a> {
         Self { snapshot, installs: install.map_or(&[], std::slice::from_ref) }
     }
 
-    /// Returns the place of a GPUStack component in its chart's values.
+    /// Returns the place of a bundled GPUStack component in its chart's values.
     pub(crate) fn component(&self, key: &WorkloadKey) -> Option<(ValuesLocation, ComponentId)> {
         self.deployment(key)?;
         self.installs.iter().find_map(|install| {
-            Some((install.values_location()?, install.component_of(&key.namespace, &key.name)?))
+            let id = install.component_of(&key.namespace, &key.name)?;
+            let location = install.values_location()?;
+            (!install.is_separate(id)).then_some((location, id))
         })
     }
 
@@ -102,8 +104,9 @@ pub(crate) enum Blocker {
     BudgetManaged(String),
     #[error("its chart has no value for that")]
     NoHelmValue,
+    /// Has the step that gives it another node without a new one, if there is such a step.
     #[error("no other node can run it")]
-    NoOtherNode,
+    NoOtherNode(Option<String>),
     /// The workload has the setting already, or its kind has none.
     #[error("that setting does not apply to it")]
     NotApplicable,

@@ -1,5 +1,6 @@
 //! Finds out who applies an object again, and so where a lasting change has to be made.
 
+use crate::catalog::charts::Chart;
 use crate::catalog::{operators, scalable};
 use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION, OwnedField};
 use crate::cluster::snapshot::Snapshot;
@@ -136,6 +137,15 @@ pub(super) fn known_replicas_key(
     key: &WorkloadKey,
 ) -> Option<(ReleaseRef, &'static str)> {
     let entry = scalable::find(pod_template(snapshot, key)?)?;
+    Some((release_of_chart(snapshot, key, entry.chart?)?, entry.key))
+}
+
+/// Returns the release of a workload, if that is a release of this chart.
+pub(super) fn release_of_chart(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    chart: &Chart,
+) -> Option<ReleaseRef> {
     let release = release_of(operators::workload_metadata(snapshot, key)?)?;
 
     let namespace = &key.namespace;
@@ -149,5 +159,5 @@ pub(super) fn known_replicas_key(
         .filter(|meta| release_of(meta).as_ref() == Some(&release))
         .filter_map(|meta| meta.labels.get_str(CHART_LABEL))
         .collect();
-    entry.chart?.is_top_level(&labels).then_some((release, entry.key))
+    chart.is_top_level(&labels).then_some(release)
 }

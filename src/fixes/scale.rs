@@ -1,4 +1,4 @@
-//! Raises the replicas of a workload, through the object that owns the number.
+//! Changes the replicas of a workload, through the object that owns the number.
 
 use serde_json::json;
 
@@ -14,7 +14,6 @@ use crate::document::helm_values::HelmSetting;
 use crate::fixes::budget;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self};
-use crate::gpustack::values::Field;
 use crate::gpustack::values::settings::replicas_setting;
 
 use crate::kubernetes::workloads::is_oversized;
@@ -37,7 +36,8 @@ pub(crate) fn scale(
     can_add_pod(context.snapshot, key, ExtraPodMethod::Scale)?;
     // The number that one drain needs is not the one to keep.
     if let Some(recommended) = Recommended::find(context, key) {
-        let lasting = recommended.fix(Field::Replicas).unwrap_or_default();
+        let raises = recommended.recommendation.raises_replicas();
+        let lasting = raises.then(|| recommended.whole_fix()).flatten().unwrap_or_default();
         (fix.values, fix.other_values) = (lasting.values, lasting.other_values);
     }
     Ok(fix)
@@ -71,10 +71,11 @@ pub(crate) fn scale_if_supported(
         }
         // NFD's chart enables leader election with the second replica, and `kubectl scale` does not.
         Blocker::NoEvidence
-            if matches!(context.component(key), Some((_, ComponentId::NfdMaster))) =>
+            if let Some(recommended) = Recommended::find(context, key)
+                && recommended.recommendation.subject.id == Some(ComponentId::NfdMaster) =>
         {
             fix.actions.insert(0, enable_nfd_election(context, key));
-            return Ok(Fix { needs_chart: true, ..fix });
+            return Ok(Fix { needs_chart: recommended.is_bundled(), ..fix });
         }
         Blocker::NoEvidence
         | Blocker::NeverOverlaps
@@ -87,6 +88,26 @@ pub(crate) fn scale_if_supported(
         _ => return Err(blocker),
     }
     Ok(fix.without_commands())
+}
+
+/// Returns the scale-down of a Deployment that has no autoscaler.
+///
+/// # Errors
+/// Fails if the owner reverts it.
+pub(super) fn lower(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+) -> Result<Fix, Blocker> {
+    let snapshot = context.snapshot;
+    let cost = Owner::of_workload(context, key).cost_of_editing("replicas")?;
+    let conflict = conflict_of_workload(snapshot, key, OwnedField::Replicas);
+    let current = desired_replicas(snapshot, key);
+    Ok(Fix {
+        actions: vec![PlanAction::Scale { targets: key.into(), replicas, current }],
+        costs: cost.into_iter().chain(conflict).collect(),
+        ..Fix::default()
+    })
 }
 
 /// Returns the scale-up of a workload at 0 replicas. No object records the number that it had, so it

@@ -14,6 +14,7 @@ use crate::gpustack::values::settings::spread_setting;
 use crate::gpustack::values::{Field, HOSTNAME_LABEL};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::surge;
+use crate::kubernetes::versions::{SPREAD_LABEL_KEYS, SPREAD_MIN_DOMAINS};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::workloads::{desired_replicas, find_autoscaler, pod_template};
 use crate::kubernetes::{host_ports, selectors};
@@ -50,7 +51,9 @@ pub(super) fn over_nodes_for(
     extra_pod::check_may_move(context.snapshot, key)?;
     let old = pod_template(context.snapshot, key).ok_or(Blocker::NotApplicable)?;
     // Without it, the replacement in a drain would join another replica, and stay there.
-    let min_domains = has_no_spare_node(context, key, replicas).then_some(replicas);
+    let needs_min_domains = SPREAD_MIN_DOMAINS.is_enabled(context.snapshot)
+        && has_no_spare_node(context, key, replicas);
+    let min_domains = needs_min_domains.then_some(replicas);
     let new = constraints_over_nodes(context, key, min_domains)?;
     let fix = set(context, key, &new)?;
     Ok(Fix {
@@ -157,13 +160,13 @@ fn constraints_over_nodes(
         topology_key: HOSTNAME_LABEL.to_owned(),
         when_unsatisfiable: REQUIRED.to_owned(),
         label_selector: Some(spec.selector.clone()),
+        min_domains,
         ..TopologySpreadConstraint::default()
     };
     // A pod with a host port must also avoid the old revision, and wait for a cordoned node.
     if !binds_port {
         added.match_label_keys.push(TEMPLATE_HASH.to_owned());
         added.node_taints_policy = Some(HONOR.to_owned());
-        added.min_domains = min_domains;
     }
     constraints.push(added);
     Ok(constraints)
@@ -192,6 +195,9 @@ pub(super) fn describe_change(
         "use maxSkew 1 in"
     } else if old.node_taints_policy != new.node_taints_policy {
         "remove nodeTaintsPolicy from"
+    } else if old.match_label_keys == new.match_label_keys {
+        let count = new.min_domains.unwrap_or(1);
+        return format!("set minDomains: {count} in the spread of {name}");
     } else if new.match_label_keys.is_empty() {
         "remove matchLabelKeys from"
     } else {
@@ -215,7 +221,10 @@ pub(crate) fn may_ignore_tainted_nodes(context: FixContext<'_>, key: &WorkloadKe
     let lacks_policy = template.spec.topology_spread_constraints.iter().any(|own| {
         own.when_unsatisfiable == REQUIRED && own.node_taints_policy.as_deref() != Some(HONOR)
     });
-    lacks_policy && !binds_host_port(context, key) && context.component(key).is_none()
+    lacks_policy
+        && !binds_host_port(context, key)
+        && context.component(key).is_none()
+        && Recommended::find(context, key).is_none()
 }
 
 /// Lets the required constraints of a Deployment ignore nodes that have failed or are cordoned.
@@ -280,7 +289,7 @@ pub(super) fn constraints_by_revision(workload: &Workload) -> Vec<TopologySpread
 pub(super) fn by_revision(context: FixContext<'_>, workload: &Workload) -> Result<Fix, Blocker> {
     let (key, plural) =
         (workload.key(), "add matchLabelKeys: [pod-template-hash] to the spread of");
-    if binds_host_port(context, &key) {
+    if binds_host_port(context, &key) || !SPREAD_LABEL_KEYS.is_enabled(context.snapshot) {
         return Err(Blocker::NotApplicable);
     }
     if let Some(fix) = recommended::fix(context, &key, Field::Spread) {

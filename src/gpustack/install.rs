@@ -1,14 +1,18 @@
 //! Discovers GPUStack installations in a snapshot.
 
 use std::collections::BTreeSet;
+use std::sync::{Arc, OnceLock};
 
 use crate::cluster::objects::{Deployment, Meta};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::helm_values::{HelmSetting, ReleaseRef};
+use crate::kubernetes::cache::address_of;
+use crate::kubernetes::workloads::WorkloadKey;
 
 use super::components::{COMPONENT_LABEL, ComponentId, INSTANCE_LABEL, PART_OF_LABEL};
 use super::serving;
 use super::setting::{SUBCHART_PREFIX, ValuesLocation, parse_chart_version};
+use super::values::{NodeInfo, Recommendation, Subject, recommend_together};
 
 /// The release that the worker creates for the other components if no chart release includes them.
 const WORKER_MANAGED_RELEASE: &str = "gpustack-operator-device-manager";
@@ -45,6 +49,11 @@ pub struct Install<'a> {
     pub is_subchart: bool,
     /// The components that run as Deployments, in the order of [`ComponentId::ALL`].
     pub components: Vec<(ComponentId, &'a Deployment)>,
+    /// The components that the user has installed separately, and that GPUStack depends on.
+    separate: Vec<ComponentId>,
+    /// The address of the snapshot in which it was found.
+    snapshot_address: usize,
+    recommendations: OnceLock<Vec<Arc<Recommendation>>>,
 }
 
 /// The result of searching for installations.
@@ -76,6 +85,7 @@ impl<'a> Installations<'a> {
 /// release that the worker creates. A standalone Kueue, NFD or CSI driver is not an installation.
 /// Those components are matched by release label. They must be in the installation's namespace
 /// unless no other installation could own them, because `namespaceOverride` moves only the worker.
+/// If the release has no Kueue or NFD, the installation covers the one that the cluster runs.
 ///
 /// Requires the Deployments of the given namespace to have been read, or all Deployments if no
 /// namespace is given.
@@ -124,6 +134,9 @@ fn find_standalone_chart(snapshot: &Snapshot) -> Option<Install<'_>> {
         mode: InstallMode::Image,
         is_subchart: true,
         components,
+        separate: Vec::new(),
+        snapshot_address: address_of(snapshot),
+        recommendations: OnceLock::new(),
     })
 }
 
@@ -185,30 +198,36 @@ fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
 
     let mut installs: Vec<Install<'_>> = anchors
         .iter()
-        .map(|anchor| assemble_install(*anchor, &anchors, &deployments, runs_outside))
+        .map(|anchor| assemble_install(snapshot, *anchor, &anchors, &deployments, runs_outside))
         .collect();
+    let mut unowned = deployments;
+    unowned.retain(|(_, deployment)| {
+        let meta = &deployment.metadata;
+        installs.iter().all(|install| install.component_of(&meta.namespace, &meta.name).is_none())
+    });
     for install in &mut installs {
-        install.is_subchart = install.is_subchart || has_gpustack_chart_objects(snapshot, install);
+        install.is_subchart =
+            install.is_subchart || gpustack_chart_version(snapshot, install).is_some();
+        install.add_separate_components(&unowned);
     }
     installs
 }
 
-/// Returns whether any object of the release was rendered by GPUStack's own chart.
-fn has_gpustack_chart_objects(snapshot: &Snapshot, install: &Install<'_>) -> bool {
+/// Returns the version of GPUStack's own chart, if that has rendered an object of the release.
+fn gpustack_chart_version<'a>(snapshot: &'a Snapshot, install: &Install<'_>) -> Option<&'a str> {
     let sets = snapshot.stateful_sets.loaded().iter().map(|set| &set.metadata);
     let daemons = snapshot.daemon_sets.loaded().iter().map(|set| &set.metadata);
     let services = snapshot.services.loaded().iter().map(|service| &service.metadata);
-    sets.chain(daemons).chain(services).any(|meta| {
+    let own = sets.chain(daemons).chain(services).filter(|meta| {
         meta.namespace == install.namespace
             && meta.labels.get_str(INSTANCE_LABEL) == Some(install.release)
-            && meta
-                .labels
-                .get_str(CHART_LABEL)
-                .is_some_and(|chart| chart.starts_with("gpustack-chart-"))
-    })
+    });
+    own.filter_map(|meta| meta.labels.get_str(CHART_LABEL))
+        .find_map(|chart| chart.strip_prefix("gpustack-chart-"))
 }
 
 fn assemble_install<'a>(
+    snapshot: &Snapshot,
     (namespace, release): (&'a str, &'a str),
     anchors: &BTreeSet<(&str, &str)>,
     deployments: &[(ComponentId, &'a Deployment)],
@@ -255,7 +274,17 @@ fn assemble_install<'a>(
         .and_then(|chart| chart.strip_prefix("gpustack-operator-"))
         .map(str::to_owned);
     let is_subchart = worker.is_some_and(|worker| is_subchart_worker(worker, release));
-    Install { release, namespace, chart_version, mode, is_subchart, components }
+    Install {
+        release,
+        namespace,
+        chart_version,
+        mode,
+        is_subchart,
+        components,
+        separate: Vec::new(),
+        snapshot_address: address_of(snapshot),
+        recommendations: OnceLock::new(),
+    }
 }
 
 /// Returns whether the worker's name shows that the operator chart was installed as a subchart of
@@ -324,6 +353,73 @@ pub(crate) fn is_called_by_url(snapshot: &Snapshot) -> bool {
 }
 
 impl<'a> Install<'a> {
+    /// Adds the cluster's Kueue and NFD if the release lacks them, as with `kueue.enabled=false`.
+    fn add_separate_components(&mut self, unowned: &[(ComponentId, &'a Deployment)]) {
+        let products: [&[ComponentId]; 2] =
+            [&[ComponentId::Kueue], &[ComponentId::NfdMaster, ComponentId::NfdGc]];
+        for ids in products {
+            if ids.iter().any(|id| self.component(*id).is_some()) {
+                continue;
+            }
+            let Some((_, main)) = unowned.iter().find(|(id, _)| *id == ids[0]) else { continue };
+            for id in ids {
+                let found = unowned.iter().find(|(other, deployment)| {
+                    other == id && deployment.metadata.namespace == main.metadata.namespace
+                });
+                self.components.extend(found);
+                self.separate.push(*id);
+            }
+        }
+        self.components.sort_by_key(|(id, _)| *id);
+    }
+
+    /// Returns whether the user has installed a component separately, so that the values of the
+    /// release do not reach it.
+    pub(crate) fn is_separate(&self, id: ComponentId) -> bool {
+        self.separate.contains(&id)
+    }
+
+    /// Returns the components that belong to the release.
+    pub(crate) fn bundled(&self) -> impl Iterator<Item = (ComponentId, &'a Deployment)> {
+        self.components.iter().copied().filter(|(id, _)| !self.is_separate(*id))
+    }
+
+    /// Returns the recommendations for its components, and for the parts of the gateway.
+    pub(crate) fn recommendations(&self, snapshot: &Snapshot) -> Vec<Arc<Recommendation>> {
+        if address_of(snapshot) == self.snapshot_address {
+            self.recommendations.get_or_init(|| self.recommend(snapshot)).clone()
+        } else {
+            self.recommend(snapshot)
+        }
+    }
+
+    fn recommend(&self, snapshot: &Snapshot) -> Vec<Arc<Recommendation>> {
+        let location = self.values_location().unwrap_or_default();
+        let mut subjects = Vec::new();
+        for &(id, found) in &self.components {
+            let meta = &found.metadata;
+            match snapshot.deployments.find(&meta.namespace, &meta.name) {
+                // It has no placement keys of its own.
+                _ if id == ComponentId::SnapshotController => {}
+                Some(deployment) if self.is_separate(id) => {
+                    subjects.push(Subject::in_own_chart(snapshot, id, deployment));
+                }
+                Some(deployment) => {
+                    subjects.push(Subject::installed(snapshot, id, location, deployment));
+                }
+                None => {}
+            }
+        }
+        for deployment in snapshot.deployments.loaded() {
+            let key = WorkloadKey::from_deployment(deployment);
+            if let Some(part) = serving::identify_component(snapshot, &key) {
+                subjects.push(Subject::serving(snapshot, part, deployment));
+            }
+        }
+        let all = recommend_together(&subjects, NodeInfo::Snapshot(snapshot));
+        all.into_iter().map(Arc::new).collect()
+    }
+
     /// Returns where this installation's Helm values are set, or `None` if values do not apply.
     pub fn values_location(&self) -> Option<ValuesLocation> {
         let prefix = if self.is_subchart { SUBCHART_PREFIX } else { "" };
@@ -342,10 +438,21 @@ impl<'a> Install<'a> {
     /// Returns the release. Its namespace is that of a component other than the worker, because
     /// `namespaceOverride` moves only the worker.
     pub(crate) fn release_ref(&self) -> ReleaseRef {
-        let other = self.components.iter().find(|(id, _)| *id != ComponentId::Worker);
+        let other = self.bundled().find(|(id, _)| *id != ComponentId::Worker);
         let namespace =
             other.map_or(self.namespace, |(_, other)| other.metadata.namespace.as_str());
         ReleaseRef { name: self.release.to_owned(), namespace: namespace.to_owned() }
+    }
+
+    /// Returns the version of the chart that the user has installed, if a label records a real one.
+    pub(crate) fn top_chart_version(&self, snapshot: &Snapshot) -> Option<String> {
+        let version = if self.is_subchart {
+            gpustack_chart_version(snapshot, self)?
+        } else {
+            self.chart_version.as_deref()?
+        };
+        // A label cannot hold a `+`, so charts write `_` for it.
+        (version != "0.0.0").then(|| version.replace('_', "+"))
     }
 
     /// Returns whether a GPUStack server in another cluster installed the chart here
@@ -372,13 +479,10 @@ impl<'a> Install<'a> {
             .map(|(id, _)| *id)
     }
 
-    /// Returns whether the installation or any of its components is in the namespace.
+    /// Returns whether the installation or any of its bundled components is in the namespace.
     pub(crate) fn uses_namespace(&self, namespace: &str) -> bool {
         self.namespace == namespace
-            || self
-                .components
-                .iter()
-                .any(|(_, deployment)| deployment.metadata.namespace == namespace)
+            || self.bundled().any(|(_, deployment)| deployment.metadata.namespace == namespace)
     }
 }
 
@@ -566,7 +670,7 @@ mod tests {
     }
 
     #[test]
-    fn standalone_kueue_is_not_an_install() {
+    fn a_separate_kueue_is_covered_but_is_no_install() {
         assert_eq!(
             describe_installs(
                 &snapshot(&kueue_deployment_yaml("kueue-system", "kueue")),
@@ -581,8 +685,9 @@ mod tests {
         );
         assert_eq!(
             describe_installs(&with_worker, None, None),
-            ["gpustack-system/gpustack-operator Chart Worker@gpustack-system"]
+            ["gpustack-system/gpustack-operator Chart Worker@gpustack-system Kueue@kueue-system"]
         );
+        assert_eq!(describe_installs(&with_worker, None, Some("kueue-system")), ["none"]);
     }
 
     #[test]

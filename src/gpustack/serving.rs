@@ -117,6 +117,13 @@ pub(crate) fn identify_component(
     }
 }
 
+/// Returns the name of the server's StatefulSet in a namespace.
+pub(crate) fn server_name(snapshot: &Snapshot, namespace: &str) -> Option<String> {
+    let mut sets = snapshot.stateful_sets.loaded_in_namespace(namespace).iter();
+    let server = sets.find(|set| is_server(&set.metadata, &set.spec.template))?;
+    Some(server.metadata.name.clone())
+}
+
 /// Returns the GPUStack services that the cluster runs as Deployments.
 pub(crate) fn installed_deployments(snapshot: &Snapshot) -> Vec<ServingComponent> {
     let keys = snapshot.deployments.loaded().iter().map(WorkloadKey::from_deployment);

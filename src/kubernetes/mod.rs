@@ -51,6 +51,7 @@ pub mod scheduling;
 pub mod selectors;
 pub(crate) mod startup;
 pub(crate) mod surge;
+pub(crate) mod taints;
 #[cfg(test)]
 pub(crate) mod testing;
 pub(crate) mod versions;

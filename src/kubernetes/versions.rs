@@ -23,6 +23,9 @@ pub(crate) const VALIDATING_POLICIES: EnabledSince = EnabledSince(30);
 /// `matchLabelKeys` in a topology spread constraint (`MatchLabelKeysInPodTopologySpread`).
 pub(crate) const SPREAD_LABEL_KEYS: EnabledSince = EnabledSince(27);
 
+/// `minDomains` in a topology spread constraint (`MinDomainsInPodTopologySpread`).
+pub(crate) const SPREAD_MIN_DOMAINS: EnabledSince = EnabledSince(27);
+
 /// `matchLabelKeys` in a pod affinity term (`MatchLabelKeysInPodAffinity`).
 pub(crate) const AFFINITY_LABEL_KEYS: EnabledSince = EnabledSince(31);
 

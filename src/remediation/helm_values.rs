@@ -46,11 +46,11 @@ fn replica_settings(
         return fix.settings().cloned().map(LastingChange::Setting).collect();
     }
 
-    let in_release = fix.costs.iter().filter_map(|cost| match cost {
+    let in_release = fix.costs.iter().find_map(|cost| match cost {
         Cost::Helm(release, _) => {
             Some(format!("{replicas} replicas of {} (release {release})", workload.name))
         }
         _ => None,
     });
-    in_release.map(LastingChange::InWords).collect()
+    in_release.map(LastingChange::InWords).into_iter().collect()
 }

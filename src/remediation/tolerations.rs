@@ -18,11 +18,9 @@ use crate::simulation::apply::{rollout, store_all};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::rollout::Simulator;
 
+use crate::kubernetes::taints::{self, CONDITION_PREFIX};
 use crate::simulation::apply::apply;
 use crate::simulation::apply::edit::ObjectEdit;
-
-/// Prefix of the taints that Kubernetes puts on nodes that cannot accept pods.
-const NODE_TAINT_PREFIX: &str = "node.kubernetes.io/";
 
 /// Returns a Deployment's current tolerations, and new ones that exclude cordoned nodes but still
 /// cover the custom taints tolerated today. Returns `None` if it does not tolerate a cordon.
@@ -40,7 +38,7 @@ pub(super) fn narrowed_tolerations(
         return None;
     }
     let taints = baseline.snapshot().nodes.loaded().iter().flat_map(|node| node.spec.taints.iter());
-    for taint in taints.filter(|taint| !taint.key.starts_with(NODE_TAINT_PREFIX)) {
+    for taint in taints.filter(|taint| !taints::is_temporary(&taint.key)) {
         if tolerate(&for_cordon, taint) && !tolerate(&kept, taint) {
             kept.push(Toleration {
                 key: taint.key.clone(),
@@ -54,7 +52,7 @@ pub(super) fn narrowed_tolerations(
     // toleration anyway (`plugin/pkg/admission/defaulttolerationseconds`).
     if kept.is_empty() {
         kept.push(Toleration {
-            key: format!("{NODE_TAINT_PREFIX}not-ready"),
+            key: format!("{CONDITION_PREFIX}not-ready"),
             operator: "Exists".to_owned(),
             effect: "NoExecute".to_owned(),
             toleration_seconds: Some(300),

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::accepted::accepted_reminder;
 use super::cures;
 use super::findings::{self, FindingItem};
-use super::helm_values::GeneratedValues;
+use super::helm_values::GeneratedFix;
 use super::page::{Block, CURE_HEADING, Headline, Page, Prose, RISKS_HEADING};
 use super::risk_block::RiskBlock;
 use crate::document::accepted::BY_DESIGN;
@@ -234,16 +234,28 @@ impl<'a> Answer<'a> {
                 _ if self.counted_risks().count() > 1 => "the first risk".to_owned(),
                 _ => String::new(),
             };
-            add_fix(page, &subject, cure);
-            // The whole file was not simulated either, so it may stand in for values that were not.
-            if cure.kind == CureKind::Manual && !risk.is_present() && page.generated.is_none() {
-                page.generated = GeneratedValues::of(cure);
-            }
+            add_fix(page, &subject, cure, self.describe_upgrade());
         }
         page.add_section(
             "",
             has_more.then(|| Prose::text("-o wide has the commands for each risk.").into()),
         );
+    }
+
+    /// Says which risks the upgrade with the values of `values generate` fixes.
+    fn describe_upgrade(self) -> String {
+        let is_fixed =
+            |risk: &&Risk| risk.cure.is_generated() && risk.cure.beside_generated.is_none();
+        let (fixed, all) =
+            (self.counted_risks().filter(is_fixed).count(), self.counted_risks().count());
+        match (fixed, all) {
+            (_, 0) => "A Helm upgrade fixes this".to_owned(),
+            (0, _) => "A Helm upgrade fixes the components of GPUStack".to_owned(),
+            (1, 1) => "A Helm upgrade fixes this risk".to_owned(),
+            (2, 2) => "A Helm upgrade fixes both risks".to_owned(),
+            _ if fixed == all => format!("A Helm upgrade fixes these {all} risks"),
+            _ => format!("A Helm upgrade fixes {fixed} of these {all} risks"),
+        }
     }
 
     /// Adds the flags that accept exactly the risks that no change removes, if one opens the answer.
@@ -259,7 +271,8 @@ impl<'a> Answer<'a> {
 }
 
 /// Adds the commands or values of a fix. `subject` says what it is for, unless that is obvious.
-pub(super) fn add_fix(page: &mut Page, subject: &str, cure: &Cure) {
+/// `upgrade` introduces `values generate`, if that writes the values.
+pub(super) fn add_fix(page: &mut Page, subject: &str, cure: &Cure, upgrade: String) {
     let mut blocks = cures::blocks(cure, false);
     match blocks.first_mut() {
         Some(Block::Command { label, .. }) if label.is_empty() => {
@@ -274,10 +287,7 @@ pub(super) fn add_fix(page: &mut Page, subject: &str, cure: &Cure) {
         Some(Block::Prose(prose)) if !subject.is_empty() => prose.label = format!("For {subject}"),
         _ => {}
     }
-    page.add_section(CURE_HEADING, blocks);
-    if cure.is_whole_release {
-        page.generated = GeneratedValues::of(cure);
-    }
+    page.add_cure(blocks, GeneratedFix::of_cure(upgrade, cure));
 }
 
 fn block(risk: &Risk, commands: Commands) -> RiskBlock {

@@ -164,7 +164,7 @@ impl Report for Audit {
                     [Prose::text(format!("To keep GPUStack available, {}", cure.sentence()))
                         .into()],
                 );
-                super::answer::add_fix(&mut page, "", cure);
+                super::answer::add_fix(&mut page, "", cure, "A Helm upgrade does that".to_owned());
             }
             answer.add_accept_flags(&mut page);
         }

@@ -38,6 +38,10 @@ fn own_blocks(cure: &Cure, wide: bool) -> Vec<Block> {
         }
     }
 
+    if cure.leads_to_generate {
+        blocks.push(Prose::text("`values generate` writes the Helm values for that.").into());
+    }
+
     let costs = cure.costs.iter().filter(|cost| !hidden_costs.contains(cost));
     blocks.extend(costs.map(|cost| Prose::text(with_period(cost)).into()));
     match cure.other_steps.as_slice() {

@@ -54,10 +54,10 @@ impl Report for DrainPlan {
         }
         page.add_section("Fixes", fix_blocks(&self.blocked));
         for node in &self.blocked {
-            page.add_section(
-                "",
-                node.ways.first().map(|plan| plan_blocks(&node.node, plan)).unwrap_or_default(),
-            );
+            let Some(plan) = node.ways.first() else { continue };
+            page.add_section("", plan_blocks(&node.node, plan));
+            let (blocks, generated) = plans::permanent_values(&plan.lasting);
+            page.add_cure(blocks, generated);
         }
         let shows_conflicts = wide || self.never_together.len() <= MAX_SHOWN_CONFLICTS;
         let conflicts = self.never_together.iter().filter(|_| shows_conflicts).map(|group| {
@@ -220,7 +220,6 @@ fn plan_blocks(node: &str, plan: &Plan) -> Vec<Block> {
     blocks.extend(plans::chain_commands(&plan.before, Some(&plan.drain_command)));
     blocks.extend(plans::cleanup_blocks(&plan.after));
     blocks.extend(plans::restart_note(plan));
-    blocks.extend(plans::permanent_values(&plan.lasting));
     blocks
 }
 

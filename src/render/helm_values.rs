@@ -1,9 +1,9 @@
 //! Shows Helm values as people paste them: nested, under the name of their release, and unwrapped.
 
-use crate::document::helm_values::ReleaseRef;
-use crate::document::helm_values::ReleaseValues;
+use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::risk::Cure;
-use crate::render::page::{Block, Page, Prose};
+use crate::render::cures;
+use crate::render::page::{Block, Page};
 use crate::text::escape;
 
 /// The label of a command that follows the values, and has their effect until the next upgrade.
@@ -18,43 +18,45 @@ pub(super) fn label_and_lines(values: &ReleaseValues, ascii: bool) -> (String, V
     (label, values.to_yaml().lines().map(|line| escape(line, ascii).into_owned()).collect())
 }
 
-/// The number of lines above which values give way to the command that writes them.
-const MAX_LINES: usize = 15;
-
-/// Values of GPUStack's release that are a part of what `values generate` writes.
+/// A fix whose values `values generate` writes. That command simulates the whole upgrade, so only it
+/// states the costs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct GeneratedValues {
-    pub release: ReleaseRef,
-    /// Whether that command changes nothing else, so that the costs on the page are all its costs.
-    pub is_complete: bool,
+pub(crate) struct GeneratedFix {
+    /// Says what the upgrade is good for.
+    introduction: String,
+    /// The parts of the fix that the upgrade does not make.
+    rest: Vec<Block>,
 }
 
-impl GeneratedValues {
-    pub(super) fn of(cure: &Cure) -> Option<Self> {
-        Some(Self {
-            release: cure.values.first()?.release.clone()?,
-            is_complete: cure.is_whole_release,
-        })
+impl GeneratedFix {
+    pub(super) fn of_cure(introduction: impl Into<String>, cure: &Cure) -> Option<Self> {
+        let rest = cure.beside_generated.iter().flat_map(|rest| cures::blocks(rest, false));
+        cure.is_generated()
+            .then(|| Self { introduction: introduction.into(), rest: rest.collect() })
+    }
+
+    pub(super) fn of_settings(
+        introduction: &str,
+        settings: &[&HelmSetting],
+        mut rest: Vec<Block>,
+    ) -> Option<Self> {
+        let (generated, others): (Vec<&HelmSetting>, Vec<&HelmSetting>) =
+            settings.iter().partition(|setting| setting.is_generated);
+        rest.extend(ReleaseValues::merge(others).into_iter().map(Block::Values));
+        (!generated.is_empty()).then(|| Self { introduction: introduction.to_owned(), rest })
     }
 }
 
-/// Replaces a long block of GPUStack's values with the command that writes them. `args` select the
+/// Prints `values generate` once, in place of the fixes whose values it writes. `args` select the
 /// cluster and the release.
-pub(crate) fn abbreviate(page: &mut Page, args: &[String]) {
-    let Some(GeneratedValues { release, is_complete }) = &page.generated else { return };
-    let is_long = |block: &Block| matches!(block, Block::Values(values) if values.release.as_ref() == Some(release) && values.to_yaml().lines().count() > MAX_LINES);
+pub(crate) fn point_to_generate(page: &mut Page, args: &[String]) {
+    let args: String = args.iter().map(|arg| format!(" {arg}")).collect();
+    let mut command = Some(format!("kubectl gpustack-ha values generate -O ha.yaml{args}"));
     for section in &mut page.sections {
-        let Some(index) = section.blocks.iter().position(is_long) else { continue };
-        let args: String = args.iter().map(|arg| format!(" {arg}")).collect();
-        section.blocks[index] = Block::Command {
-            label: format!(
-                "Write the values to a file, then upgrade Helm release {} with it",
-                release.name
-            ),
-            command: format!("kubectl gpustack-ha values generate -O ha.yaml{args}"),
-        };
-        if !is_complete {
-            section.blocks.push(Prose::text("ha.yaml also covers GPUStack's other components. The upgrade may restart them, and a restart of the worker takes its API down briefly. To check it first, give your Helm command to `rollout-preflight --with`.").into());
-        }
+        let Some(GeneratedFix { introduction, rest }) = section.generated.take() else { continue };
+        let label = format!("{introduction}. To write its values, and see what it restarts");
+        let pointer = command.take().map(|command| Block::Command { label, command });
+        section.blocks = pointer.into_iter().chain(rest).collect();
     }
+    page.sections.retain(|section| !section.blocks.is_empty());
 }

@@ -62,6 +62,7 @@ mod stuck_risks;
 pub mod style;
 pub(crate) mod table;
 pub mod terminal;
+pub(crate) mod upgrade;
 pub(crate) mod values_files;
 mod values_lint;
 pub(crate) mod verify;

@@ -7,7 +7,7 @@
 //! An answer has five parts: the first risk, a table, the other risks, the commands, and what was not
 //! checked. Evidence is for `-o wide`.
 
-use super::helm_values::GeneratedValues;
+use super::helm_values::GeneratedFix;
 use super::risk_block::RiskBlock;
 use super::terminal::headline_tint;
 use serde::Serialize;
@@ -36,6 +36,9 @@ use crate::text::shell::shell_quote;
 
 /// Label of the recommended action.
 pub(crate) const TO_DO_LABEL: &str = "To do";
+
+/// Label of a cost or a limit.
+pub(crate) const NOTE_LABEL: &str = "Note";
 
 /// Label of the recommended action's outcome.
 pub(crate) const RESULT_LABEL: &str = "Then";
@@ -81,8 +84,6 @@ pub(crate) const UNDO_LABEL: &str = "Afterwards";
 pub struct Page {
     /// The title, such as `Drain of cp-1`.
     pub title: String,
-    /// Values on the page that `values generate` writes, too.
-    pub(crate) generated: Option<GeneratedValues>,
     /// The picture that follows the headline, in formats that can draw it.
     pub picture: Option<Picture>,
     /// The sections, none of which is empty.
@@ -113,6 +114,8 @@ pub struct Section {
     pub blocks: Vec<Block>,
     /// Whether its commands ask about the same cluster, and so need the user's flags.
     pub takes_source_args: bool,
+    /// What stands in its place if `values generate` can write its values.
+    pub(crate) generated: Option<GeneratedFix>,
 }
 
 /// An element of a section.
@@ -315,6 +318,11 @@ impl Prose {
         Self { depth: 0, label: label.into(), text: text.into() }
     }
 
+    /// Creates a paragraph with a cost or a limit of the command above it.
+    pub(crate) fn note(text: impl Into<String>) -> Self {
+        Self::labelled(NOTE_LABEL, text)
+    }
+
     /// Creates a paragraph without a label.
     pub fn text(text: impl Into<String>) -> Self {
         Self::labelled("", text)
@@ -359,7 +367,12 @@ impl Page {
         let arguments = arguments.into_iter().map(|it| format!(" {}", shell_quote(it.as_ref())));
         let command = format!("kubectl gpustack-ha{}", String::from_iter(arguments));
         let blocks = vec![Block::Command { label: label.to_owned(), command }];
-        self.sections.push(Section { heading: "Next", blocks, takes_source_args: true });
+        self.sections.push(Section {
+            heading: "Next",
+            blocks,
+            takes_source_args: true,
+            generated: None,
+        });
     }
 
     /// Appends flags to the commands of [`Self::add_follow_up`].
@@ -443,7 +456,20 @@ impl Page {
             _ => true,
         });
         if !blocks.is_empty() {
-            self.sections.push(Section { heading, blocks, takes_source_args: false });
+            self.sections.push(Section {
+                heading,
+                blocks,
+                takes_source_args: false,
+                generated: None,
+            });
+        }
+    }
+
+    /// Adds a fix, which gives way to `values generate` if that writes its values.
+    pub(super) fn add_cure(&mut self, blocks: Vec<Block>, generated: Option<GeneratedFix>) {
+        if !blocks.is_empty() {
+            let heading = CURE_HEADING;
+            self.sections.push(Section { heading, blocks, takes_source_args: false, generated });
         }
     }
 
@@ -510,7 +536,14 @@ impl Page {
             .as_ref()
             .map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
         let values = remedy.releases().into_iter().map(Block::Values);
-        self.add_section(CURE_HEADING, command.into_iter().chain(undo).chain(values));
+        let commands: Vec<Block> = command.into_iter().chain(undo).collect();
+        let settings: Vec<_> = remedy.values_key.iter().chain(&remedy.more_values).collect();
+        let generated = GeneratedFix::of_settings(
+            "A Helm upgrade fixes this risk",
+            &settings,
+            commands.clone(),
+        );
+        self.add_cure(commands.into_iter().chain(values).collect(), generated);
     }
 
     /// Adds the "Not checked" sections. Gaps that cannot change the verdict are shown only with
@@ -586,7 +619,10 @@ impl Page {
             Some(headline) => drop(headline.notes.splice(0..0, given)),
             None => {
                 let blocks = given.map(Block::from).collect();
-                self.sections.insert(0, Section { heading: "", blocks, takes_source_args: false });
+                self.sections.insert(
+                    0,
+                    Section { heading: "", blocks, takes_source_args: false, generated: None },
+                );
             }
         }
         let label = if unread.iter().all(|it| it.is_about_unread_objects()) {

@@ -1,5 +1,6 @@
 //! Renders remediation plans as text.
 
+use super::helm_values::GeneratedFix;
 use crate::document::action::PlanAction;
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
@@ -246,7 +247,8 @@ pub(crate) fn explain_no_plan(reasons: &[NoFixReason], no_plan: bool, wide: bool
 }
 
 /// Suggests the Helm values that make a plan's changes permanent.
-pub(crate) fn permanent_values(changes: &[LastingChange]) -> Vec<Block> {
+pub(crate) fn permanent_values(changes: &[LastingChange]) -> (Vec<Block>, Option<GeneratedFix>) {
+    const INTRODUCTION: &str = "A Helm upgrade prepares the cluster for later drains";
     let (mut settings, mut in_words) = (Vec::new(), Vec::new());
     for change in changes {
         match change {
@@ -261,11 +263,12 @@ pub(crate) fn permanent_values(changes: &[LastingChange]) -> Vec<Block> {
         let text = format!("To be prepared next time, set {changes} in your Helm values.");
         blocks.push(Prose::text(text).into());
     }
+    let generated = GeneratedFix::of_settings(INTRODUCTION, &settings, blocks.clone());
     if !settings.is_empty() {
         blocks.push(Prose::text("New Helm values prepare the cluster for later drains.").into());
         blocks.extend(ReleaseValues::merge(settings).into_iter().map(Block::Values));
     }
-    blocks
+    (blocks, generated)
 }
 
 /// Lists the downtime that remains with a plan. Empty unless `wide` is set.

@@ -9,7 +9,6 @@ use crate::document::preflight::{
     DrainPreflight, LeaderRow, OutageEnd, ServedKind, UnservedRow, WorkloadLoss,
 };
 use crate::render::answer::{Answer, Commands};
-use crate::render::helm_values::GeneratedValues;
 use crate::render::page::{Block, CURE_HEADING, Page, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
@@ -120,8 +119,8 @@ fn add_lasting_values(page: &mut Page, doc: &DrainPreflight) {
         .cloned()
         .map(LastingChange::Setting);
     let changes: Vec<LastingChange> = of_plan.iter().cloned().chain(own).collect();
-    page.add_section(CURE_HEADING, plans::permanent_values(&changes));
-    page.generated = cures().find_map(GeneratedValues::of);
+    let (blocks, generated) = plans::permanent_values(&changes);
+    page.add_cure(blocks, generated);
 }
 
 /// Returns whether a drain without a risk shows an accepted finding, because nothing else on its page does.

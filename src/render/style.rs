@@ -1,7 +1,7 @@
 //! Terminal output settings: color, width and character set.
 
+use anstream::stream::RawStream;
 use anstream::{AutoStream, ColorChoice};
-use std::io::IsTerminal;
 
 use owo_colors::OwoColorize;
 
@@ -47,8 +47,23 @@ impl Style {
     /// is unlimited if there is neither.
     pub fn detect(color: ColorChoice, ascii: bool, headers: bool) -> Self {
         let stdout = std::io::stdout();
+        let size = terminal_size::terminal_size_of(&stdout);
+        Self { ascii, headers, ..Self::of_stream(&stdout, size, color) }
+    }
+
+    /// Like [`Self::detect`], for a report on stderr.
+    pub(crate) fn detect_for_stderr() -> Self {
+        let stderr = std::io::stderr();
+        Self::of_stream(&stderr, terminal_size::terminal_size_of(&stderr), ColorChoice::Auto)
+    }
+
+    fn of_stream(
+        stream: &impl RawStream,
+        size: Option<(terminal_size::Width, terminal_size::Height)>,
+        color: ColorChoice,
+    ) -> Self {
         let color = match color {
-            ColorChoice::Auto => AutoStream::choice(&stdout) != ColorChoice::Never,
+            ColorChoice::Auto => AutoStream::choice(stream) != ColorChoice::Never,
             ColorChoice::Never => false,
             ColorChoice::Always | ColorChoice::AlwaysAnsi => true,
         };
@@ -58,11 +73,10 @@ impl Style {
             .filter(|columns| *columns > 0);
         let width = match from_env {
             Some(columns) => columns,
-            None if !stdout.is_terminal() => usize::MAX,
-            None => terminal_size::terminal_size_of(&stdout)
-                .map_or(100, |(terminal_size::Width(columns), _)| columns.into()),
+            None if !stream.is_terminal() => usize::MAX,
+            None => size.map_or(100, |(terminal_size::Width(columns), _)| columns.into()),
         };
-        Self { color, width: width.max(Self::MIN_WIDTH), ascii, headers }
+        Self { color, width: width.max(Self::MIN_WIDTH), ascii: false, headers: true }
     }
 
     /// Colors a line of a command, if color is enabled.

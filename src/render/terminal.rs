@@ -7,6 +7,7 @@ use crate::document::finding::Verdict;
 use crate::document::helm_values::ReleaseValues;
 use crate::render::findings::FindingItem;
 use crate::render::helm_values;
+use crate::render::page::NOTE_LABEL;
 use crate::render::page::{Block, Headline, Page, Prose};
 use crate::render::risk_block::RiskBlock;
 use crate::render::style::{Style, Tint};
@@ -106,6 +107,7 @@ fn needs_blank_line(blocks: &[Block], position: usize) -> bool {
         Block::Command { label, .. } => {
             listed(&blocks[above]) || !label.is_empty() && command(&blocks[above])
         }
+        Block::Prose(prose) if prose.label == NOTE_LABEL => false,
         Block::Prose(prose) if prose.depth == 0 => {
             let is_introduced =
                 |next| command(next) || listed(next) || matches!(next, Block::Values(_));

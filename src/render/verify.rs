@@ -70,7 +70,7 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::QuorumLost => "may lose its quorum with a node",
         Code::EtcdSingleMember => "etcd has one member",
         Code::EtcdQuorumAtEdge => "etcd cannot lose another member",
-        Code::ToleratesEverything => "tolerates every taint",
+        Code::ToleratesEverything => "tolerates nodes that are drained",
         Code::TaintNotTolerated => "does not tolerate a taint",
         _ => return format!("not met: {}", check.what),
     };
@@ -132,6 +132,7 @@ impl Report for Verification {
         }
         answer.add_accept_flags(&mut page);
         page.add_not_assessed(&self.not_assessed, wide);
+        page.add_assumptions(&self.header.assumed, wide);
         page.add_wide_hint();
         page
     }

@@ -2,13 +2,14 @@
 //!
 //! `journey` follows a user from the default values to a drained cluster, while `runtime` simulates
 //! the chart's processes. `values_files` follows one from the audit to the upgrades of three releases.
-//! `lasting` takes the advised values through drains and restarts.
+//! `lasting` takes the advised values through drains and restarts, and `layouts` through other clusters.
 //! `incidents` breaks the installation, and repairs it as advised.
 //! `lint` compares `values lint` with what Helm renders for each key.
 
 pub mod incidents;
 pub mod journey;
 pub mod lasting;
+mod layouts;
 mod lint;
 pub mod package;
 mod runtime;
@@ -50,7 +51,8 @@ pub fn trials() -> Vec<Trial> {
         }));
     }
     // The journey covers three nodes.
-    for name in sample::first(["2-nodes", "6-nodes", "3-weak-values"], 0) {
+    let sizes = sample::first(["2-nodes", "6-nodes", "3-weak-values"], 0);
+    for name in sizes.into_iter().chain(sample::first(layouts::NAMES, 0)) {
         trials.push(tools::trial(format!("lasting-{name}"), &[HELM4], move || {
             package::ensure_downloaded()?;
             harness::run_isolated_trial(&[(LASTING_ENV_VAR, Path::new(name))])

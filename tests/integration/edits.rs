@@ -208,8 +208,9 @@ fn a_pasted_command_may_use_the_alias_of_kubectl() {
 fn the_example_gets_its_values_without_complete() {
     assert_shows(
         &run(&example("gpustack"), "placement"),
-        &["To do: run 3 replicas", "values generate", "--complete"],
+        &["To do: run 3 replicas", "values generate"],
     );
+    assert_shows(&run(&example("gpustack"), "values generate"), &["1 -> 3", "add --complete"]);
 }
 
 #[test]

@@ -225,15 +225,7 @@ fn generated_values_have_no_mistakes() {
             ]),
             3,
         ),
-        (
-            target_cluster(&[
-                ("a", CUSTOM_TAINTS),
-                ("a", CUSTOM_TAINTS),
-                ("a", CUSTOM_TAINTS),
-                ("a", CONTROL_PLANE_TAINTS),
-            ]),
-            4,
-        ),
+        (target_cluster(&[("a", CUSTOM_TAINTS), ("a", CUSTOM_TAINTS)]), 2),
         (old(7), 3),
         (old(10), 3),
         (old(12), 3),
@@ -282,8 +274,12 @@ fn zones_taints_and_names_of_the_cluster_are_in_the_values() {
         ("a", GPU_TAINTS),
         ("a", GPU_TAINTS),
     ]);
-    assert_eq!(own.nodes, 4, "{own:?}");
-    let tolerations = generated_setting(&own, "node-feature-discovery.gc.tolerations").unwrap();
+    assert_eq!(own.nodes, 1, "{own:?}");
+    assert_eq!(generated_setting(&own, "worker.tolerations"), None);
+
+    let reserved = target_cluster(&[("a", CUSTOM_TAINTS), ("a", CUSTOM_TAINTS)]);
+    let tolerations =
+        generated_setting(&reserved, "node-feature-discovery.gc.tolerations").unwrap();
     assert_eq!(tolerations.as_array().unwrap().len(), 5);
 
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/high-availability.yaml");

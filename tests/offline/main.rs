@@ -11,6 +11,7 @@ mod each;
 #[path = "../support/fields.rs"]
 mod fields;
 mod grading;
+mod installations;
 mod invented;
 mod laws;
 mod loads;
@@ -70,6 +71,7 @@ fn main() {
     trials.extend(snapshots::trials());
     trials.extend(withheld::trials(extent));
     trials.extend(seeded_trials(extent));
+    trials.extend(installation_trials(extent));
     for file in yaml_files("tests/clusters") {
         trials.extend(cases::trials(&file, extent));
     }
@@ -83,6 +85,18 @@ fn seeded_trials(extent: Extent) -> impl Iterator<Item = Trial> {
         Extent::All => 32,
     };
     let trial = |seed| Trial::test(format!("laws/seed-{seed}"), move || laws::check_seed(seed));
+    switches::seeds_or(0..count).into_iter().map(trial)
+}
+
+fn installation_trials(extent: Extent) -> impl Iterator<Item = Trial> {
+    let count = match extent {
+        Extent::Quick => 4,
+        Extent::Ci => 40,
+        Extent::All => 300,
+    };
+    let trial = |seed| {
+        Trial::test(format!("installations/seed-{seed}"), move || installations::check_seed(seed))
+    };
     switches::seeds_or(0..count).into_iter().map(trial)
 }
 

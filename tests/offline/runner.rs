@@ -103,6 +103,11 @@ impl Input {
         Self { objects, snapshots: Default::default() }
     }
 
+    /// Wraps a simulated cluster. It answers only in this process, and only with `--complete`.
+    pub fn from_snapshot(snapshot: Snapshot) -> Self {
+        Self { objects: Vec::new(), snapshots: [OnceLock::new(), Some(snapshot).into()] }
+    }
+
     /// Removes the objects of `kinds`. Adds an empty typed list for every other kind that has no
     /// objects, so that it counts as read.
     pub fn without_kinds(&self, kinds: &[Kind]) -> Self {

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 
 use crate::cluster::objects::{Node, Taint};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::taints::{self, LEAVING_TAINT};
 
 use super::entry::{Drainer, Exclusion};
 use super::table::DRAINERS;
@@ -98,10 +99,6 @@ pub fn default_drainers(snapshot: &Snapshot, node: &Node) -> Vec<&'static Draine
     DRAINERS.iter().filter(owns).collect()
 }
 
-/// Taints that drainers set to keep pods off a node they are about to drain.
-const DRAIN_TAINTS: &[&str] =
-    &["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "medik8s.io/drain"];
-
 /// The timestamped taint that the node lifecycle controller sets on a cordoned node
 /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, doNoScheduleTaintingPass).
 const CORDON_TAINT: &str = "node.kubernetes.io/unschedulable";
@@ -112,7 +109,7 @@ pub fn current_hold(snapshot: &Snapshot, node: &Node) -> Option<NodeHold> {
         .spec
         .taints
         .iter()
-        .filter(|taint| DRAIN_TAINTS.contains(&taint.key.as_str()))
+        .filter(|taint| taints::is_from_drainer(&taint.key) && taint.key != LEAVING_TAINT)
         .collect();
     let mut evidence: Vec<String> = Vec::new();
     evidence.extend(node.spec.unschedulable.then(|| "cordoned".to_owned()));

@@ -15,6 +15,7 @@ use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
 use crate::fixes::Fix;
+use crate::fixes::lasting;
 use crate::fixes::lasting::for_host_port;
 use crate::fixes::lasting::shared_port_step;
 use crate::fixes::repair;
@@ -536,7 +537,7 @@ pub(super) fn pending_issue(
     };
     // The cordon of the drained node is among the rejections, so rules may not be the obstacle.
     let obstacle = if obstacle == Obstacle::Rules { Obstacle::Room } else { obstacle };
-    let another_node = obstacle.describe_step(&entry.key.name);
+    let another_node = lasting::scheduling_step(context.fixes(), &entry.key, obstacle);
     let mut issue = WorkloadIssue {
         statement: None,
         code: if accelerator {

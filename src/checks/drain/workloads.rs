@@ -15,7 +15,7 @@ use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::harm::NotTolerated;
 use crate::document::preflight::{WorkloadLoss, name_with_role};
 use crate::document::risk::Cause;
-use crate::fixes::node_label;
+use crate::fixes::{node_label, recommended};
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
@@ -69,6 +69,10 @@ fn unavoidable_losses(context: &CheckContext<'_>) -> Unavoidable {
     }
     let workloads =
         trace.model.workloads.ids_where(|entry| loss_interrupts_service(context, entry));
+    let mut unprepared = workloads.clone();
+    unprepared.retain(|id| {
+        !recommended::waits_by_design(context.fixes(), &trace.model.workloads[*id].key)
+    });
     Unavoidable {
         // A preemption may decide between a lasting outage and a hang, which is just as unsafe.
         stays_down: trace.final_states.iter().all(|end| {
@@ -78,7 +82,7 @@ fn unavoidable_losses(context: &CheckContext<'_>) -> Unavoidable {
         one_left: trace
             .final_states
             .iter()
-            .all(|end| some_workload_drops_to(trace, end, &workloads, 2, 1)),
+            .all(|end| some_workload_drops_to(trace, end, &unprepared, 2, 1)),
     }
 }
 
@@ -169,6 +173,7 @@ fn workload_impact(
             ..unavoidable
         },
         noticed: Frequency::Always,
+        waits_by_design: false,
     };
     Some(context.circumstances.adjust(&entry.key, impact))
 }
@@ -215,7 +220,13 @@ fn workload_findings(
     }
     // Jobs are reported in `jobs.rs`, except when their replacements do not run.
     let is_job = controllers.all(|controller| matches!(controller.owner, Owner::Job(_)));
-    let impact = workload_impact(context, index, entry, unavoidable).filter(|_| !is_job);
+    let issues = workload_issues(context, index, entry, leaders);
+    let mut impact = workload_impact(context, index, entry, unavoidable).filter(|_| !is_job);
+    if let Some(impact) = &mut impact
+        && issues.first().is_some_and(|issue| issue.code == Code::ReplacementPending)
+    {
+        impact.waits_by_design = recommended::waits_by_design(context.fixes(), &entry.key);
+    }
     let grade = impact.and_then(|impact| impact.grade(context.max_downtime));
     let loss = grade.map(|grade| match grade.severity {
         // The issue says how certain an informational finding is.
@@ -231,7 +242,7 @@ fn workload_findings(
     let may_get_node = context.circumstances.new_node(&entry.key).is_some();
     let mut carried = false;
     let mut findings = Vec::new();
-    for mut issue in workload_issues(context, index, entry, leaders) {
+    for mut issue in issues {
         if may_get_node && is_pending(issue.code) {
             issue.frequency = issue.frequency.min(Frequency::Sometimes);
         }

@@ -6,16 +6,29 @@ use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
 use crate::fixes::node_label;
-use crate::fixes::{FixContext, spread};
+use crate::fixes::{FixContext, recommended, spread};
 use crate::gpustack::models::{self, MODEL_KIND};
 
 use super::FailureContext;
+
+/// Returns whether a replacement waits for the failed node, as the recommended settings intend.
+pub(super) fn waits_by_design(context: &FailureContext<'_>, row: &WorkloadRecovery) -> bool {
+    let fixes = FixContext::new(context.snapshot, context.install);
+    matches!(row.cause, Cause::Spread | Cause::Unschedulable)
+        && row.after.least > 0
+        && recommended::waits_by_design(fixes, &super::severity::key_of(row))
+}
 
 pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Remedy {
     let name = &row.name;
     Remedy::new(match row.cause {
         _ if row.kind.as_str() == MODEL_KIND => {
             return models::replica_advice(name, row.role.as_deref());
+        }
+        _ if waits_by_design(context, row) => {
+            format!(
+                "replace a node that is lost, because each replica of {name} needs its own. Drains wait until then"
+            )
         }
         Cause::Toleration if row.before > 1 => {
             format!("spread the replicas of {name} over more nodes")

@@ -99,6 +99,7 @@ pub(super) fn impact(row: &RecoveryRow, is_timed: bool, one_stays_down: bool) ->
             one_left: false,
         },
         noticed: Frequency::Always,
+        waits_by_design: false,
     }
 }
 
@@ -110,7 +111,8 @@ fn loss_finding(
 ) -> Option<Finding> {
     let key = key_of(&row.recovery);
     let is_timed = row.recovery.includes_startup || is_ready_once_running(context, row);
-    let impact = facts.adjust(&key, impact(row, is_timed, one_stays_down));
+    let mut impact = facts.adjust(&key, impact(row, is_timed, one_stays_down));
+    impact.waits_by_design = advice::waits_by_design(context, &row.recovery);
     let (code, certainty, message) =
         describe_loss(context, &row.recovery, &impact.outage, is_timed)?;
     let grade = impact.grade(context.max_downtime);

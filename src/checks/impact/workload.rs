@@ -123,6 +123,8 @@ pub(crate) struct WorkloadImpact {
     pub unavoidable: Unavoidable,
     /// How often anybody notices the loss. Other pods may do the work of a provider's member.
     pub noticed: Frequency,
+    /// Whether its replacement waits for a node as the recommended settings intend.
+    pub waits_by_design: bool,
 }
 
 impl WorkloadImpact {
@@ -136,6 +138,7 @@ impl WorkloadImpact {
             one_left: Frequency::Never,
             unavoidable: Unavoidable::default(),
             noticed: Frequency::Always,
+            waits_by_design: false,
         }
     }
 
@@ -152,6 +155,7 @@ impl WorkloadImpact {
         };
         let not_tolerated = self.why_not_tolerated(max_downtime);
         let temporary = if not_tolerated.is_none() { (Info, Info) } else { temporary };
+        let one_left = if self.waits_by_design { (Info, Info) } else { one_left };
         let rules = [
             (self.outage.stays_down, lasting, self.unavoidable.stays_down),
             (self.outage.goes_down, temporary, false),

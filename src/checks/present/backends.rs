@@ -48,7 +48,10 @@ enum Symptom<'a> {
 /// Reports the webhooks and APIs in the checked namespaces that are down.
 pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let backends = dead_backends(facts).into_iter();
-    let covered = backends.filter(|backend| facts.covers_namespace(backend.callers[0].service.0));
+    let covered = backends.filter(|backend| {
+        let service = backend.callers[0].service;
+        facts.covers_namespace(service.0) || facts.is_service_of_component(service)
+    });
     covered.filter_map(|backend| backend.finding()).collect()
 }
 

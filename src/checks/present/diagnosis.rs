@@ -8,6 +8,7 @@ use crate::checks::saturating_i64;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::cluster::objects::{Deployment, Node, Pod, Toleration, WorkloadKind};
 use crate::document::origin::Fault;
+use crate::fixes::recommended;
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::pod_admission::last_attempt;
@@ -239,7 +240,11 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
                 RootCause::pressure(self, node, condition)
             }
             _ => {
-                let cause = RootCause::of_pod(self, pod, PodFault::Unschedulable);
+                let mut cause = RootCause::of_pod(self, pod, PodFault::Unschedulable);
+                if let Some(fix) = recommended::lowering_fix(self.facts.fixes(), &self.key) {
+                    cause.predicate = "has more replicas than nodes that can run them".to_owned();
+                    (cause.subject, cause.advice) = (self.key.name.clone(), fix.into());
+                }
                 // Batch schedulers such as Volcano keep their queue as unschedulable pods.
                 let is_queued = !matches!(
                     pod.spec.scheduler_name.as_deref(),

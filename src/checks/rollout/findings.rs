@@ -12,10 +12,11 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::Cause;
-use crate::fixes::lasting::shared_port_step;
+use crate::fixes::lasting::{scheduling_step, shared_port_step};
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext};
 use crate::fixes::{lasting, recommended, repair};
+use crate::gpustack::install;
 use crate::gpustack::values;
 use crate::gpustack::values::Field;
 use crate::kubernetes::health;
@@ -143,7 +144,10 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         Stall::NoNode { obstacle: Obstacle::Room, .. } => {
             "add a node or free room on one, or let the new pods ask for less".to_owned()
         }
-        Stall::NoNode { obstacle, .. } => obstacle.describe_step(&workload.key().name),
+        Stall::NoNode { obstacle, .. } => {
+            let installations = install::find(snapshot, None, None);
+            scheduling_step(FixContext::new(snapshot, installations.single()), &workload.key(), *obstacle)
+        }
         Stall::HostPort { .. } if let Some(step) = shared_port_step(snapshot, &workload.key()) => step,
         Stall::HostPort { .. } => {
             "free the port, or keep the pods off the nodes where it is in use".to_owned()
@@ -251,9 +255,18 @@ impl Assessment<'_> {
                     // The manifest has `Recreate` already, so its apply follows the patch.
                     Some(fix) => {
                         let actions = fix.simulated_actions().to_vec();
-                        Fix { text: text.to_owned(), actions, stand_in: None, ..fix }
-                            .temporary()
-                            .into()
+                        let (values, other_values) = Default::default();
+                        Fix {
+                            text: text.to_owned(),
+                            actions,
+                            stand_in: None,
+                            values,
+                            other_values,
+                            needs_chart: false,
+                            ..fix
+                        }
+                        .temporary()
+                        .into()
                     }
                     None => Remedy::new("remove rollingUpdate from the strategy").into(),
                 };

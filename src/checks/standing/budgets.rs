@@ -29,6 +29,7 @@ use crate::fixes::owner::Owner;
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::disruption::BudgetStatus;
 use crate::kubernetes::pdb_analysis::{self, BestCase, PdbAnalysis};
+use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{health, workloads};
 
@@ -63,7 +64,10 @@ impl<'a> BudgetAnalyses<'a> {
         } else {
             for namespace in facts.namespaces() {
                 match listing.in_namespace(namespace) {
-                    Ok(budgets) => in_scope.extend(budgets),
+                    Ok(budgets) if facts.covers_namespace(namespace) => in_scope.extend(budgets),
+                    // The namespace of a separate component may have other applications.
+                    Ok(budgets) => in_scope
+                        .extend(budgets.iter().filter(|budget| selects_a_workload(facts, budget))),
                     Err(unread) => missing.push(unread),
                 }
             }
@@ -91,6 +95,14 @@ impl<'a> BudgetAnalyses<'a> {
         let indexes = self.by_workload.get(&workload.key).into_iter().flatten();
         indexes.map(|index| &self.analyses[*index])
     }
+}
+
+fn selects_a_workload(facts: &ClusterFacts<'_>, budget: &PodDisruptionBudget) -> bool {
+    let Some(selector) = &budget.spec.selector else { return false };
+    facts.workloads.iter().any(|workload| {
+        workload.key.namespace == budget.metadata.namespace.as_str()
+            && workload.template.is_some_and(|(labels, _)| selectors::matches(selector, labels))
+    })
 }
 
 /// Maps each pod that several PDBs select to the names of those PDBs.

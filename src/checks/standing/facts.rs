@@ -14,7 +14,7 @@ use crate::fixes::FixContext;
 use crate::gpustack::components::{
     ComponentId, Election, INSTANCE_LABEL, NAME_LABEL, PART_OF_LABEL,
 };
-use crate::gpustack::install::{Install, InstallMode};
+use crate::gpustack::install::{Install, InstallMode, is_kueue_or_worker_service};
 use crate::gpustack::serving;
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::crash_loops;
@@ -205,7 +205,7 @@ impl<'a> ClusterFacts<'a> {
         self.snapshot.daemon_sets.loaded().iter().filter(is_in_scope).filter(shown)
     }
 
-    /// Returns the namespaces of the install and its components.
+    /// Returns the namespaces of the install and its components, including the separate ones.
     pub(crate) fn namespaces(&self) -> BTreeSet<&'a str> {
         let Some(install) = self.install else { return BTreeSet::new() };
         let components =
@@ -216,6 +216,13 @@ impl<'a> ClusterFacts<'a> {
     pub(crate) fn covers_namespace(&self, namespace: &str) -> bool {
         self.whole_cluster && self.only.as_deref().is_none_or(|only| only == namespace)
             || self.install.is_some_and(|install| install.uses_namespace(namespace))
+    }
+
+    /// Returns whether a Service selects the pods of one of the install's components.
+    pub(crate) fn is_service_of_component(&self, (namespace, name): (&str, &str)) -> bool {
+        self.install.is_some_and(|install| {
+            is_kueue_or_worker_service(self.snapshot, install, namespace, name)
+        })
     }
 
     /// Returns the Leases in scope that elect a leader, except those of GPUStack's components.
@@ -363,10 +370,15 @@ fn belongs_to_install(install: &Install<'_>, set: &DaemonSet) -> bool {
     let has_label = |key: &str, accepts: &dyn Fn(&str) -> bool| {
         labels.iter().any(|labels| labels.get_str(key).is_some_and(accepts))
     };
+    let is_nfd = has_label(NAME_LABEL, &|name| name == "node-feature-discovery");
+    let master = install.component(ComponentId::NfdMaster);
+    if is_nfd && master.is_some_and(|master| master.metadata.namespace == set.metadata.namespace) {
+        return true;
+    }
     install.uses_namespace(&set.metadata.namespace)
         && (has_label(INSTANCE_LABEL, &|release| release == install.release)
             || has_label(PART_OF_LABEL, &|whole| whole == "gpustack-operator")
-            || has_label(NAME_LABEL, &|name| name == "node-feature-discovery")
+            || is_nfd
             || has_label("app", &|app| matches!(app, "csi-nfs-node" | "csi-s3-node")))
 }
 

@@ -23,6 +23,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::helm_values::HelmSetting;
 use crate::document::risk::Cause;
 use crate::document::script::Script;
+use crate::fixes::recommended::Recommended;
 
 use self::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_finding, object_ref};
@@ -148,10 +149,13 @@ pub(super) fn redundancy_severity(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
 ) -> Severity {
-    match facts.suitable_nodes(workload) {
-        Ok(nodes) if nodes.len() < 2 => Severity::Info,
-        _ => Severity::AtRisk,
-    }
+    let has_one_node = facts.suitable_nodes(workload).is_ok_and(|nodes| nodes.len() < 2);
+    // The recommended tolerations may open more nodes.
+    let gains_node = || {
+        let recommended = Recommended::find(facts.fixes(), &workload.key);
+        recommended.is_some_and(|own| own.recommendation.nodes.eligible() > 1)
+    };
+    if has_one_node && !gains_node() { Severity::Info } else { Severity::AtRisk }
 }
 
 fn has_values(finding: &Finding) -> bool {

@@ -12,7 +12,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::fixes::Cost;
-use crate::fixes::recommended;
+use crate::fixes::recommended::{self, Recommended};
 use crate::fixes::strategy::{self, Patch};
 use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values::Field;
@@ -133,7 +133,10 @@ pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> 
         // While replicas can meet on a host port, a surge pod would crash on it, too.
         let collides =
             workload.pods.iter().any(|pod| health::taken_host_port(facts.snapshot, pod).is_some());
-        if needs_room || collides {
+        let is_recommended = Recommended::find(facts.fixes(), &workload.key).is_some_and(|own| {
+            own.recommendation.subject.binds_host_port && own.recommendation.wanted.recreates
+        });
+        if needs_room || collides || is_recommended {
             continue;
         }
         // The chart uses Recreate for the worker on purpose, so that two versions of its API are

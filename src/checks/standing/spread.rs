@@ -18,7 +18,7 @@ use crate::fixes;
 use crate::fixes::recommended::Recommended;
 use crate::fixes::{Fix, repair};
 use crate::gpustack::components::LossImpact;
-use crate::gpustack::values::Field;
+use crate::gpustack::values::{Field, Recommendation};
 use crate::kubernetes::scheduling::{
     self, Decision, IncomingPod, NodeConstraints, Rejection, SpreadCounts, Undecided,
 };
@@ -359,7 +359,8 @@ pub(crate) fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding
         }
         let recommended = Recommended::find(facts.fixes(), &workload.key);
         let fix = recommended.as_ref().and_then(|own| own.placement_fix().ok());
-        let Some(evidence) = why_not_kept_apart(facts, workload, fix.is_some()) else { continue };
+        let correction = fix.as_ref().and(recommended.as_ref()).map(|own| &*own.recommendation);
+        let Some(evidence) = why_not_kept_apart(facts, workload, correction) else { continue };
         let mut finding = workload_finding(
             workload,
             Code::SpreadNotEnforced,
@@ -382,28 +383,34 @@ pub(crate) fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding
     findings
 }
 
-/// Says why two replicas of a component can get onto one node.
+/// Says why two replicas of a component can get onto one node. `correction` is its recommendation,
+/// if that changes its placement.
 fn why_not_kept_apart(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
-    has_fix: bool,
+    correction: Option<&Recommendation>,
 ) -> Option<&'static str> {
     if !is_spread_enforced(facts.snapshot, workload) {
-        let can_improve = has_fix || !uses_strongest_chart_anti_affinity(workload);
+        let can_improve = correction.is_some() || !uses_strongest_chart_anti_affinity(workload);
         return can_improve
             .then_some("it has no required spread over nodes, and no required anti-affinity");
     }
-    if !has_fix {
-        return None;
-    }
-    let constraints = &workload.template?.1.topology_spread_constraints;
-    let own = constraints.iter().find(|constraint| constraint.topology_key == HOSTNAME)?;
-    if own.node_taints_policy.as_deref() == Some("Honor") {
+    let Recommendation { subject, wanted, nodes, .. } = correction?;
+    let mut pairs = subject.current.spread.iter().zip(&wanted.spread);
+    let (own, corrected) = pairs.find(|(own, _)| own.topology_key == HOSTNAME)?;
+    // With a spare node, or with a third replica, a deleted node leaves no outage behind.
+    let needs_min_domains = own.min_domains.is_none()
+        && corrected.min_domains.is_some()
+        && wanted.replicas >= nodes.total()
+        && (wanted.replicas == 2 || subject.binds_host_port);
+    if own.node_taints_policy != corrected.node_taints_policy {
         Some("its spread ignores cordoned nodes, because of its nodeTaintsPolicy")
     } else if own.max_skew > 1 {
         Some("its spread has a maxSkew above 1")
-    } else if !own.match_label_keys.is_empty() {
+    } else if own.match_label_keys.len() > corrected.match_label_keys.len() {
         Some("its spread ignores the pods of other revisions, because of its matchLabelKeys")
+    } else if needs_min_domains {
+        Some("its spread forgets a deleted node, because it has no minDomains")
     } else {
         None
     }

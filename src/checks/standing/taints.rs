@@ -3,17 +3,18 @@
 use std::collections::BTreeMap;
 
 use crate::checks::join_names;
+use crate::cluster::objects::Toleration;
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::placement::ReplicaState;
-use crate::fixes::recommended;
-use crate::gpustack::values::Field;
+use crate::fixes::recommended::{self, Recommended};
+use crate::gpustack::values::{Field, names_drainer_taint};
 use crate::kubernetes::scheduling::{self, DisplayTaint, NodeConstraints};
 
-use super::facts::ClusterFacts;
+use super::facts::{ClusterFacts, WorkloadFacts};
 use super::{at_risk_finding, new_remedy};
 
-/// Reports components that tolerate every taint.
+/// Reports components that tolerate every taint, or that of a drainer.
 pub(crate) fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
@@ -23,7 +24,10 @@ pub(crate) fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Findin
                 && toleration.operator == "Exists"
                 && toleration.effect != "PreferNoSchedule"
         });
-        let Some(blanket) = blanket else { continue };
+        let Some(blanket) = blanket else {
+            findings.extend(drainer_toleration_finding(facts, workload, &spec.tolerations));
+            continue;
+        };
         let effect = if blanket.effect.is_empty() { "every effect" } else { &blanket.effect };
         let mut finding = at_risk_finding(
             workload,
@@ -45,6 +49,22 @@ pub(crate) fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Findin
         findings.push(finding);
     }
     findings
+}
+
+fn drainer_toleration_finding(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    tolerations: &[Toleration],
+) -> Option<Finding> {
+    let key = &tolerations.iter().find(|toleration| names_drainer_taint(toleration))?.key;
+    let message =
+        format!("{} tolerates {key}, which marks a node that is being emptied", workload.key.name);
+    let mut finding = at_risk_finding(workload, Code::ToleratesEverything, message)
+        .with_evidence(vec![format!("a toleration of {key}")])
+        .with_consequence("its pods may return to that node, or run there until it stops");
+    finding.remedy = new_remedy(format!("remove its toleration of {key}"), None, None);
+    finding.fix = recommended::fix(facts.fixes(), &workload.key, Field::Tolerations).map(Box::new);
+    Some(finding)
 }
 
 /// Reports components that do not tolerate a taint on one of their nodes, or on any node while a
@@ -70,7 +90,8 @@ pub(crate) fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding>
                 nodes.push(node.metadata.name.clone());
             }
         }
-        if taints.is_empty() {
+        // A Pending replica that the recommended rule holds back is no reason to use reserved nodes.
+        if taints.is_empty() || has_pending && is_held_by_recommended_rule(facts, workload) {
             continue;
         }
         let names: Vec<String> = taints.keys().cloned().collect();
@@ -105,4 +126,11 @@ pub(crate) fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding>
         findings.push(finding);
     }
     findings
+}
+
+fn is_held_by_recommended_rule(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> bool {
+    Recommended::find(facts.fixes(), &workload.key).is_some_and(|own| {
+        own.recommendation.waits_by_design()
+            || own.recommendation.lowers_replicas() && own.recommendation.nodes.total() > 1
+    })
 }

@@ -123,7 +123,7 @@ impl<D: Report> Report for Gated<'_, D> {
         let mut page = self.document.page(wide);
         page.add_source_args(&self.gate.source_args);
         if !wide && let Some(args) = &self.gate.generate_args {
-            helm_values::abbreviate(&mut page, args);
+            helm_values::point_to_generate(&mut page, args);
         }
         for item in page.finding_items_mut() {
             item.location = item.location.take().or_else(|| self.gate.change.locate(&item.object));

@@ -13,8 +13,9 @@ use crate::gpustack::install::{self, Install, Installations};
 use crate::render::yaml;
 use crate::values::source::SourceFile;
 
-/// Kinds that the `values` commands list.
-pub(super) const KINDS: [Kind; 7] = [
+/// Kinds that `values lint` lists.
+pub(super) const KINDS: [Kind; 8] = [
+    Kind::Pod,
     Kind::PodDisruptionBudget,
     Kind::HorizontalPodAutoscaler,
     Kind::Node,
@@ -24,7 +25,7 @@ pub(super) const KINDS: [Kind; 7] = [
     Kind::ValidatingWebhookConfiguration,
 ];
 
-/// Reads the nodes and the objects that identify the installation.
+/// Reads the nodes, their pods, and the objects that identify the installation.
 ///
 /// # Errors
 /// Fails if the cluster is unreachable or the files cannot be read.

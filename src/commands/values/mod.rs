@@ -51,7 +51,7 @@ impl From<ReadError> for Failure {
     }
 }
 
-/// Returns the RBAC permissions of the `values` commands. `installed` adds the release's Secret.
+/// Returns the RBAC permissions of `values lint`. `installed` adds the release's Secret.
 fn permissions(installed: bool) -> Permissions {
     Permissions {
         kinds: cluster::KINDS.into(),

@@ -1,13 +1,16 @@
-//! Counts the nodes that can run a component, and chooses its tolerations.
+//! Counts the nodes that can run a component, and says why the others cannot.
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::{Node, PodSpec, Taint, Toleration};
+use crate::cluster::objects::{Node, PodSpec, Toleration};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, singular_or_plural};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
-use crate::kubernetes::versions::{AFFINITY_LABEL_KEYS, SPREAD_LABEL_KEYS};
+use crate::kubernetes::taints;
+use crate::kubernetes::versions::{AFFINITY_LABEL_KEYS, SPREAD_LABEL_KEYS, SPREAD_MIN_DOMAINS};
 
-use super::{CONTROL_PLANE_TAINTS, MAX_USEFUL_NODES, Subject, ZONE_LABEL};
+use super::room::{Room, Space};
+use super::{MAX_USEFUL_NODES, Subject, ZONE_LABEL};
 
 /// The known properties of a cluster's nodes.
 #[derive(Clone, Copy, Debug)]
@@ -18,163 +21,214 @@ pub enum NodeInfo<'a> {
     Snapshot(&'a Snapshot),
 }
 
+/// The reason why a node takes no new pod of a component now.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Hindrance {
+    Cordoned,
+    NotReady,
+    /// It has the temporary taint with this key.
+    TemporaryTaint(String),
+    Full,
+    /// It has the lasting taint with this key.
+    Taint(String),
+    Leaving,
+    /// It has another operating system, or lacks a feature.
+    Unsuitable,
+}
+
+impl Hindrance {
+    /// Returns whether the node is expected to return to service.
+    pub(crate) const fn is_temporary(&self) -> bool {
+        matches!(self, Self::Cordoned | Self::NotReady | Self::TemporaryTaint(_))
+    }
+
+    /// Returns a clause such as `n1 and n2 are cordoned`.
+    pub(crate) fn describe(&self, nodes: &[String]) -> String {
+        let names = abbreviated_sentence_list(nodes, MAX_LISTED_NAMES);
+        let is = singular_or_plural(nodes.len(), "is", "are");
+        let has = singular_or_plural(nodes.len(), "has", "have");
+        match self {
+            Self::Cordoned => format!("{names} {is} cordoned"),
+            Self::NotReady => format!("{names} {is} not Ready"),
+            Self::TemporaryTaint(key) | Self::Taint(key) => {
+                format!("{names} {has} the taint {key}")
+            }
+            Self::Full => format!("{names} {has} no room"),
+            Self::Leaving => format!("{names} {is} being removed"),
+            Self::Unsuitable => format!("{names} cannot run its pods"),
+        }
+    }
+
+    /// Returns the step that lets the nodes take a pod, if there is one.
+    fn remedy(&self, nodes: &[String]) -> Option<String> {
+        let names = abbreviated_sentence_list(nodes, MAX_LISTED_NAMES);
+        match self {
+            Self::Cordoned => Some(format!("uncordon {names}")),
+            Self::NotReady | Self::TemporaryTaint(_) => Some(format!("bring {names} back")),
+            Self::Full => Some(format!("make room on {names}")),
+            Self::Taint(key) => Some(format!("tolerate the taint {key} of {names}")),
+            Self::Leaving | Self::Unsuitable => None,
+        }
+    }
+}
+
 /// The nodes that can run a component, and what their scheduler supports.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodePool {
-    pub total: usize,
-    /// The Ready nodes, including the cordoned ones, which are expected to return.
-    pub ready: usize,
-    pub cordoned: Vec<String>,
+    /// The nodes that are in service, and have room for a pod.
+    pub usable: usize,
+    /// The usable nodes that have room wherever the other components run.
+    pub(super) roomy: usize,
+    /// The other nodes that match the pod's node affinity. If there are enough usable nodes, only
+    /// those with a temporary hindrance are listed.
+    pub hindered: Vec<(Hindrance, String)>,
     pub zones: usize,
     /// Whether the nodes were not read, so that the counts are only what the replicas need.
     pub is_assumed: bool,
     pub(super) lacks_spread_label_keys: bool,
     pub(super) lacks_affinity_label_keys: bool,
+    pub(super) lacks_min_domains: bool,
 }
 
 impl NodePool {
-    fn of_size(count: usize) -> Self {
-        Self { total: count, ready: count, ..Self::default() }
+    pub(super) fn of_size(count: usize) -> Self {
+        Self { usable: count, roomy: count, ..Self::default() }
     }
 
-    /// Returns whether each surge pod of a default rolling update finds a node without a replica.
-    pub(crate) const fn has_spare(&self, replicas: usize) -> bool {
-        self.total >= replicas.saturating_add(replicas.div_ceil(4))
-    }
-}
+    /// Counts the nodes for a component with these tolerations. Also returns the usable ones.
+    pub(super) fn count<'a>(
+        room: &Room<'a>,
+        subject: &Subject,
+        tolerations: &[Toleration],
+    ) -> (Self, Vec<(Space, &'a Node)>) {
+        let snapshot = room.snapshot;
+        let spec = PodSpec { tolerations: tolerations.to_vec().into(), ..subject.spec.clone() };
+        let constraints = NodeConstraints::from_spec(&spec);
+        let small = scheduling::nodes_too_small(snapshot, &spec);
+        let small: BTreeSet<&String> = small.iter().map(|node| &node.metadata.name).collect();
+        let enough = with_surge(subject.most_replicas().max(MAX_USEFUL_NODES));
 
-/// Returns the chart's own tolerations.
-pub(super) fn default_tolerations() -> Vec<Toleration> {
-    let tolerations = CONTROL_PLANE_TAINTS.map(|key| Toleration {
-        key: key.to_owned(),
-        operator: "Exists".to_owned(),
-        effect: "NoSchedule".to_owned(),
-        ..Toleration::default()
-    });
-    tolerations.into()
-}
-
-/// Corrects the tolerations. Returns the nodes that they allow, and the taint that was added.
-pub(super) fn choose(
-    subject: &Subject,
-    cluster: NodeInfo<'_>,
-    tolerations: &mut Vec<Toleration>,
-) -> (NodePool, Option<Taint>) {
-    let can_tolerate = subject.keys.tolerations.is_some();
-    if can_tolerate {
-        drop_cordon_tolerations(tolerations);
-    }
-    let snapshot = match cluster {
-        NodeInfo::Count(count) => return (NodePool::of_size(count), None),
-        NodeInfo::Snapshot(snapshot) if snapshot.nodes.all().is_ok() => snapshot,
-        _ => {
-            let pool = NodePool::of_size(subject.current.replicas.max(2));
-            return (NodePool { is_assumed: true, ..pool }, None);
+        let mut pool = Self {
+            lacks_spread_label_keys: !SPREAD_LABEL_KEYS.is_enabled(snapshot),
+            lacks_affinity_label_keys: !AFFINITY_LABEL_KEYS.is_enabled(snapshot),
+            lacks_min_domains: !SPREAD_MIN_DOMAINS.is_enabled(snapshot),
+            ..Self::default()
+        };
+        let (mut usable, mut rejected, mut zones) = (Vec::new(), Vec::new(), BTreeSet::new());
+        for node in snapshot.nodes.loaded() {
+            if small.contains(&node.metadata.name) || !is_eligible(snapshot, node, &constraints) {
+                rejected.push(node);
+                continue;
+            }
+            zones.extend(node.metadata.labels.get_str(ZONE_LABEL));
+            if let Some(hindrance) = temporary_hindrance(node) {
+                pool.hindered.push((hindrance, node.metadata.name.clone()));
+                continue;
+            }
+            // Adding up the requests on every node of a large cluster would change nothing.
+            let space = if pool.roomy < enough { room.space(node, subject) } else { Space::Roomy };
+            if space == Space::Full {
+                pool.hindered.push((Hindrance::Full, node.metadata.name.clone()));
+            } else {
+                pool.roomy += usize::from(space == Space::Roomy);
+                usable.push((space, node));
+            }
         }
-    };
+        (pool.usable, pool.zones) = (usable.len(), zones.len());
 
-    let mut nodes = suitable_nodes(snapshot, subject, tolerations.clone());
-    let mut added = None;
-    if can_tolerate
-        && nodes.len() < MAX_USEFUL_NODES
-        && let Some((taint, more)) = best_taint(snapshot, subject, tolerations, nodes.len())
-    {
-        tolerations.push(toleration_for(taint));
-        (nodes, added) = (more, Some(taint.clone()));
-    }
-
-    let ready = nodes.iter().filter(|node| node.is_ready());
-    let cordoned = ready.clone().filter(|node| node.spec.unschedulable);
-    let zones: BTreeSet<&str> =
-        nodes.iter().filter_map(|node| node.metadata.labels.get_str(ZONE_LABEL)).collect();
-    let pool = NodePool {
-        total: nodes.len(),
-        ready: ready.count(),
-        cordoned: cordoned.map(|node| node.metadata.name.clone()).collect(),
-        zones: zones.len(),
-        is_assumed: false,
-        lacks_spread_label_keys: !SPREAD_LABEL_KEYS.is_enabled(snapshot),
-        lacks_affinity_label_keys: !AFFINITY_LABEL_KEYS.is_enabled(snapshot),
-    };
-    (pool, added)
-}
-
-/// Replaces the tolerations with which an evicted pod returns to the drained node.
-fn drop_cordon_tolerations(tolerations: &mut Vec<Toleration>) {
-    let count = tolerations.len();
-    tolerations.retain(|toleration| {
-        !matches!(toleration.key.as_str(), "" | "node.kubernetes.io/unschedulable")
-            || toleration.effect == "PreferNoSchedule"
-    });
-    if tolerations.len() < count {
-        let mut missing = default_tolerations();
-        missing.retain(|default| tolerations.iter().all(|own| own.key != default.key));
-        tolerations.extend(missing);
-    }
-}
-
-/// Returns the taint whose toleration adds the most nodes, and all nodes with that toleration.
-fn best_taint<'a>(
-    snapshot: &'a Snapshot,
-    subject: &Subject,
-    tolerations: &[Toleration],
-    count: usize,
-) -> Option<(&'a Taint, Vec<&'a Node>)> {
-    let all = snapshot.nodes.loaded();
-    let mut taints: BTreeSet<&Taint> =
-        all.iter().flat_map(|node| node.spec.taints.iter()).collect();
-    taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
-
-    let mut candidates = Vec::new();
-    for taint in taints {
-        // Nodes with accelerators are meant for models. They are used only if nothing else gives
-        // the component a second node.
-        let guards_accelerators =
-            all.iter().any(|node| has_extended_resource(node) && node.spec.taints.contains(taint));
-        if guards_accelerators && count >= subject.useful_replicas.min(2) {
-            continue;
+        if pool.roomy < enough {
+            rejected.retain(|node| scheduling::matches_node_affinity(node, &constraints));
+            for node in rejected {
+                let hindrance = if taints::is_being_removed(node) {
+                    Hindrance::Leaving
+                } else if small.contains(&node.metadata.name) || !is_linux(node) {
+                    Hindrance::Unsuitable
+                } else {
+                    let taint = scheduling::blocking_taint(snapshot, node, &constraints);
+                    taint.map_or(Hindrance::Unsuitable, |taint| Hindrance::Taint(taint.key))
+                };
+                pool.hindered.push((hindrance, node.metadata.name.clone()));
+            }
+        } else {
+            pool.hindered.retain(|(hindrance, _)| hindrance.is_temporary());
         }
-        let extended = [tolerations, &[toleration_for(taint)]].concat();
-        let nodes = suitable_nodes(snapshot, subject, extended);
-        if nodes.len() > count {
-            candidates.push((!guards_accelerators, taint, nodes));
-        }
+        pool.hindered.sort();
+        (pool, usable)
     }
-    let best = candidates.into_iter().max_by_key(|(is_plain, _, nodes)| (*is_plain, nodes.len()));
-    best.map(|(_, taint, nodes)| (taint, nodes))
+
+    fn away(&self) -> usize {
+        self.hindered.iter().filter(|(hindrance, _)| hindrance.is_temporary()).count()
+    }
+
+    /// Returns the usable nodes, and those that are expected to return.
+    pub(crate) fn total(&self) -> usize {
+        self.usable + self.away()
+    }
+
+    /// Returns the nodes that could run a pod if they were empty and in service.
+    pub(crate) fn eligible(&self) -> usize {
+        self.total() + self.with(&Hindrance::Full).len()
+    }
+
+    pub(crate) fn with(&self, hindrance: &Hindrance) -> Vec<String> {
+        let matching = self.hindered.iter().filter(|(own, _)| own == hindrance);
+        matching.map(|(_, name)| name.clone()).collect()
+    }
+
+    /// Returns the hindered nodes, grouped by their hindrance.
+    pub(crate) fn groups(&self) -> Vec<(&Hindrance, Vec<String>)> {
+        let groups = self.hindered.chunk_by(|one, next| one.0 == next.0);
+        groups.map(|group| (&group[0].0, self.with(&group[0].0))).collect()
+    }
+
+    /// Returns whether a spread counts a node that will never get a pod. That node keeps the
+    /// minimum at 0 (`podtopologyspread/filtering.go`, minMatchNum).
+    pub(super) fn has_empty_domain(&self, honors_taints: bool) -> bool {
+        self.hindered.iter().any(|(hindrance, _)| match hindrance {
+            Hindrance::Full | Hindrance::Unsuitable => true,
+            Hindrance::Taint(_) | Hindrance::Leaving => !honors_taints,
+            Hindrance::Cordoned | Hindrance::NotReady | Hindrance::TemporaryTaint(_) => false,
+        })
+    }
+
+    /// Returns the mildest step that gives the component another node, such as `uncordon n2`.
+    pub(crate) fn step_to_gain_node(&self) -> Option<String> {
+        self.groups().iter().find_map(|(hindrance, nodes)| hindrance.remedy(nodes))
+    }
+
+    /// Returns whether each surge pod of a default rolling update finds a node without a replica,
+    /// once all nodes are back.
+    pub(crate) fn has_spare(&self, replicas: usize) -> bool {
+        self.roomy + self.away() >= with_surge(replicas)
+    }
+
+    pub(super) const fn has_spare_now(&self, replicas: usize) -> bool {
+        self.roomy >= with_surge(replicas)
+    }
 }
 
-fn toleration_for(taint: &Taint) -> Toleration {
-    Toleration {
-        key: taint.key.to_string(),
-        operator: if taint.value.is_empty() { "Exists" } else { "Equal" }.to_owned(),
-        value: taint.value.to_string(),
-        effect: taint.effect.to_string(),
-        toleration_seconds: None,
-    }
+const fn with_surge(replicas: usize) -> usize {
+    replicas.saturating_add(replicas.div_ceil(4))
 }
 
-fn suitable_nodes<'a>(
-    snapshot: &'a Snapshot,
-    subject: &Subject,
-    tolerations: Vec<Toleration>,
-) -> Vec<&'a Node> {
-    let spec = PodSpec { tolerations: tolerations.into(), ..subject.spec.clone() };
-    let constraints = NodeConstraints::from_spec(&spec);
-    let small = scheduling::nodes_too_small(snapshot, &spec);
-    let small: BTreeSet<&String> = small.iter().map(|node| &node.metadata.name).collect();
-    let nodes = snapshot.nodes.loaded().iter();
-    nodes
-        .filter(|node| is_linux(node) && !small.contains(&node.metadata.name))
-        .filter(|node| scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits)
-        .collect()
+fn is_eligible(snapshot: &Snapshot, node: &Node, constraints: &NodeConstraints) -> bool {
+    is_linux(node)
+        && !taints::is_being_removed(node)
+        && scheduling::could_ever_run(snapshot, node, constraints) == Decision::Fits
 }
 
 fn is_linux(node: &Node) -> bool {
     node.metadata.labels.get_str("kubernetes.io/os").is_none_or(|system| system == "linux")
 }
 
-/// Returns whether the node has an extended resource, recognized by its vendor prefix.
-fn has_extended_resource(node: &Node) -> bool {
-    node.status.allocatable.keys().any(|resource| resource.contains('/'))
+fn temporary_hindrance(node: &Node) -> Option<Hindrance> {
+    if !node.is_ready() {
+        return Some(Hindrance::NotReady);
+    }
+    if node.spec.unschedulable {
+        return Some(Hindrance::Cordoned);
+    }
+    let mut blocking = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
+    let taint = blocking.find(|taint| taints::is_temporary(&taint.key))?;
+    Some(Hindrance::TemporaryTaint(taint.key.clone()))
 }

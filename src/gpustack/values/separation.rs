@@ -2,8 +2,9 @@
 //!
 //! The scheduler never moves a pod back, so a replacement must wait for the uncordon rather than join
 //! another replica. A spread does that if it still counts the cordoned node, as it does without
-//! `nodeTaintsPolicy: Honor`. With `matchLabelKeys`, a rule ignores the pods of the old revision, so
-//! that a rollout needs no spare node. Pods that bind a host port must avoid the old ones, too.
+//! `nodeTaintsPolicy: Honor`. With `minDomains`, it also waits for the replacement of a deleted node.
+//! With `matchLabelKeys`, a rule ignores the pods of the old revision, so that a rollout needs no
+//! spare node. Pods that bind a host port must avoid the old ones, too.
 
 use serde_json::json;
 
@@ -13,10 +14,11 @@ use crate::cluster::objects::{
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::selectors;
 
-use super::{HOSTNAME_LABEL, NodePool, Settings, Subject, ZONE_LABEL};
+use super::{HOSTNAME_LABEL, NodePool, Settings, SharedNode, Subject, ZONE_LABEL};
 
 const REQUIRED: &str = "DoNotSchedule";
 const PREFERRED: &str = "ScheduleAnyway";
+const HONOR: &str = "Honor";
 const REVISION_LABEL: &str = "pod-template-hash";
 
 struct Separation<'a> {
@@ -29,13 +31,83 @@ struct Separation<'a> {
     revisions_overlap: bool,
 }
 
-/// Adds or corrects the rule. Returns whether the replicas then never share a node.
-pub(super) fn keep_apart(subject: &Subject, nodes: &NodePool, settings: &mut Settings) -> bool {
+/// Returns whether the component has a required rule that keeps its replicas apart.
+pub(super) fn is_required(subject: &Subject) -> bool {
+    has_required_anti_affinity(subject) || required_spread(subject).is_some()
+}
+
+/// Returns whether the replicas beyond the number of nodes stay Pending or crash.
+pub(super) fn allows_one_per_node(subject: &Subject, nodes: &NodePool) -> bool {
+    let has_zero_minimum = |spread: &TopologySpreadConstraint| {
+        let min_domains = spread.min_domains.and_then(|count| usize::try_from(count).ok());
+        min_domains > Some(nodes.total())
+            || nodes.has_empty_domain(spread.node_taints_policy.as_deref() == Some(HONOR))
+    };
+    subject.binds_host_port
+        || has_required_anti_affinity(subject)
+        || required_spread(subject).is_some_and(has_zero_minimum)
+}
+
+fn has_required_anti_affinity(subject: &Subject) -> bool {
+    let rules = &subject.current.affinity.pod_anti_affinity;
+    let terms = &rules.required_during_scheduling_ignored_during_execution;
+    terms.iter().any(|term| separates_nodes(subject, term))
+}
+
+fn required_spread(subject: &Subject) -> Option<&TopologySpreadConstraint> {
+    subject.current.spread.iter().find(|spread| is_strict(subject, spread))
+}
+
+fn is_strict(subject: &Subject, spread: &TopologySpreadConstraint) -> bool {
+    spread.topology_key == HOSTNAME_LABEL
+        && spread.when_unsatisfiable == REQUIRED
+        && spread.max_skew == 1
+        && selects_own_pods(subject, spread.label_selector.as_ref())
+}
+
+fn selects_own_pods(subject: &Subject, selector: Option<&LabelSelector>) -> bool {
+    selector.is_some_and(|selector| selectors::matches(selector, &subject.labels))
+}
+
+fn separates_nodes(subject: &Subject, term: &PodAffinityTerm) -> bool {
+    term.topology_key == HOSTNAME_LABEL && selects_own_pods(subject, term.label_selector.as_ref())
+}
+
+/// Sets `minDomains` to the replicas, up to the number of nodes. With fewer domains, the scheduler
+/// allows one pod on each (`podtopologyspread/filtering.go`, minMatchNum).
+pub(super) fn set_min_domains(subject: &Subject, nodes: &NodePool, settings: &mut Settings) {
+    if nodes.lacks_min_domains || settings.replicas < 2 {
+        return;
+    }
+    let (replicas, total) = (settings.replicas, nodes.total());
+    let wanted = if nodes.is_assumed { 2 } else { replicas.min(total.max(2)) };
+    for spread in settings.spread.iter_mut().filter(|spread| is_strict(subject, spread)) {
+        let is_kept = match spread.min_domains.and_then(|own| usize::try_from(own).ok()) {
+            // On one node, a new `minDomains` would only keep the second pod Pending.
+            None => total < 2,
+            Some(own) if nodes.is_assumed => own >= wanted,
+            Some(own) => (replicas..=total).contains(&own),
+        };
+        if !is_kept {
+            spread.min_domains = i64::try_from(wanted).ok();
+        }
+    }
+}
+
+/// Adds or corrects the rule.
+///
+/// # Errors
+/// Fails if the replicas may still share a node.
+pub(super) fn keep_apart(
+    subject: &Subject,
+    nodes: &NodePool,
+    settings: &mut Settings,
+) -> Result<(), SharedNode> {
     let most = settings.replicas.max(subject.autoscaler_maximum);
     let separation = Separation {
         subject,
         nodes,
-        has_node_each: most <= nodes.total,
+        has_node_each: most <= nodes.total(),
         has_spare_node: nodes.has_spare(most),
         revisions_overlap: !settings.recreates && !subject.binds_host_port,
     };
@@ -47,13 +119,22 @@ pub(super) fn keep_apart(subject: &Subject, nodes: &NodePool, settings: &mut Set
         }
     }
 
+    // Unlike an old spread, an anti-affinity still holds when a node is deleted.
+    let can_add_affinity = subject.keys.affinity.is_some() && !subject.shares_affinity;
+    let prefers_affinity = can_add_affinity
+        && nodes.lacks_min_domains
+        && separation.has_node_each
+        && !separation.revisions_overlap;
     if separation.keep_anti_affinity(settings) {
-        true
-    } else if subject.keys.spread.is_some() {
-        separation.set_spread(&mut settings.spread);
-        separation.has_node_each
+        Ok(())
+    } else if subject.keys.spread.is_some() && !prefers_affinity {
+        separation.set_spread(&mut settings.spread)
+    } else if can_add_affinity {
+        separation.add_anti_affinity(settings)
+    } else if separation.has_node_each {
+        Err(SharedNode::NoChartKey)
     } else {
-        subject.keys.affinity.is_some() && separation.add_anti_affinity(settings)
+        Err(SharedNode::TooFewNodes)
     }
 }
 
@@ -64,19 +145,13 @@ fn count_by_revision(label_keys: &mut Vec<String>) {
 }
 
 impl Separation<'_> {
-    fn selects_own_pods(&self, selector: Option<&LabelSelector>) -> bool {
-        selector.is_some_and(|selector| selectors::matches(selector, &self.subject.labels))
-    }
-
-    fn separates_nodes(&self, term: &PodAffinityTerm) -> bool {
-        term.topology_key == HOSTNAME_LABEL && self.selects_own_pods(term.label_selector.as_ref())
-    }
-
     /// Makes the user's required anti-affinity work in a rollout. Returns whether there is one.
     fn keep_anti_affinity(&self, settings: &mut Settings) -> bool {
         let rules = &mut settings.affinity.pod_anti_affinity;
         let mut terms = rules.required_during_scheduling_ignored_during_execution.iter_mut();
-        let Some(term) = terms.find(|term| self.separates_nodes(term)) else { return false };
+        let Some(term) = terms.find(|term| separates_nodes(self.subject, term)) else {
+            return false;
+        };
         if self.subject.keys.affinity.is_none() {
             return true;
         }
@@ -93,12 +168,21 @@ impl Separation<'_> {
         true
     }
 
-    fn set_spread(&self, constraints: &mut Vec<TopologySpreadConstraint>) {
+    fn set_spread(
+        &self,
+        constraints: &mut Vec<TopologySpreadConstraint>,
+    ) -> Result<(), SharedNode> {
         let over_nodes = constraints.iter_mut().filter(|own| own.topology_key == HOSTNAME_LABEL);
-        // A requirement would keep the surplus replicas Pending beside a tainted node.
-        let can_require = self.has_node_each || self.subject.binds_host_port;
+        // Beside a tainted node, a requirement allows one pod on each node. That would keep surplus
+        // replicas Pending, and on an old server the surge pods, too.
+        let stalls = self.revisions_overlap
+            && self.nodes.lacks_spread_label_keys
+            && !self.has_spare_node
+            && self.nodes.has_empty_domain(false);
+        let can_require = self.has_node_each && !stalls || self.subject.binds_host_port;
         match over_nodes.max_by_key(|own| own.when_unsatisfiable == REQUIRED) {
             Some(constraint) if can_require => self.correct(constraint),
+            Some(constraint) if stalls => PREFERRED.clone_into(&mut constraint.when_unsatisfiable),
             Some(_) => {}
             None => {
                 let strength = if can_require { REQUIRED } else { PREFERRED };
@@ -109,6 +193,16 @@ impl Separation<'_> {
                     constraints.push(self.new_constraint(ZONE_LABEL, PREFERRED));
                 }
             }
+        }
+
+        if !self.has_node_each {
+            Err(SharedNode::TooFewNodes)
+        } else if stalls {
+            Err(SharedNode::NoLabelKeys)
+        } else if self.nodes.lacks_min_domains && !self.has_spare_node {
+            Err(SharedNode::NoMinDomains)
+        } else {
+            Ok(())
         }
     }
 
@@ -129,18 +223,19 @@ impl Separation<'_> {
     fn correct(&self, constraint: &mut TopologySpreadConstraint) {
         constraint.max_skew = 1;
         REQUIRED.clone_into(&mut constraint.when_unsatisfiable);
-        if !self.selects_own_pods(constraint.label_selector.as_ref()) {
+        if !selects_own_pods(self.subject, constraint.label_selector.as_ref()) {
             constraint.label_selector = Some(self.subject.selector.clone());
         }
         if self.subject.binds_host_port {
             constraint.match_label_keys.clear();
         }
         if self.subject.binds_host_port || !self.has_spare_node {
-            constraint.node_taints_policy.take_if(|policy| policy == "Honor");
+            constraint.node_taints_policy.take_if(|policy| policy == HONOR);
         }
 
         // Old pods that did not follow the constraint would skew the placement of the new ones.
-        let is_changed = !self.subject.current.spread.contains(constraint);
+        let is_changed =
+            !self.subject.current.spread.contains(constraint) || constraint.min_domains.is_none();
         if self.revisions_overlap
             && !self.nodes.lacks_spread_label_keys
             && (is_changed || !self.has_spare_node)
@@ -149,16 +244,17 @@ impl Separation<'_> {
         }
     }
 
-    /// Adds an anti-affinity. Returns whether it is required, which it is unless that stalls rollouts.
-    fn add_anti_affinity(&self, settings: &mut Settings) -> bool {
+    /// Adds an anti-affinity, which is required unless that stalls rollouts under every strategy.
+    fn add_anti_affinity(&self, settings: &mut Settings) -> Result<(), SharedNode> {
         let mut term = PodAffinityTerm {
             topology_key: HOSTNAME_LABEL.to_owned(),
             label_selector: Some(self.subject.selector.clone()),
             ..PodAffinityTerm::default()
         };
         let has_label_keys = !self.nodes.lacks_affinity_label_keys;
-        let is_required = self.has_node_each
-            && (has_label_keys || self.has_spare_node || !self.revisions_overlap);
+        let stalls = self.revisions_overlap && !has_label_keys && !self.has_spare_node;
+        let is_required = self.has_node_each && (!stalls || self.subject.keys.strategy.is_some());
+        settings.recreates |= is_required && stalls;
 
         let rules = &mut settings.affinity.pod_anti_affinity;
         let preferred = &mut rules.preferred_during_scheduling_ignored_during_execution;
@@ -167,7 +263,8 @@ impl Separation<'_> {
                 count_by_revision(&mut term.match_label_keys);
             }
             rules.required_during_scheduling_ignored_during_execution.push(term);
-        } else if !preferred.iter().any(|own| self.separates_nodes(&own.pod_affinity_term)) {
+        } else if !preferred.iter().any(|own| separates_nodes(self.subject, &own.pod_affinity_term))
+        {
             preferred.push(WeightedPodAffinityTerm { weight: 100, pod_affinity_term: term });
         }
 
@@ -181,6 +278,13 @@ impl Separation<'_> {
             *required_nodes =
                 from_json(&json!({"nodeSelectorTerms": [{"matchExpressions": [linux]}]})).ok();
         }
-        is_required
+
+        if is_required {
+            Ok(())
+        } else if self.has_node_each {
+            Err(SharedNode::NoLabelKeys)
+        } else {
+            Err(SharedNode::TooFewNodes)
+        }
     }
 }

@@ -7,12 +7,19 @@ use crate::cluster::objects::{Affinity, TopologySpreadConstraint};
 use crate::document::helm_values::{HelmSetting, HelmValue, ordered_map};
 use crate::gpustack::components::ComponentId;
 
-use super::node_pool::default_tolerations;
-use super::{Budget, CONTROL_PLANE_TAINTS, Field, Recommendation};
+use super::{Budget, CONTROL_PLANE_TAINTS, Field, Recommendation, tolerations};
 
 /// The keys that come first in a map, in the order of Kubernetes' documentation.
-const LEADING_KEYS: [&str; 7] =
-    ["weight", "maxSkew", "topologyKey", "whenUnsatisfiable", "key", "operator", "value"];
+const LEADING_KEYS: [&str; 8] = [
+    "weight",
+    "maxSkew",
+    "minDomains",
+    "topologyKey",
+    "whenUnsatisfiable",
+    "key",
+    "operator",
+    "value",
+];
 
 impl Recommendation {
     /// Returns the recommended value of a field, or `None` if the values should not set it.
@@ -116,5 +123,5 @@ pub(crate) fn spread_setting(
 
 /// Builds the setting for the chart's default tolerations.
 pub(crate) fn tolerations_setting(id: ComponentId) -> HelmSetting {
-    HelmSetting::new(id.info().tolerations_key, to_value(&default_tolerations()))
+    HelmSetting::new(id.info().tolerations_key, to_value(&tolerations::defaults()))
 }

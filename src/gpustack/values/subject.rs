@@ -1,6 +1,6 @@
 //! The input of a recommendation: a component's current settings, and what its chart can set.
 
-use crate::cluster::objects::{Deployment, LabelSelector, PodSpec, StringMap};
+use crate::cluster::objects::{Deployment, LabelSelector, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::{ComponentId, LossImpact, NAME_LABEL, PART_OF_LABEL};
 use crate::gpustack::serving::ServingComponent;
@@ -9,8 +9,7 @@ use crate::gpustack::setting::ValuesLocation;
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::kubernetes::{host_ports, selectors};
 
-use super::node_pool::default_tolerations;
-use super::{Budget, MAX_USEFUL_NODES, Settings};
+use super::{Budget, MAX_USEFUL_NODES, Settings, tolerations};
 
 /// The keys that the installed chart has for a component, without the prefix of a parent chart.
 #[derive(Clone, Copy, Debug, Default)]
@@ -29,10 +28,13 @@ pub(crate) struct ChartKeys {
 pub(crate) struct Subject {
     /// `None` for a part of the gateway.
     pub id: Option<ComponentId>,
+    /// `None` if it is only planned.
+    pub key: Option<WorkloadKey>,
     pub keys: ChartKeys,
     pub current: Settings,
     pub binds_host_port: bool,
-    pub(super) is_installed: bool,
+    /// Whether the snapshot controller gets the same affinity, so that it would avoid these pods.
+    pub(super) shares_affinity: bool,
     /// The number of replicas above which it becomes no more available.
     pub(super) useful_replicas: usize,
     /// The maximum of its autoscaler, or 0.
@@ -79,7 +81,7 @@ impl Subject {
         let current = Settings {
             replicas: 1,
             recreates: strategy_key.is_some_and(|key| location.required_version(key).is_none()),
-            tolerations: default_tolerations(),
+            tolerations: tolerations::defaults(),
             ..Settings::default()
         };
         let selector = LabelSelector { match_labels: labels.clone(), ..LabelSelector::default() };
@@ -102,10 +104,37 @@ impl Subject {
         if id == ComponentId::Worker {
             return subject;
         }
+        if id == ComponentId::NfsController {
+            let others = snapshot.deployments.loaded_in_namespace(&deployment.metadata.namespace);
+            let mut ids = others.iter().filter_map(ComponentId::from_deployment);
+            subject.shares_affinity = ids.any(|other| other == ComponentId::SnapshotController);
+        }
         let portable = Self::planned(id, location, subject.name()).selector;
         if selectors::matches(&portable, &subject.labels) {
             subject.selector = portable;
         }
+        subject
+    }
+
+    /// Describes a component that was installed from its own chart, or without Helm. The operator's
+    /// chart bundles those charts, so their keys differ only in the prefix.
+    pub(crate) fn in_own_chart(
+        snapshot: &Snapshot,
+        id: ComponentId,
+        deployment: &Deployment,
+    ) -> Self {
+        let mut subject = Self::installed(snapshot, id, ValuesLocation::default(), deployment);
+        let own = |key: &'static str| key.split_once('.').map_or(key, |(_, rest)| rest);
+        let bundled = subject.keys;
+        subject.keys = ChartKeys {
+            replicas: bundled.replicas.map(own),
+            budget: bundled.budget.map(|(key, switch)| (own(key), switch)),
+            strategy: bundled.strategy.map(own),
+            // GPUStack has added this key to its copy of the NFS chart.
+            spread: if id == ComponentId::NfsController { None } else { bundled.spread.map(own) },
+            affinity: bundled.affinity.map(own),
+            tolerations: bundled.tolerations.map(own),
+        };
         subject
     }
 
@@ -128,6 +157,16 @@ impl Subject {
         self.labels.get_str(name_override(self.id?)?.1)
     }
 
+    /// Returns the replicas, or the maximum of its autoscaler.
+    pub(super) fn most_replicas(&self) -> usize {
+        self.current.replicas.max(self.autoscaler_maximum)
+    }
+
+    pub(super) fn owns(&self, pod: &Pod) -> bool {
+        self.key.as_ref().is_some_and(|key| key.namespace == pod.metadata.namespace.as_str())
+            && selectors::matches(&self.selector, &pod.metadata.labels)
+    }
+
     fn from_deployment(snapshot: &Snapshot, deployment: &Deployment) -> Self {
         let (meta, template) = (&deployment.metadata, &deployment.spec.template);
         let key = WorkloadKey::new("Deployment", &meta.namespace, &meta.name);
@@ -142,7 +181,7 @@ impl Subject {
         };
         Self {
             current,
-            is_installed: true,
+            key: Some(key),
             binds_host_port: !host_ports::bound_ports(&template.spec).is_empty(),
             autoscaler_maximum: maximum.try_into().unwrap_or(0),
             labels: StringMap::clone(&template.metadata.labels),

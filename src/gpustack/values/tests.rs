@@ -63,13 +63,13 @@ fn a_recommendation_is_a_fixpoint() {
         let first = planned(id, nodes);
         let applied = Subject { current: first.wanted.clone(), ..first.subject };
         assert_eq!(recommend(applied, NodeInfo::Count(nodes)).wanted, first.wanted, "{id:?}");
-        assert!(!first.may_share_node, "{id:?} on {nodes} nodes");
+        assert_eq!(first.shared_node, None, "{id:?} on {nodes} nodes");
     }
 }
 
 #[test]
 fn a_spread_that_works_is_kept() {
-    let honor = spread("nodeTaintsPolicy: Honor");
+    let honor = spread("nodeTaintsPolicy: Honor, minDomains: 4");
     assert!(!installed(Kueue, 4, &honor, &plain("123456")).changes_placement());
     assert_eq!(
         installed(Kueue, 3, &honor, &plain("123")).wanted.spread[0].node_taints_policy,
@@ -80,7 +80,7 @@ fn a_spread_that_works_is_kept() {
 #[test]
 fn a_host_port_needs_a_spread_that_counts_all_pods_and_nodes() {
     let weak = spread("nodeTaintsPolicy: Honor, matchLabelKeys: [pod-template-hash]");
-    let strict = installed(NfsController, 2, &spread(""), &plain("123456"));
+    let strict = installed(NfsController, 2, &spread("minDomains: 2"), &plain("123456"));
     assert_eq!(installed(NfsController, 2, &weak, &plain("123456")).wanted, strict.subject.current);
 }
 
@@ -95,7 +95,8 @@ fn surplus_replicas_are_kept_and_can_be_accepted() {
 #[test]
 fn an_old_scheduler_needs_a_spare_node_for_a_required_anti_affinity() {
     let status = "allocatable: {pods: '9'}, nodeInfo: {kubeletVersion: v1.30.1}";
-    let may_share = |names| installed(NfdMaster, 1, "", &nodes(names, "", status)).may_share_node;
+    let may_share =
+        |names| installed(NfdMaster, 1, "", &nodes(names, "", status)).shared_node.is_some();
     assert_eq!(["12", "123"].map(may_share), [true, false]);
 }
 
@@ -117,4 +118,59 @@ fn the_users_own_pdb_gets_no_second_one() {
     let budget = "---\n{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: own, namespace: a}, \
         spec: {minAvailable: 1, selector: {matchLabels: {app: a}}}}";
     assert_eq!(installed(Kueue, 2, "", &(plain("123") + budget)).setting(Field::Budget), None);
+}
+
+#[test]
+fn min_domains_equals_the_replicas_on_a_server_that_has_it() {
+    assert_eq!([2, 3, 6].map(|nodes| planned(Kueue, nodes).min_domains()), [2, 3, 3].map(Some));
+    let old = nodes("12", "", "allocatable: {pods: '9'}, nodeInfo: {kubeletVersion: v1.26.9}");
+    let kueue = installed(Kueue, 1, "", &old);
+    assert_eq!((kueue.min_domains(), kueue.shared_node), (None, Some(SharedNode::NoMinDomains)));
+}
+
+#[test]
+fn a_reserved_node_is_used_only_if_there_is_no_other() {
+    let taint = "taints: [{key: dedicated, value: database, effect: NoSchedule}]";
+    let reserved = nodes("9", taint, "allocatable: {pods: '9', vpc.amazonaws.com/pod-eni: '9'}");
+    let adds_taint =
+        |names| installed(Kueue, 1, "", &(plain(names) + &reserved)).added_taint.is_some();
+    assert_eq!(["", "1", "12"].map(adds_taint), [true, false, false]);
+}
+
+#[test]
+fn the_toleration_of_a_drainers_taint_is_dropped() {
+    let own = "tolerations: [{key: karpenter.sh/disrupted, operator: Exists}, {key: own, operator: Exists}]";
+    let tolerations = installed(Kueue, 1, own, &plain("12")).wanted.tolerations;
+    assert_eq!(
+        tolerations.into_iter().map(|toleration| toleration.key).collect::<Vec<_>>(),
+        ["own"]
+    );
+}
+
+#[test]
+fn a_cordoned_node_neither_lowers_nor_justifies_replicas() {
+    let cluster = plain("12") + &nodes("3", "unschedulable: true", "allocatable: {pods: '9'}");
+    assert_eq!(installed(Kueue, 1, "", &cluster).wanted.replicas, 2);
+    assert_eq!(installed(Kueue, 3, &spread("minDomains: 3"), &cluster).wanted.replicas, 3);
+}
+
+#[test]
+fn stranded_replicas_are_lowered_but_never_to_one() {
+    let lowered = |names| {
+        let kueue = installed(Kueue, 3, &spread("minDomains: 3"), &plain(names));
+        (kueue.wanted.replicas, kueue.min_domains())
+    };
+    assert_eq!(["1", "12", "123"].map(lowered), [(2, Some(2)), (2, Some(2)), (3, Some(3))]);
+}
+
+#[test]
+fn new_replicas_do_not_share_the_last_room_of_a_node() {
+    let cluster = snapshot(&(plain("1") + &nodes("2", "", "allocatable: {pods: '1'}")));
+    let subjects = [Worker, Kueue].map(|id| {
+        let mut subject = Subject::planned(id, ValuesLocation::default(), None);
+        subject.current.replicas = 0;
+        subject
+    });
+    let both = recommend_together(&subjects, NodeInfo::Snapshot(&cluster));
+    assert_eq!(both.iter().map(|own| own.wanted.replicas).collect::<Vec<_>>(), [2, 1]);
 }

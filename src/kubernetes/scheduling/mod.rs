@@ -48,12 +48,14 @@ mod volume_restrictions;
 mod volume_zone;
 mod volumes;
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, PodSpec, Taint, TopologySpreadConstraint, Volume};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::taints;
 use crate::kubernetes::versions::NUMERIC_TOLERATIONS;
 
 use self::dynamic_resources::DynamicResources;
@@ -81,7 +83,7 @@ pub use self::topology_spread::{SpreadCounts, spread_counts, violated_spreads};
 pub use self::volume_limits::{csi_driver, pod_csi_drivers};
 pub(crate) use self::volumes::class_of_new_claim;
 pub use self::volumes::{SingleAttachVolume, single_attach_volume, unread_storage_lists};
-pub(crate) use resources_fit::{is_too_small, nodes_too_small};
+pub(crate) use resources_fit::{has_room, is_too_small, nodes_too_small};
 
 /// The result of the scheduler's filters for one pod and node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -137,20 +139,23 @@ pub(crate) fn depends_on_other_pods(spec: &PodSpec) -> bool {
         || spec.topology_spread_constraints.iter().any(hard)
 }
 
-/// Returns a copy of the node without its cordon and its transient `node.kubernetes.io/*` taints.
-fn without_transient_state(node: &Node) -> Node {
+/// Returns the node without its cordon, and without the taints whose key `is_dropped` accepts.
+fn without_cordon_and_taints(node: &Node, is_dropped: fn(&str) -> bool) -> Cow<'_, Node> {
+    if !node.spec.unschedulable && !node.spec.taints.iter().any(|taint| is_dropped(&taint.key)) {
+        return Cow::Borrowed(node);
+    }
     let mut copy = Node { spec: node.spec.clone(), ..Node::default() };
     copy.metadata.name.clone_from(&node.metadata.name);
     copy.metadata.labels.clone_from(&node.metadata.labels);
     copy.status.declared_features.clone_from(&node.status.declared_features);
     copy.status.allocatable.clone_from(&node.status.allocatable);
     copy.spec.unschedulable = false;
-    copy.spec.taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
-    copy
+    copy.spec.taints.retain(|taint| !is_dropped(&taint.key));
+    Cow::Owned(copy)
 }
 
 /// Decides whether a node could run the pod if it were empty and uncordoned, from its taints and
-/// the pod's node constraints. Transient condition taints are ignored.
+/// the pod's node constraints. Temporary taints are ignored, unless they announce its removal.
 pub(crate) fn could_ever_run(
     snapshot: &Snapshot,
     node: &Node,
@@ -159,7 +164,7 @@ pub(crate) fn could_ever_run(
     if let Err(unread) = snapshot.nodes.all() {
         return Decision::Unknown(Undecided::from_unread(unread));
     }
-    let node = without_transient_state(node);
+    let node = without_cordon_and_taints(node, taints::ends_with_return);
     let state = NodeState::new(&node);
     let filters: [&dyn Fn() -> Decision; _] = [
         &|| node_name::filter(&state, constraints),
@@ -170,13 +175,18 @@ pub(crate) fn could_ever_run(
     combine_decisions(filters.iter().map(|filter| filter()))
 }
 
+/// Returns whether a node matches a pod's node selector and required node affinity.
+pub(crate) fn matches_node_affinity(node: &Node, constraints: &NodeConstraints) -> bool {
+    node_affinity::filter(&NodeState::new(node), constraints) == Decision::Fits
+}
+
 /// Returns the permanent taint that keeps such a pod off the node.
 pub(crate) fn blocking_taint(
     snapshot: &Snapshot,
     node: &Node,
     constraints: &NodeConstraints,
 ) -> Option<Taint> {
-    let node = without_transient_state(node);
+    let node = without_cordon_and_taints(node, taints::is_temporary);
     let state = NodeState::new(&node);
     let (tolerance, taint) = taint_toleration::least_tolerated(
         &state,

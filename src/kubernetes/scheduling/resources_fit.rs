@@ -8,10 +8,10 @@ use litemap::LiteMap;
 
 use super::dynamic_resources::is_device_class_resource;
 use super::{Decision, FilterPlugin, NodeState, Rejection, Requests, Undecided};
-use crate::cluster::objects::Node;
 use crate::cluster::objects::{
     Container, ContainerStatus, DeviceClass, PodSpec, PodStatus, QuantityText, ResourceList,
 };
+use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::{MISSING_NODE_STATUS, Snapshot};
 use crate::kubernetes::cache::address_of;
 use crate::kubernetes::quantity::Quantity;
@@ -317,6 +317,32 @@ pub(crate) fn is_too_small(node: &Node, spec: &PodSpec) -> bool {
         is_checked_resource(name) && has.is_some_and(|has| has < i128::from(*amount))
     };
     !allocatable.is_empty() && requests(spec).iter().any(lacks)
+}
+
+/// Returns whether a node has room for a pod beside the `running` and the `added` ones. An amount
+/// that is not known counts as enough.
+pub(crate) fn has_room<'a>(
+    node: &'a Node,
+    running: impl Iterator<Item = &'a Pod>,
+    added: &[&'a PodSpec],
+    spec: &'a PodSpec,
+) -> bool {
+    let running = running.map(|pod| pod_requests(&pod.spec, Some(&pod.status)));
+    let wanted = pod_requests(spec, None);
+    let (mut total, mut pods) = (wanted.clone(), 1);
+    for requests in running.chain(added.iter().map(|spec| pod_requests(spec, None))) {
+        add_requests(&mut total, &requests);
+        pods += 1;
+    }
+
+    let allocatable = parse_allocatable(&node.status.allocatable);
+    let exceeds = |name: &str, amount: Option<i128>| {
+        let limit = allocatable.get(name).copied().flatten();
+        amount.zip(limit).is_some_and(|(amount, limit)| amount > limit)
+    };
+    let mut requested = wanted.iter().filter(|(_, amount)| **amount > Some(0));
+    !exceeds("pods", Some(pods))
+        && !requested.any(|(name, _)| exceeds(name, amount_of(&total, name)))
 }
 
 /// Returns the nodes that are too small for a pod. It checks only one node of each size.

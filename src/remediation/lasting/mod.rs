@@ -9,6 +9,7 @@ pub(crate) mod events;
 pub(crate) mod fix_list;
 pub(crate) mod proof;
 pub(crate) mod release;
+pub(crate) mod upgrade;
 
 use std::collections::BTreeSet;
 
@@ -90,7 +91,7 @@ pub(crate) fn advise_on_view(
             evaluator.evaluate(&repaired, &BTreeSet::from([Event::View]), Depth::Quick);
         faults.claim(&mut standing, &after);
     }
-    causes::blame_unready_replicas(&mut problems, &standing);
+    causes::blame_unready_replicas(snapshot, &mut problems, &standing);
     problems.extend(standing.iter().cloned());
     let (broken, problems): (Vec<_>, Vec<_>) =
         problems.into_iter().partition(Problem::needs_repair);

@@ -12,6 +12,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::fix::FixId;
 use crate::document::risk::{Cause, ChosenFix, Cure, Risk};
+use crate::document::rollout::RolloutPreflight;
 use crate::fixes::Cost;
 use crate::fixes::recommended::Recommended;
 use crate::fixes::{Fix, FixContext, FixKind, lasting};
@@ -52,8 +53,10 @@ impl ReleasePlan {
         }
         let context = FixContext::new(snapshot, Some(install));
         let keys = snapshot.deployments.loaded().iter().map(WorkloadKey::from_deployment);
-        let components: Vec<Recommended<'_>> =
-            keys.filter_map(|key| Recommended::find(context, &key)).collect();
+        let components: Vec<Recommended<'_>> = keys
+            .filter_map(|key| Recommended::find(context, &key))
+            .filter(Recommended::is_bundled)
+            .collect();
         let fixes: Vec<Fix> = components.iter().flat_map(Recommended::all_fixes).collect();
 
         if fixes.is_empty() {
@@ -89,10 +92,9 @@ impl ReleasePlan {
         plan.harmless = plan.fixes.iter().map(|chosen| chosen.fix.id()).collect();
         plan.fixes.retain(|chosen| !chosen.fix.values.is_empty());
         plan.keep_replicas(context, install.namespace);
-        let is_partial = !snapshot.has_whole_lists()
-            && snapshot.assumptions.iter().any(Assumption::is_about_unread_objects);
-        if is_partial && let Some(first) = plan.fixes.first_mut() {
-            let text = "this was checked only against the objects in the files. If they hold the whole cluster, add --complete";
+        if let (Some(text), Some(first)) =
+            (describe_partial_files(snapshot), plan.fixes.first_mut())
+        {
             first.fix.costs.push(Cost::Trade(text.to_owned()));
         }
         Some(plan)
@@ -111,22 +113,10 @@ impl ReleasePlan {
 
     /// Returns whether the rollouts finish if they all start together.
     fn finishes(&self, evaluator: &Evaluator<'_>, snapshot: &Snapshot) -> bool {
-        let changes: Vec<String> =
-            self.commands(evaluator).iter().map(ToString::to_string).collect();
-        let Ok(change) = what_if::Invocation::default().stage(snapshot, &changes) else {
-            return false;
-        };
-        let options = rollout::Options {
-            each: None,
-            max_downtime: None,
-            request: evaluator.options,
-            searches_fixes: false,
-            run_limit: Some(2 * events::QUICK_ROLLOUT_RUNS),
-        };
-        let findings = rollout::assess(snapshot, change, &options).findings;
-        !findings
-            .iter()
-            .any(|finding| matches!(finding.code, Code::RolloutStalls | Code::RolloutRejected))
+        let rollouts = simulate_rollouts(snapshot, &self.commands(evaluator), evaluator.options);
+        let stops =
+            |finding: &Finding| matches!(finding.code, Code::RolloutStalls | Code::RolloutRejected);
+        rollouts.is_some_and(|rollouts| !rollouts.findings.iter().any(stops))
     }
 
     /// Adds the replicas that were raised by hand, which the upgrade would reset.
@@ -215,6 +205,31 @@ impl ReleasePlan {
         }
         is_cured
     }
+}
+
+/// Returns the limit of a simulation on files that may lack objects.
+pub(super) fn describe_partial_files(snapshot: &Snapshot) -> Option<&'static str> {
+    let is_partial = !snapshot.has_whole_lists()
+        && snapshot.assumptions.iter().any(Assumption::is_about_unread_objects);
+    is_partial.then_some("this was checked only against the objects in the files. If they hold the whole cluster, add --complete")
+}
+
+/// Predicts the rollouts that some commands start together.
+pub(super) fn simulate_rollouts(
+    snapshot: &Snapshot,
+    commands: &[PlanCommand],
+    request: &ViewOptions,
+) -> Option<RolloutPreflight> {
+    let changes: Vec<String> = commands.iter().map(ToString::to_string).collect();
+    let change = what_if::Invocation::default().stage(snapshot, &changes).ok()?;
+    let options = rollout::Options {
+        each: None,
+        max_downtime: None,
+        request,
+        searches_fixes: false,
+        run_limit: Some(2 * events::QUICK_ROLLOUT_RUNS),
+    };
+    Some(rollout::assess(snapshot, change, &options))
 }
 
 /// Returns the problems that `verify` finds without a simulation.

@@ -234,13 +234,28 @@ fn deadlocked_servers(snapshot: &Snapshot, problems: &[Problem]) -> Vec<Workload
 }
 
 /// Gives the outage of a workload that lacks Ready replicas that cause, unless it has another one.
-pub(crate) fn blame_unready_replicas(outages: &mut [Problem], standing: &[Problem]) {
-    let unready =
-        standing.iter().filter(|problem| problem.cause == Cause::Other(Code::ReplicasNotReady));
+/// A replacement that finds no node is no other cause while a replica starts on a surviving node.
+pub(crate) fn blame_unready_replicas(
+    snapshot: &Snapshot,
+    outages: &mut [Problem],
+    standing: &[Problem],
+) {
+    let unready_cause = Cause::Other(Code::ReplicasNotReady);
+    let unready = standing.iter().filter(|problem| problem.cause == unready_cause);
     let unready: BTreeSet<&ObjectRef> = unready.map(|problem| &problem.subject).collect();
-    for outage in outages {
-        if outage.cause == Cause::Other(outage.code) && unready.contains(&outage.subject) {
-            outage.cause = Cause::Other(Code::ReplicasNotReady);
+    for outage in outages.iter_mut().filter(|outage| unready.contains(&outage.subject)) {
+        let lacks_node = matches!(outage.cause, Cause::SpreadCountsFailedNode | Cause::NoRoom);
+        if outage.cause == Cause::Other(outage.code)
+            || lacks_node && starts_elsewhere(snapshot, outage)
+        {
+            outage.cause = unready_cause;
         }
     }
+}
+
+fn starts_elsewhere(snapshot: &Snapshot, outage: &Problem) -> bool {
+    let ObjectRef { kind, namespace, name } = &outage.subject;
+    let key = WorkloadKey::new(kind.as_str(), namespace.as_deref().unwrap_or_default(), name);
+    let mut pods = workloads::pods_of(snapshot, &key).into_iter();
+    pods.any(|pod| pod.node().is_some() && pod.node() != outage.node.as_deref() && !pod.is_ready())
 }

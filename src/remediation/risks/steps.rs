@@ -11,7 +11,9 @@ use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, CureKind};
 use crate::document::script::Script;
-use crate::fixes::{Applicability, Fix, FixContext, emergency, lasting, node_label, repair};
+use crate::fixes::{
+    Applicability, Fix, FixContext, emergency, lasting, node_label, recommended, repair,
+};
 use crate::kubernetes::health;
 use crate::remediation::remedies;
 
@@ -52,7 +54,8 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         }
         Cause::NoRoom => {
             let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
-            uncordon.into_iter().chain(node_label::candidates(context, &key)).collect()
+            let fixes = uncordon.into_iter().chain(recommended::whole_fix(context, &key));
+            fixes.chain(node_label::candidates(context, &key)).collect()
         }
         // The PDB is right to wait for the pods of a missing node.
         Cause::BlockingBudget if !missing_nodes(context, hazard).is_empty() => {
@@ -152,7 +155,9 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
                 Remedy::new(format!("check that another node has room, and then {}", fix.text))
             }
             Ok(ref fixes) if let Some(fix) = fixes.first().filter(|fix| !fix.values.is_empty()) => {
-                Remedy::new(format!("add a node or free room on one, and then {}", fix.text))
+                let text = format!("add a node or free room on one, and then {}", fix.text);
+                let leads_to_generate = fix.values.iter().any(|value| value.is_generated);
+                return Cure { leads_to_generate, ..Cure::in_words(text) };
             }
             Ok(_) => Remedy::new(format!(
                 "find a node for a second replica of {name}, if it supports one"
@@ -162,6 +167,11 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         Cause::SharedNode => lasting::spread_step(context.snapshot, &key),
         Cause::SharedDomain => {
             Remedy::new(format!("run a replica of {name} on a node that does not stop with these"))
+        }
+        Cause::Other(Code::ReplicasNotReady)
+            if let Some(unready) = first.problems.iter().find(|problem| problem.is_standing()) =>
+        {
+            return Cure::from_remedy(&unready.finding, &unready.finding.remedy);
         }
         _ if let Some(problem) = of_failure => problem.finding.remedy.clone(),
         // The remedy of a drain lasts only for that drain.

@@ -5,11 +5,9 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement};
+use crate::kubernetes::taints::{self, LEAVING_TAINT};
 
 pub(crate) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
-
-/// Taint that keeps all pods off a node that is going away, even if the node is uncordoned.
-const LEAVING_TAINT: &str = "gpustack-ha/leaves";
 
 /// Adds a copy of `old` with its DaemonSet and static pods, and returns the new node's name. Labels
 /// that no other node in the pool has are assumed to have been set manually, and are not copied.
@@ -35,12 +33,7 @@ pub(crate) fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]
         .collect::<crate::cluster::objects::StringMap>()
         .into();
     node.spec.unschedulable = false;
-    // A new node does not inherit taints set by drainers or by the node controller.
-    let kept = old.spec.taints.iter().filter(|taint| {
-        !taint.key.starts_with("node.kubernetes.io/")
-            && !["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", LEAVING_TAINT]
-                .contains(&taint.key.as_str())
-    });
+    let kept = old.spec.taints.iter().filter(|taint| !taints::is_temporary(&taint.key));
     node.spec.taints = kept.cloned().collect::<Vec<_>>().into();
     let others = old.status.conditions.iter().filter(|condition| condition.kind != "Ready");
     let ready = Condition {

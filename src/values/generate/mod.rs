@@ -2,31 +2,36 @@
 //!
 //! A key is written even if the installation has that value, so that the file is complete.
 
+pub(crate) mod report;
 mod text;
+
+use std::sync::Arc;
 
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::helm_values::HelmSetting;
 use crate::document::phrasing::{capitalize, pluralize};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
-use crate::gpustack::serving;
 use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values::{
-    Budget, Field, NodeInfo, Recommendation, Subject, name_override, recommend,
+    Budget, Field, Hindrance, NodeInfo, Recommendation, Subject, name_override, recommend,
 };
-use crate::kubernetes::workloads::WorkloadKey;
 
 /// The recommendations for the cluster in which the chart is, or will be, installed.
 #[derive(Clone, Debug)]
 pub struct TargetCluster {
-    /// The number of nodes that can run the worker.
+    /// The number of nodes that could run the worker if they were empty and in service.
     pub nodes: usize,
     /// The key prefix of the operator's values, and the chart version.
     pub location: ValuesLocation,
     /// The operator's components, starting with the worker, each with the name of its Deployment.
-    components: Vec<(String, Recommendation)>,
+    components: Vec<(String, Arc<Recommendation>)>,
     /// The parts of the gateway that GPUStack's own chart has installed.
-    serving: Vec<(String, Recommendation)>,
+    serving: Vec<(String, Arc<Recommendation>)>,
+    /// The names of the components that are installed separately.
+    separate: Vec<String>,
+    /// The commands that must run before the upgrade.
+    pub(crate) patches: Vec<String>,
 }
 
 impl TargetCluster {
@@ -49,35 +54,52 @@ impl TargetCluster {
         install: Option<&Install<'_>>,
     ) -> Result<Self, NotRead> {
         snapshot.nodes.all()?;
-        let nodes = NodeInfo::Snapshot(snapshot);
         let location = install.and_then(Install::values_location).unwrap_or_default();
-        let mut cluster = Self::new(nodes, location, install);
-        for deployment in snapshot.deployments.loaded() {
-            let key = WorkloadKey::from_deployment(deployment);
-            if let Some(part) = serving::identify_component(snapshot, &key) {
-                let subject = Subject::serving(snapshot, part, deployment);
-                cluster.serving.push((key.name, recommend(subject, nodes)));
-            }
-        }
-        cluster.serving.sort_by_key(|(_, part)| part.subject.keys.replicas);
-        cluster.serving.dedup_by_key(|(_, part)| part.subject.keys.replicas);
-        Ok(cluster)
+        Ok(Self::new(NodeInfo::Snapshot(snapshot), location, install))
     }
 
     fn new(nodes: NodeInfo<'_>, location: ValuesLocation, install: Option<&Install<'_>>) -> Self {
-        let mut components = Vec::new();
+        let installed = match (nodes, install) {
+            (NodeInfo::Snapshot(snapshot), Some(install)) => install.recommendations(snapshot),
+            _ => Vec::new(),
+        };
+        let named =
+            |own: &Arc<Recommendation>| Some((own.subject.key.clone()?.name, Arc::clone(own)));
+
+        let (mut components, mut separate) = (Vec::new(), Vec::new());
         for &id in ComponentId::ALL.iter().filter(|id| **id != ComponentId::SnapshotController) {
-            let (name, subject) = match (nodes, install.and_then(|install| install.component(id))) {
-                (NodeInfo::Snapshot(snapshot), Some(deployment)) => (
-                    deployment.metadata.name.as_str(),
-                    Subject::installed(snapshot, id, location, deployment),
-                ),
-                _ => (id.info().title, Subject::planned(id, location, None)),
-            };
-            components.push((name.to_owned(), recommend(subject, nodes)));
+            let found = installed.iter().find(|own| own.subject.id == Some(id)).and_then(named);
+            if install.is_some_and(|install| install.is_separate(id)) {
+                let lacking =
+                    found.filter(|(_, own)| Field::ALL.into_iter().any(|field| own.changes(field)));
+                separate.extend(lacking.map(|(name, _)| name));
+            } else {
+                components.push(found.unwrap_or_else(|| {
+                    let planned = recommend(Subject::planned(id, location, None), nodes);
+                    (id.info().title.to_owned(), Arc::new(planned))
+                }));
+            }
         }
-        let nodes = components.first().map_or(0, |(_, worker)| worker.nodes.ready);
-        Self { nodes, location, components, serving: Vec::new() }
+
+        let parts = installed.iter().filter(|own| own.subject.id.is_none());
+        let mut serving: Vec<_> = parts.filter_map(named).collect();
+        serving.sort_by_key(|(_, part)| part.subject.keys.replicas);
+        serving.dedup_by_key(|(_, part)| part.subject.keys.replicas);
+        let nodes = components.first().map_or(0, |(_, worker)| worker.nodes.eligible());
+        Self { nodes, location, components, serving, separate, patches: Vec::new() }
+    }
+
+    /// Returns whether a Ready node could run the worker.
+    pub(crate) fn has_ready_node(&self) -> bool {
+        let not_ready =
+            self.components.first().map(|(_, worker)| worker.nodes.with(&Hindrance::NotReady));
+        self.nodes > not_ready.unwrap_or_default().len()
+    }
+
+    /// Returns the components whose values are in the file.
+    fn written(&self) -> impl Iterator<Item = (&String, &Recommendation)> {
+        let serving = if self.location.prefix.is_empty() { &[] } else { self.serving.as_slice() };
+        self.components.iter().chain(serving).map(|(name, own)| (name, &**own))
     }
 }
 
@@ -104,24 +126,27 @@ pub fn generate(cluster: &TargetCluster) -> String {
                 .to_owned(),
         );
     }
-    text::render_values(&header, &lines)
+    text::render_values(&header, &cluster.patches, &lines)
 }
 
 fn header_comments(cluster: &TargetCluster) -> Vec<String> {
-    let nodes = pluralize(cluster.nodes, "node");
+    let Some((_, worker)) = cluster.components.first() else { return Vec::new() };
+    let total = worker.nodes.total();
+    let nodes = pluralize(total, "node");
     let mut comments = vec![format!("The recommended values of GPUStack's operator for {nodes}.")];
-    let Some((_, worker)) = cluster.components.first() else { return comments };
-    if cluster.nodes < 2 {
+    if total < 2 {
         comments.push("On one node, more replicas would only block its drain.".to_owned());
-    } else if cluster.nodes == worker.wanted.replicas {
+    } else if total == worker.wanted.replicas {
         comments.push(
             "The worker has a replica on every node. After a drain, one is Pending until the uncordon."
                 .to_owned(),
         );
     }
-    if !worker.nodes.cordoned.is_empty() {
-        let cordoned = worker.nodes.cordoned.join(", ");
-        comments.push(format!("These nodes are counted, although they are cordoned: {cordoned}."));
+    for (hindrance, nodes) in worker.nodes.groups() {
+        if hindrance.is_temporary() {
+            comments
+                .push(format!("{}, which justifies no new replica.", hindrance.describe(&nodes)));
+        }
     }
     if worker.subject.keys.budget.is_none() {
         let (minor, patch) = cluster.location.version.unwrap_or_default();
@@ -133,7 +158,9 @@ fn header_comments(cluster: &TargetCluster) -> Vec<String> {
     comments
 }
 
-fn component_lines((name, recommendation): &(String, Recommendation)) -> Vec<CommentedSetting> {
+fn component_lines(
+    (name, recommendation): &(String, Arc<Recommendation>),
+) -> Vec<CommentedSetting> {
     let subject = &recommendation.subject;
     let mut lines = Vec::new();
     // The selectors below use the name, so the file has to set it, too.
@@ -166,7 +193,7 @@ fn comment(name: &str, recommendation: &Recommendation, field: Field) -> Option<
             return Some(format!("There are too few nodes without the taint {}.", taint.key));
         }
         Field::Budget if wanted.budget == Budget::Off => "A PDB would block every drain.",
-        Field::Replicas if subject.binds_host_port && wanted.replicas == 1 && nodes.ready > 1 => {
+        Field::Replicas if subject.binds_host_port && wanted.replicas == 1 && nodes.usable > 1 => {
             "Two replicas would bind the same host port, and this chart cannot keep them apart."
         }
         _ if wanted.replicas < 2 => return None,

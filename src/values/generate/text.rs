@@ -9,8 +9,16 @@ use super::CommentedSetting;
 const MAX_COMMENT_WIDTH: usize = 100;
 
 /// Renders settings as nested YAML. Settings with a common parent key must be adjacent in `lines`.
-pub(super) fn render_values(header: &[String], lines: &[CommentedSetting]) -> String {
+pub(super) fn render_values(
+    header: &[String],
+    patches: &[String],
+    lines: &[CommentedSetting],
+) -> String {
     let mut text: String = header.iter().map(|line| render_comment(line, "")).collect();
+    if !patches.is_empty() {
+        text.push_str("# The upgrade is rejected unless you first run this:\n");
+        text.extend(patches.iter().map(|patch| format!("#   {}\n", escape(patch, false))));
+    }
     let mut open: Vec<String> = Vec::new();
     for CommentedSetting { setting, comment: why } in lines {
         let keys: Vec<&str> = setting.path.split('.').collect();

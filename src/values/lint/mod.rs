@@ -21,15 +21,18 @@ mod switches;
 mod tolerations;
 
 use crate::cluster::objects::{self, PodSpec};
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values::Field;
+use crate::gpustack::values::Hindrance;
 use crate::gpustack::values::{CONTROL_PLANE_TAINTS, HOSTNAME_LABEL};
 use crate::gpustack::values::{Recommendation, Subject, name_override, recommend};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
+use crate::kubernetes::taints;
 
 use super::reader::{MapEntry, Values, YamlData, YamlNode};
 use super::source::Span;
@@ -277,12 +280,14 @@ impl<'a> ConfiguredChart<'a> {
                 let has_topology_keys = |node: &&objects::Node| {
                     keys.iter().all(|key| node.metadata.labels.contains_key(*key))
                 };
+                let full = full_nodes(snapshot, id);
                 let nodes = snapshot
                     .nodes
                     .all()
                     .ok()?
                     .iter()
-                    .filter(|node| node.is_ready())
+                    .filter(|node| node.is_ready() && !full.contains(&node.metadata.name))
+                    .filter(|node| !taints::is_being_removed(node))
                     .filter(has_topology_keys);
                 nodes
                     .filter(|node| {
@@ -338,6 +343,17 @@ impl<'a> ConfiguredChart<'a> {
         let stated = paths.iter().filter_map(|path| Some((*path, self.get(path)?)));
         stated.rev().max_by_key(|(_, entry)| entry.span.file)
     }
+}
+
+/// Returns the nodes that have no room for a pod of an installed component.
+fn full_nodes(snapshot: &Snapshot, id: ComponentId) -> Vec<String> {
+    let mut deployments = snapshot.deployments.loaded().iter();
+    let Some(deployment) = deployments.find(|own| ComponentId::from_deployment(own) == Some(id))
+    else {
+        return Vec::new();
+    };
+    let subject = Subject::installed(snapshot, id, ValuesLocation::default(), deployment);
+    recommend(subject, NodeInfo::Snapshot(snapshot)).nodes.with(&Hindrance::Full)
 }
 
 /// Appends a key to a dotted path.

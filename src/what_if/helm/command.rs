@@ -279,8 +279,8 @@ impl HelmCommand {
         flags: &ConnectionFlags,
         context: Option<&str>,
     ) -> Result<Vec<String>, String> {
-        let kubeconfig = flags.kubeconfig.clone();
-        let used = kubeconfig.clone().or_else(|| std::env::var_os("KUBECONFIG").map(PathBuf::from));
+        let used =
+            flags.kubeconfig.clone().or_else(|| std::env::var_os("KUBECONFIG").map(PathBuf::from));
         let used = used.and_then(|it| it.canonicalize().ok());
         let is_other = |path: &str| used.is_none() || Path::new(path).canonicalize().ok() != used;
         if self.values("kubeconfig").any(is_other)
@@ -294,23 +294,25 @@ impl HelmCommand {
         if flags.cluster.is_some() || flags.user.is_some() || flags.client_key.is_some() {
             return Err("Helm has no --cluster, --user or --client-key; use a context".to_owned());
         }
-        let passed = [
-            ("--kubeconfig", kubeconfig.map(|it| it.to_string_lossy().into_owned())),
-            ("--kube-context", context.map(str::to_owned)),
-            ("--kube-apiserver", flags.server.clone()),
-            ("--kube-as-user", flags.as_user.clone()),
-            ("--kube-ca-file", flags.certificate_authority.clone()),
-            ("--kube-tls-server-name", flags.tls_server_name.clone()),
-            (
-                "--kube-insecure-skip-tls-verify",
-                flags.insecure_skip_tls_verify.then(|| "true".into()),
-            ),
-            ("--namespace", flags.namespace.clone()),
-        ];
-        let groups = flags.as_group.iter().map(|it| ("--kube-as-group", Some(it.clone())));
-        let passed = passed.into_iter().chain(groups);
-        Ok(passed.filter_map(|(flag, value)| Some(format!("{flag}={}", value?))).collect())
+        Ok(passed_flags(flags, context))
     }
+}
+
+/// Returns the plugin's connection flags as Helm spells them.
+pub(super) fn passed_flags(flags: &ConnectionFlags, context: Option<&str>) -> Vec<String> {
+    let passed = [
+        ("--kubeconfig", flags.kubeconfig.as_ref().map(|it| it.to_string_lossy().into_owned())),
+        ("--kube-context", context.map(str::to_owned)),
+        ("--kube-apiserver", flags.server.clone()),
+        ("--kube-as-user", flags.as_user.clone()),
+        ("--kube-ca-file", flags.certificate_authority.clone()),
+        ("--kube-tls-server-name", flags.tls_server_name.clone()),
+        ("--kube-insecure-skip-tls-verify", flags.insecure_skip_tls_verify.then(|| "true".into())),
+        ("--namespace", flags.namespace.clone()),
+    ];
+    let groups = flags.as_group.iter().map(|it| ("--kube-as-group", Some(it.clone())));
+    let passed = passed.into_iter().chain(groups);
+    passed.filter_map(|(flag, value)| Some(format!("{flag}={}", value?))).collect()
 }
 
 /// Removes the user, the password and the query from a URL.

@@ -16,7 +16,7 @@ use crate::text::shell::shell_quote;
 use crate::values::cure_file;
 use crate::what_if::Step;
 
-use super::command::HelmCommand;
+use super::command::{HelmCommand, passed_flags};
 use super::process::{self, RunError};
 use super::search::Renderer;
 
@@ -131,6 +131,24 @@ impl<'a> ValuesUpgrade<'a> {
         let (mut words, omitted) = self.command.with_values_file(path).public_words();
         words.extend(connection);
         (words.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" "), omitted)
+    }
+
+    /// Returns a command that applies a file to a release, and waits for its rollouts.
+    pub(crate) fn print_new(
+        release: &ReleaseRef,
+        version: Option<&str>,
+        forces_conflicts: bool,
+        path: &str,
+        flags: &ConnectionFlags,
+    ) -> String {
+        let version = version.unwrap_or("VERSION");
+        let mut words = vec!["helm", "upgrade", &release.name, "CHART", "--version", version];
+        words.extend(["-n", &release.namespace, "--reset-then-reuse-values", "-f", path, "--wait"]);
+        words.extend(forces_conflicts.then_some("--force-conflicts"));
+        let mut connection = passed_flags(flags, flags.context.as_deref());
+        connection.retain(|flag| !flag.starts_with("--namespace="));
+        words.extend(connection.iter().map(String::as_str));
+        words.into_iter().map(shell_quote).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the cluster in which the dry run of this upgrade has printed `output`.

@@ -132,12 +132,13 @@ pub fn paste_values(user: &User<'_>) -> Step {
         ensure(own == values, &format!("{command} has other values than placement"))?;
     }
 
+    let report = user.succeed("kubectl gpustack-ha values generate > /dev/null")?;
     let down = user.upgrade_as_predicted(&values)?;
-    let announced = paragraph(&page, "This change causes an outage of");
-    ensure(
-        down.iter().all(|name| announced.contains(name)),
-        &format!("{down:?} went down unannounced"),
-    )?;
+    let is_announced = |name: &String| {
+        let effect = if name == WORKER || name.starts_with("kueue") { "down" } else { "restarts" };
+        report.lines().any(|row| row.starts_with(name) && row.contains(effect))
+    };
+    ensure(down.iter().all(is_announced), &format!("{down:?} went down unannounced"))?;
     user.succeed("kubectl gpustack-ha verify")?;
     ensure(
         advised_values(user, &user.run("kubectl gpustack-ha audit").page).is_err(),
@@ -148,7 +149,8 @@ pub fn paste_values(user: &User<'_>) -> Step {
 /// Returns the values that an answer prints, or that its command writes.
 pub fn advised_values(user: &User<'_>, page: &str) -> Result<String, String> {
     if let Some(command) = find_command(page, "kubectl gpustack-ha values generate") {
-        return user.succeed(&format!("{command} && cat ha.yaml && rm ha.yaml"));
+        user.succeed(&command)?;
+        return user.succeed("cat ha.yaml && rm ha.yaml");
     }
     let lines = page.lines().skip_while(|line| !line.starts_with("Values for release"));
     let values: Vec<&str> = lines.skip(1).take_while(|line| line.starts_with(' ')).collect();
@@ -208,13 +210,6 @@ pub fn find_command(page: &str, start: &str) -> Option<String> {
 
 pub fn ensure(holds: bool, problem: &str) -> Step {
     if holds { Ok(()) } else { Err(problem.to_owned()) }
-}
-
-/// Returns the text from `label` up to the end of its first sentence, on one line.
-fn paragraph(page: &str, label: &str) -> String {
-    let text = Vec::from_iter(page.split_whitespace()).join(" ");
-    let rest = text.split_once(label).map_or("", |(_, rest)| rest);
-    rest.split(". ").next().unwrap_or_default().to_owned()
 }
 
 /// Returns the nodes of the Ready pods of each Deployment that has one.

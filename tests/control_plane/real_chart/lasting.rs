@@ -3,46 +3,46 @@
 use std::path::Path;
 use std::time::Duration;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::journey::{self, Step, UPGRADE, User, ensure};
+use super::layouts;
 use super::runtime::NAMESPACE;
 use crate::api::str_at;
 use crate::settling;
 
-/// Values that spread the NFS controller only while no node is cordoned, and Kueue not at all.
-const WEAK_VALUES: &str = "
-worker: {replicas: 2, podDisruptionBudget: {enabled: true, minAvailable: 1}}
-kueue: {controllerManager: {replicas: 2, podDisruptionBudget: {enabled: true, minAvailable: 1}}}
-node-feature-discovery: {master: {replicaCount: 3, podDisruptionBudget: {enable: true, minAvailable: 2}}}
-csi-driver-s3: {controller: {replicas: 2, strategyType: RollingUpdate}}
-csi-driver-nfs:
-  controller:
-    replicas: 2
-    strategyType: RollingUpdate
-    topologySpreadConstraints:
-      - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule,
-         nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: csi-nfs-controller}}}
-";
+const WEAK_VALUES: &str = include_str!("../../values/weak.yaml");
 
-/// Runs the trial for `SIZE-nodes` or `SIZE-weak-values`, on a cluster of its own.
+/// Runs the trial for `SIZE-nodes` or `SIZE-weak-values`, or one of `layouts`, on a cluster of its own.
 pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let name = name.to_string_lossy();
+    if layouts::NAMES.contains(&name.as_ref()) {
+        return layouts::run_trial(&name, components);
+    }
     let (size, start) = name.split_once('-').expect("a size");
     let size: usize = size.parse().expect("a size");
     let nodes: Vec<_> = (1..=size).map(|index| json!({"name": format!("n{index}")})).collect();
+    run_on_nodes(&nodes, components, &|user| {
+        let values = if start == "weak-values" { WEAK_VALUES } else { "{}" };
+        user.succeed(&format!("echo '{values}' | {UPGRADE} --install --create-namespace -f -"))?;
+        user.wait_until_settled();
+        run(user, size)?;
+        layouts::check_result(user, "n1")
+    })
+}
+
+/// Runs a user's steps on a new cluster with these nodes.
+pub fn run_on_nodes(
+    nodes: &[Value],
+    components: &Path,
+    steps: &dyn Fn(&User<'_>) -> Step,
+) -> Vec<String> {
     let state = json!({"kind": "State", "title": "lasting", "rule": "the advised values last",
         "nodes": nodes, "steps": [{"drain": {"nodes": ["n1"]}}]});
     let file = tempfile::NamedTempFile::new().expect("a file");
     std::fs::write(&file, state.to_string()).expect("a file");
-
     let helm = crate::tools::HELM4.path().expect("Helm");
-    super::run_in_state(file.path(), &helm, components, &|user| {
-        let values = if start == "weak-values" { WEAK_VALUES } else { "{}" };
-        user.succeed(&format!("echo '{values}' | {UPGRADE} --install --create-namespace -f -"))?;
-        user.wait_until_settled();
-        run(user, size)
-    })
+    super::run_in_state(file.path(), &helm, components, steps)
 }
 
 /// Applies the values, and maintains the nodes `n1` to `nSIZE`.
@@ -53,9 +53,7 @@ pub fn run(user: &User<'_>, size: usize) -> Step {
 
     for node in nodes.iter().chain(&nodes) {
         let preflight = user.document(&format!("kubectl gpustack-ha drain-preflight {node}"))?;
-        // On two nodes, a drain leaves one replica of each component.
-        let expected = if size > 2 { "safe" } else { "at-risk" };
-        ensure(preflight["verdict"] == expected, &format!("{node}: {}", preflight["headline"]))?;
+        ensure(preflight["verdict"] == "safe", &format!("{node}: {}", preflight["headline"]))?;
         user.succeed(&drain(node))?;
         wait_for_scheduler(user);
         user.succeed(&format!("kubectl uncordon {node}"))?;
@@ -85,7 +83,7 @@ fn fill_halfway(user: &User<'_>, nodes: &[String]) -> Step {
 }
 
 /// Waits until the scheduler has placed or rejected each replacement.
-fn wait_for_scheduler(user: &User<'_>) {
+pub fn wait_for_scheduler(user: &User<'_>) {
     settling::settle(user.api, Duration::from_secs(20), Duration::from_secs(60), || {
         let pods = user.api.list_cached("/api/v1/pods");
         settling::missing_pods(user.api).is_empty()

@@ -7,16 +7,16 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::api::{Api, has_condition, str_at};
+use crate::api::{Api, has_condition, namespace, str_at};
 use crate::cluster::Cluster;
 use crate::load::{self, HOLDER_ANNOTATION};
 use crate::{observed, settling, state};
 
 pub const NAMESPACE: &str = "gpustack-system";
+/// The namespace of a Kueue that is installed from its own chart.
+pub const KUEUE_NAMESPACE: &str = "kueue-system";
 pub const WORKER: &str = "gpustack-operator-worker";
 
-const PODS: &str = "/api/v1/namespaces/gpustack-system/pods";
-const LEASES: &str = "/apis/coordination.k8s.io/v1/namespaces/gpustack-system/leases";
 const COMPLETES_ANNOTATION: &str = "test.gpustack-ha/completes";
 /// Marks a Lease that its candidates neither renew nor take.
 pub const FROZEN_ANNOTATION: &str = "test.gpustack-ha/frozen";
@@ -61,23 +61,30 @@ impl<'a> Processes<'a> {
         let folder = root.join("tests/control_plane/fixtures/gpustack");
         let objects =
             ["common.yaml", "ha.yaml"].map(|name| state::documents_of(&folder.join(name)));
-        let (leases, mut registrations): (Vec<_>, Vec<_>) =
+        let (mut leases, mut registrations): (Vec<_>, Vec<_>) =
             objects.concat().into_iter().partition(|object| object["kind"] == "Lease");
         registrations.retain(|object| {
             let services = ["/webhooks/0/clientConfig/service/name", "/spec/service/name"];
             services.iter().any(|pointer| str_at(object, pointer) == WORKER)
         });
+        let kueue = leases.iter().find(|lease| str_at(lease, "/metadata/name").contains("kueue"));
+        let separate =
+            kueue.expect("Kueue's Lease").to_string().replace(NAMESPACE, KUEUE_NAMESPACE);
+        leases.push(serde_json::from_str(&separate).expect("a Lease"));
         Self { cluster, api: Api::new(&cluster.kubeconfig), registrations, leases }
     }
 
     fn reconcile(&self, renews: bool) {
-        let pods = self.api.list_cached(PODS);
-        let pods: Vec<&Value> = pods.iter().map(AsRef::as_ref).collect();
+        let pods = self.api.list_cached("/api/v1/pods");
+        let mut pods: Vec<&Value> = pods.iter().map(AsRef::as_ref).collect();
+        pods.retain(|pod| [NAMESPACE, KUEUE_NAMESPACE].contains(&namespace(pod)));
         pods.iter().for_each(|pod| self.complete_hook(pod));
         self.leases.iter().for_each(|lease| self.elect(lease, &pods, renews));
         if renews && pods.iter().any(|pod| is_worker(pod) && has_condition(pod, "Ready")) {
             self.publish_kueue_ca();
             self.register_worker();
+        } else if renews && pods.iter().any(|pod| namespace(pod) == KUEUE_NAMESPACE) {
+            self.publish_kueue_ca();
         }
     }
 
@@ -85,7 +92,11 @@ impl<'a> Processes<'a> {
         let is_hook = pod["metadata"]["ownerReferences"][0]["kind"] == "Job";
         if is_hook && pod["metadata"]["annotations"][COMPLETES_ANNOTATION].is_null() {
             let patch = json!({"metadata": {"annotations": {COMPLETES_ANNOTATION: "0.5"}}});
-            let path = format!("{PODS}/{}", str_at(pod, "/metadata/name"));
+            let path = format!(
+                "/api/v1/namespaces/{}/pods/{}",
+                namespace(pod),
+                str_at(pod, "/metadata/name")
+            );
             // The pod may be deleted already.
             let _ = self.api.merge_patch(&path, &patch);
         }
@@ -139,8 +150,10 @@ impl<'a> Processes<'a> {
             .filter(|pod| *workload == observed::workload_key(pod, &sets) && is_candidate(pod))
             .map(|pod| load::holder_identity(template, pod))
             .collect();
-        let leases = self.api.list_cached(LEASES);
-        let lease = leases.iter().find(|lease| str_at(lease, "/metadata/name") == name);
+        let leases = self.api.list_cached("/apis/coordination.k8s.io/v1/leases");
+        let lease = leases.iter().find(|lease| {
+            str_at(lease, "/metadata/name") == name && namespace(lease) == namespace(template)
+        });
         if lease
             .is_some_and(|lease| lease["metadata"]["annotations"][FROZEN_ANNOTATION].is_string())
         {
@@ -151,7 +164,7 @@ impl<'a> Processes<'a> {
         let next = identities.iter().find(|identity| *identity == holder).or(identities.first());
         if let Some(next) = next.filter(|next| renews || *next != holder) {
             let mut lease = template.clone();
-            lease["metadata"] = json!({"name": name, "namespace": NAMESPACE});
+            lease["metadata"] = json!({"name": name, "namespace": namespace(template)});
             lease["spec"]["holderIdentity"] = json!(next);
             lease["spec"]["renewTime"] = load::future_renew_time();
             load::apply(&self.api, &lease);

@@ -1,0 +1,72 @@
+//! The report of `values generate`: what its values change, and how to apply them.
+
+use super::helm_values::ReleaseRef;
+use super::seconds::DurationRange;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct UpgradeReport {
+    /// `None` if GPUStack is not installed, or no cluster was read.
+    pub release: Option<ReleaseRef>,
+    pub rows: Vec<ComponentRow>,
+    /// The name of GPUStack's server, if the release has one.
+    pub server: Option<String>,
+    pub obstacle: Option<UpgradeObstacle>,
+    /// The patches without which the API server rejects the upgrade.
+    pub patches: Vec<String>,
+    pub route: Route,
+    /// The costs and the limits of the values, one clause each.
+    pub notes: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ComponentRow {
+    pub name: String,
+    /// The current replicas, or `None` if it is not installed.
+    pub replicas_before: Option<usize>,
+    pub replicas: usize,
+    /// The PDB in a few words, if it has one.
+    pub budget: Option<String>,
+    /// Whether its replicas never share a node. `None` if it has only one.
+    pub is_kept_apart: Option<bool>,
+    pub effect: UpgradeEffect,
+}
+
+/// What the upgrade does to the pods that a component has now.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum UpgradeEffect {
+    #[default]
+    None,
+    Restarts,
+    /// Requests fail while it has no Ready pod, for this long if that is known.
+    Down(Option<DurationRange>),
+    Stalls,
+}
+
+/// A reason not to upgrade yet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct UpgradeObstacle {
+    pub effect: String,
+    pub why: Option<String>,
+    /// The step that must come first, as an imperative clause.
+    pub step: String,
+    pub commands: Vec<String>,
+}
+
+/// The way in which the values reach the cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Route {
+    /// No release is known.
+    #[default]
+    Install,
+    Helm {
+        /// The version of the installed chart.
+        version: Option<String>,
+        forces_conflicts: bool,
+    },
+    GitOps {
+        program: &'static str,
+        application: String,
+    },
+    /// A GPUStack server in another cluster has installed the chart.
+    RemoteServer,
+}
