@@ -8,19 +8,15 @@ use gpustack_ha::values::source::SourceFile;
 const UNREAD_CODES: [Code; 4] =
     [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey, Code::ValuesType];
 
-/// Returns each block of values as a user would copy it.
+/// Returns each block of GPUStack's values as a user would copy it. Other releases have other charts.
 pub fn blocks(page: &str) -> Vec<String> {
-    blocks_of(page, |_| true)
-}
-
-fn blocks_of(page: &str, accepts_label: fn(&str) -> bool) -> Vec<String> {
     let indent = |line: &str| line.len() - line.trim_start().len();
     let lines: Vec<&str> = page.lines().collect();
     let mut blocks = Vec::new();
     for (index, label) in lines.iter().enumerate() {
         let is_label =
             label.trim().starts_with("Values for release ") || label.trim() == "Helm values:";
-        if is_label && accepts_label(label) {
+        if is_label && (!label.contains("release") || label.contains("gpustack")) {
             let block = lines[index + 1..].iter().take_while(|line| indent(line) > indent(label));
             blocks.push(block.map(|line| format!("{line}\n")).collect());
         }
@@ -28,11 +24,10 @@ fn blocks_of(page: &str, accepts_label: fn(&str) -> bool) -> Vec<String> {
     blocks
 }
 
-/// Returns a message for each printed key that GPUStack's charts do not read. Other releases
-/// have other charts, whose keys may look like misplaced ones.
+/// Returns a message for each printed key that GPUStack's charts do not read.
 pub fn problems(page: &str) -> Vec<String> {
     let mut problems = Vec::new();
-    for block in blocks_of(page, |label| !label.contains("release") || label.contains("gpustack")) {
+    for block in blocks(page) {
         let Ok(values) = Values::read(vec![SourceFile::from_text("values.yaml", &*block)]) else {
             problems.push(format!("the values are not YAML: {block}"));
             continue;

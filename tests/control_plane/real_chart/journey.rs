@@ -132,7 +132,7 @@ pub fn paste_values(user: &User<'_>) -> Step {
         ensure(own == values, &format!("{command} has other values than placement"))?;
     }
 
-    let report = user.succeed("kubectl gpustack-ha values generate > /dev/null")?;
+    let report = user.succeed("COLUMNS=200 kubectl gpustack-ha values generate > /dev/null")?;
     let down = user.upgrade_as_predicted(&values)?;
     let is_announced = |name: &String| {
         let effect = if name == WORKER || name.starts_with("kueue") { "down" } else { "restarts" };

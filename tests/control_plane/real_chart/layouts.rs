@@ -14,6 +14,8 @@ use crate::settling;
 pub const NAMES: [&str; 6] =
     ["replaced-node", "removed-node", "reserved-nodes", "gpu-nodes", "full-node", "own-kueue"];
 
+const NODE_MILLICORES: u32 = 16_000;
+
 /// The helpers that the bundled copy of Kueue's chart takes from its parent.
 const PARENT_HELPERS: &str = r#"
 {{- define "gpustack-operator.certmanager.enabled" }}{{ end }}
@@ -150,16 +152,30 @@ fn use_gpu_nodes(user: &User<'_>) -> Step {
     expect_nodes(user, WORKER, &["n1", "n2", "n3"])
 }
 
+fn requested_millicores(user: &User<'_>, node: &str) -> u32 {
+    let mut pods = user.api.list("/api/v1/pods");
+    pods.retain(|pod| pod["spec"]["nodeName"] == node && settling::is_active(pod));
+    let containers =
+        pods.iter().flat_map(|pod| pod["spec"]["containers"].as_array().into_iter().flatten());
+    let requests = containers
+        .filter_map(|container| str_at(container, "/resources/requests/cpu").strip_suffix('m'));
+    requests.map(|millicores| millicores.parse::<u32>().expect("a number")).sum()
+}
+
 fn avoid_full_node(user: &User<'_>) -> Step {
+    install(user, "")?;
+    user.succeed(&format!("{} && kubectl uncordon n3", drain("n3")))?;
+    user.wait_until_settled();
+
     // As the pod of a DaemonSet, the ballast needs no room elsewhere when its node is drained.
+    let cpu = format!("{}m", NODE_MILLICORES - requested_millicores(user, "n3") - 60);
     let container =
-        json!({"name": "main", "image": "example", "resources": {"requests": {"cpu": "15940m"}}});
+        json!({"name": "main", "image": "example", "resources": {"requests": {"cpu": cpu}}});
     let spec = json!({"nodeSelector": {"kubernetes.io/hostname": "n3"}, "containers": [container]});
     let set = json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "ballast"},
         "spec": {"selector": {"matchLabels": {"app": "ballast"}}, "template": {"metadata": {"labels": {"app": "ballast"}}, "spec": spec}}});
     user.succeed(&format!("echo '{set}' | kubectl create -n default -f -"))?;
     user.succeed("kubectl rollout status daemonset/ballast -n default --timeout=60s")?;
-    install(user, "")?;
 
     let report = follow_answer(user, "placement")?;
     ensure(report.contains("n3 has no room"), "the report does not name the full node")?;
