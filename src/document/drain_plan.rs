@@ -36,6 +36,9 @@ pub struct DrainPlan {
     /// Whether `drain` follows the plan, so that the user needs no instructions.
     #[serde(skip)]
     pub is_automatic: bool,
+    /// For `drain`: its command line with the flags that the blocked nodes need.
+    #[serde(skip)]
+    pub rerun: Option<Rerun>,
     /// The steps, in order.
     pub steps: Vec<PlanStep>,
     /// The time that all steps take; absent if a step has no estimate.
@@ -62,6 +65,14 @@ pub struct DrainPlan {
     /// Predictions for the tools that usually drain these nodes; absent if none is known.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_drainers: Vec<OtherDrainer>,
+}
+
+/// The user's command with more flags.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rerun {
+    /// Names the flags and their purpose, as an imperative clause.
+    pub step: String,
+    pub command: String,
 }
 
 /// Nodes that are drained at the same time.

@@ -46,6 +46,14 @@ pub(crate) fn is_accelerator(resource: &str) -> bool {
     known_to_operator || THIRD_PARTY_PREFIXES.iter().any(|name| resource.starts_with(name))
 }
 
+/// Returns the name of the whole device that a resource counts or measures, in any mode.
+pub(crate) fn device_family(resource: &str) -> Option<&str> {
+    let whole = WHOLE_DEVICE_RESOURCES.iter().find(|name| {
+        resource.strip_prefix(*name).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    });
+    whole.copied().or_else(|| is_accelerator(resource).then_some(resource))
+}
+
 #[cfg(test)]
 mod tests {
     use super::is_accelerator;

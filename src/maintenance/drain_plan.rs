@@ -55,8 +55,14 @@ use crate::fixes;
 const MAX_NODES_TO_OPTIMIZE: usize = 50;
 
 /// Plans the drains, taking at most `max_nodes` nodes out of service at a time. Each step is judged
-/// together with the restarts and extra replicas that avoid its outages.
-pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usize) -> DrainPlan {
+/// together with the restarts and extra replicas that avoid its outages. With `unblocks`, those may
+/// also get a drain past a PDB.
+pub(crate) fn assess(
+    snapshot: &Snapshot,
+    request: &DrainRequest,
+    max_nodes: usize,
+    unblocks: bool,
+) -> DrainPlan {
     let (clusters, mut step_planner) = (Arena::new(), StepPlanner::new());
     let baseline = Baseline::new(snapshot);
     let mut planner = Planner {
@@ -94,17 +100,31 @@ pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usi
             let node = remaining.remove(0);
             let (single, successors) =
                 planner.preflight_with_cluster_changes(std::slice::from_ref(&node));
-            if !drain_can_finish_with_quorum(&single) {
-                deferred.push((node, single));
-                continue;
-            }
-            let (nodes, combined, successors) =
-                planner.grow_node_batch(node, single, successors, &mut remaining, max_nodes);
+            let can_finish = drain_can_finish_with_quorum(&single);
+            let (nodes, combined, successors) = if can_finish {
+                planner.grow_node_batch(node, single, successors, &mut remaining, max_nodes)
+            } else {
+                (vec![node], single, successors)
+            };
             let state = planner.sequence.current_state().snapshot();
-            let (plan, mut prepared) =
-                step_planner.find_plan(&combined, state, &planner.installations, request).unzip();
+            let found = (can_finish || unblocks).then(|| {
+                step_planner.find_plan(
+                    &combined,
+                    state,
+                    &planner.installations,
+                    request,
+                    !can_finish,
+                )
+            });
+            let (plan, mut prepared) = found.flatten().unzip();
             prepared.iter_mut().for_each(|document| planner.adapt_to_maintenance(document));
             let judged = prepared.as_ref().unwrap_or(&combined);
+            if !can_finish && !drain_can_finish_with_quorum(judged) {
+                deferred.push((nodes.concat(), combined));
+                continue;
+            }
+            let successors =
+                if can_finish { successors } else { planner.successors_without_budgets(&nodes) };
             record_findings(&mut collector, judged);
             steps.push(planner.build_step(steps.len() + 1, nodes, (&combined, judged), plan));
             planner.sequence = planner.sequence.advance(successors);
@@ -134,6 +154,7 @@ pub(crate) fn assess(snapshot: &Snapshot, request: &DrainRequest, max_nodes: usi
         flags: request.flag_args.clone(),
         call: request.call(),
         is_automatic: false,
+        rerun: None,
         leader_moves: UpperBound {
             at_most: max_leader_moves(&all_election_nodes(snapshot), &step_nodes),
         },
@@ -181,6 +202,15 @@ impl Planner<'_> {
         self.evaluate_drain_of_nodes(nodes, 1)
     }
 
+    /// Returns the cluster after a drain that its preparation gets past a PDB. The same pods move
+    /// as in a drain that deletes them.
+    fn successors_without_budgets(&self, nodes: &[String]) -> Successors {
+        let mut request = DrainRequest { nodes: nodes.to_vec(), ..self.request.clone() };
+        request.flags.disable_eviction = true;
+        let options = EvaluationOptions { max_successors: 1, brief: true, quick: false };
+        self.sequence.simulate_drain(&self.installations, &request, options).2
+    }
+
     /// Evaluates draining `nodes` in one command, without computing the resulting cluster.
     fn preflight(&self, nodes: &[String]) -> DrainPreflight {
         self.evaluate_drain_of_nodes(nodes, 0).0
@@ -212,12 +242,22 @@ impl Planner<'_> {
         {
             document.findings.extend([lost]);
         }
-        // A reboot also stops the models that GPUStack serves on the node.
-        let models = document.reboot.findings.iter().filter(|finding| {
-            (finding.code == Code::SingleReplica || finding.object.kind == MODEL_KIND)
-                && finding.severity > Severity::Info
-        });
-        document.findings.extend(models.cloned());
+        // A reboot also stops the node's models, its DaemonSets and its exports.
+        let is_about_control_plane = |finding: &Finding| {
+            matches!(finding.code, Code::EtcdQuorumLost | Code::LastControlPlaneNode)
+                || finding.object.kind == "Node"
+        };
+        let mut stopped = Vec::new();
+        for finding in
+            document.reboot.findings.iter().filter(|finding| finding.severity > Severity::Info)
+        {
+            if finding.code == Code::SingleReplica || finding.object.kind == MODEL_KIND {
+                stopped.push(finding.clone());
+            } else if !is_about_control_plane(finding) {
+                stopped.push(Finding { severity: Severity::AtRisk, ..finding.clone() });
+            }
+        }
+        document.findings.extend(stopped);
     }
 
     /// Builds a step from its drain without its plan, and with it. The first has all pods that move.

@@ -12,6 +12,7 @@ pub(crate) mod drain_plan;
 pub(crate) mod drainer_run;
 pub mod each;
 pub(crate) mod each_failure;
+pub(crate) mod inventory;
 pub(crate) mod next_action;
 pub(crate) mod records;
 pub(crate) mod stuck;

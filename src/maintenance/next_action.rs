@@ -9,6 +9,9 @@ use crate::maintenance::records::progress::{NodePhase, NodeProgress};
 /// controller notices a silent kubelet after 50 s (`--node-monitor-grace-period`).
 const REBOOT_WATCH: Duration = Duration::from_mins(1);
 
+/// The time for which a node must lack nothing. A pod without a probe is Ready until it crashes.
+const RECOVERY_WATCH: Duration = Duration::from_secs(5);
+
 /// The event that ends the work on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum WorkEnd {
@@ -57,6 +60,14 @@ pub(crate) struct NodeFacts {
     pub is_drained: bool,
     /// Whether there is a new Ready node for each removed node of the step.
     pub has_replacement: bool,
+    /// Whether its command failed after it had rebooted.
+    pub failed_after_reboot: bool,
+    /// Whether its kubelet has reported since the work ended.
+    pub is_alive: bool,
+    /// Whether this process has lifted the cordons of the step.
+    pub is_uncordoned: bool,
+    /// The time for which its DaemonSets and devices have been back; `None` if one is missing.
+    pub recovered_for: Option<Duration>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -76,11 +87,15 @@ pub(crate) enum NextAction {
     Enter(NodePhase),
     /// Stops the run, because only the user can tell whether the work was done.
     StopUnsure,
+    /// Stops the run, because the user's own test has failed.
+    StopFailed,
     Work,
     Wait(NodeEvent),
     /// Drains the nodes. A resumed step first waits for its other nodes, which would count as failed.
     Drain,
-    /// Uncordons the nodes, waits for their workloads, and undoes the preparation.
+    /// Comes before the wait for a node's DaemonSets, because an operator may need a pod there.
+    Uncordon,
+    /// Waits for the workloads of the nodes, and undoes the preparation.
     Settle,
 }
 
@@ -91,6 +106,28 @@ pub(crate) enum NodeEvent {
     Ready,
     Deletion,
     Replacement,
+    Heartbeat,
+    /// The node has its DaemonSets and its devices again.
+    Recovery,
+    FinishedNodeReady,
+}
+
+/// An action between two steps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum NextStep {
+    /// Waits for the finished node with this name.
+    Wait(String),
+    Begin,
+    Finish,
+}
+
+/// Chooses what follows a step. `failed` is a finished node that is no longer Ready.
+pub(crate) fn choose_between_steps(failed: Option<String>, has_more_steps: bool) -> NextStep {
+    match failed {
+        Some(node) => NextStep::Wait(node),
+        None if has_more_steps => NextStep::Begin,
+        None => NextStep::Finish,
+    }
 }
 
 pub(crate) fn choose(phase: NodePhase, node: NodeFacts, rules: WorkRules) -> NextAction {
@@ -105,6 +142,7 @@ pub(crate) fn choose(phase: NodePhase, node: NodeFacts, rules: WorkRules) -> Nex
         NodePhase::Prepare | NodePhase::Drain if node.change.is_removal() => NextAction::Skip,
         NodePhase::Drain if node.is_drained => NextAction::Work,
         NodePhase::Prepare | NodePhase::Drain => NextAction::Drain,
+        NodePhase::Failed if node.failed_after_reboot => NextAction::StopFailed,
         NodePhase::Work | NodePhase::Failed if has_effect => NextAction::Enter(NodePhase::Return),
         NodePhase::Work | NodePhase::Failed => match (effect, node.ready_for) {
             (Some(effect), None) => NextAction::Wait(effect),
@@ -116,6 +154,10 @@ pub(crate) fn choose(phase: NodePhase, node: NodeFacts, rules: WorkRules) -> Nex
         },
         NodePhase::Return => awaited_event(node, rules.end, has_effect)
             .map_or(NextAction::Enter(NodePhase::Settle), NextAction::Wait),
+        NodePhase::Settle if !node.is_uncordoned => NextAction::Uncordon,
+        NodePhase::Settle if node.recovered_for < Some(RECOVERY_WATCH) => {
+            NextAction::Wait(NodeEvent::Recovery)
+        }
         NodePhase::Settle => NextAction::Settle,
     }
 }
@@ -132,6 +174,7 @@ fn awaited_event(node: NodeFacts, end: WorkEnd, has_effect: bool) -> Option<Node
         WorkEnd::PossibleReboot if !has_effect && node.ready_for < Some(REBOOT_WATCH) => {
             Some(NodeEvent::PossibleReboot)
         }
+        _ if !node.is_alive => Some(NodeEvent::Heartbeat),
         _ => None,
     }
 }
@@ -151,7 +194,60 @@ mod tests {
         ready_for: Some(Duration::ZERO),
         is_drained: false,
         has_replacement: false,
+        failed_after_reboot: false,
+        is_alive: true,
+        is_uncordoned: true,
+        recovered_for: Some(Duration::MAX),
     };
+
+    #[test]
+    fn a_node_is_back_only_when_it_works_as_before() {
+        let rebooted = NodeFacts { change: Rebooted, ..NODE };
+        let recovered_for = |seconds: Option<u64>| NodeFacts {
+            recovered_for: seconds.map(Duration::from_secs),
+            ..rebooted
+        };
+        for (end, phase, node, expected) in [
+            (Exit, Return, NodeFacts { is_alive: false, ..NODE }, Wait(NodeEvent::Heartbeat)),
+            (Reboot, Return, NodeFacts { is_alive: false, ..rebooted }, Wait(NodeEvent::Heartbeat)),
+            (Exit, Return, NodeFacts { is_alive: false, change: Deleted, ..NODE }, Enter(Settle)),
+            (
+                Reboot,
+                Settle,
+                NodeFacts { is_uncordoned: false, ..recovered_for(None) },
+                NextAction::Uncordon,
+            ),
+            (Reboot, Settle, recovered_for(None), Wait(NodeEvent::Recovery)),
+            (Reboot, Settle, recovered_for(Some(4)), Wait(NodeEvent::Recovery)),
+            (Reboot, Settle, recovered_for(Some(5)), NextAction::Settle),
+            (
+                Reboot,
+                Failed,
+                NodeFacts { failed_after_reboot: true, ..rebooted },
+                NextAction::StopFailed,
+            ),
+        ] {
+            assert_eq!(
+                choose(phase, node, WorkRules { end, ..RULES }),
+                expected,
+                "{phase:?} {node:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_failed_finished_node_holds_the_next_step_and_the_end() {
+        for has_more_steps in [true, false] {
+            assert_eq!(
+                choose_between_steps(Some("a".into()), has_more_steps),
+                NextStep::Wait("a".into())
+            );
+        }
+        assert_eq!(
+            [true, false].map(|more| choose_between_steps(None, more)),
+            [NextStep::Begin, NextStep::Finish]
+        );
+    }
 
     #[test]
     fn a_node_is_compared_by_its_uid_and_boot_id() {

@@ -5,6 +5,7 @@
 
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::outcome::DrainOutcome;
 
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::plan::Plan;
@@ -31,16 +32,19 @@ impl StepPlanner {
     }
 
     /// Returns a plan that certainly avoids some outages of the drain that `document` describes,
-    /// and the drain with that plan.
+    /// and the drain with that plan. With `unblocks`, it may instead get the drain past a PDB.
     pub(crate) fn find_plan(
         &mut self,
         document: &DrainPreflight,
         snapshot: &Snapshot,
         installations: &Installations<'_>,
         request: &DrainRequest,
+        unblocks: bool,
     ) -> Option<(Plan, DrainPreflight)> {
         let harmful = matches!(document.findings.verdict(), Verdict::AtRisk | Verdict::Unsafe);
-        if self.budget == 0 || !harmful || document.losses.iter().all(|loss| loss.lowest > 0) {
+        let has_outage = document.losses.iter().any(|loss| loss.lowest == 0);
+        let is_held = unblocks && document.drain.outcome != DrainOutcome::Finishes;
+        if self.budget == 0 || !harmful || !has_outage && !is_held {
             return None;
         }
 

@@ -7,6 +7,7 @@ use crate::document::codes::Code;
 use crate::document::downtime::sorted_by_harm;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
+use crate::document::finding::Severity;
 use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Verdict};
 use crate::document::outcome::BLOCKING_CODES;
 use crate::document::phrasing::{
@@ -17,6 +18,8 @@ use crate::document::plan::Plan;
 use crate::render::accepted::verdict_label;
 use crate::render::answer::{Answer, Commands};
 use crate::render::page::{Block, Headline, Page, Prose, RESULT_LABEL, Report};
+use crate::render::page::{CURE_HEADING, RISKS_HEADING};
+use crate::render::risk_block::RiskBlock;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{each, plans};
@@ -47,7 +50,17 @@ impl Report for DrainPlan {
             std::iter::once(Block::Task(text)).chain(step_commands(step))
         });
         page.add_section("To tick", [Block::TicketOnly(tasks.collect())]);
-        page.add_section("Blocked", [blocked_table(&self.blocked, wide).into()]);
+        let advises_nodes = self.rerun.is_none();
+        page.add_section("Blocked", [blocked_table(&self.blocked, advises_nodes, wide).into()]);
+        if let Some(rerun) = &self.rerun {
+            let label = "To include those nodes".to_owned();
+            page.add_section(
+                CURE_HEADING,
+                [Block::Command { label, command: rerun.command.clone() }],
+            );
+            page.add_not_assessed(&self.not_assessed, wide);
+            return self.with_risks_of_steps(page);
+        }
         if self.blocked.iter().any(|node| node.refuses_models) {
             let text = "To plan the nodes that serve models, add '--pod-selector=!runtime.gpustack.ai/workload'. `drain --exec` then waits for each load.";
             page.add_section("", [Prose::text(text).into()]);
@@ -118,6 +131,26 @@ impl Report for DrainPlan {
     }
 }
 
+impl DrainPlan {
+    /// Adds the risks that the user agrees to: those of the nodes that the plan drains.
+    fn with_risks_of_steps(&self, mut page: Page) -> Page {
+        let is_planned = |problem: &Problem| {
+            problem
+                .node
+                .as_ref()
+                .is_some_and(|node| self.steps.iter().any(|step| step.nodes.contains(node)))
+        };
+        let counted = self.risks.iter().filter(|risk| risk.severity > Severity::Info);
+        for risk in counted.filter(|risk| risk.problems.iter().any(is_planned)) {
+            page.add_section(
+                RISKS_HEADING,
+                [Block::Risk(RiskBlock::of_risk(risk, &risk.cure.text))],
+            );
+        }
+        page
+    }
+}
+
 /// Returns the commands of a step: up to the drain, and after the work.
 fn step_commands(step: &PlanStep) -> Vec<Block> {
     let (mut blocks, after) = match &step.plan {
@@ -152,7 +185,7 @@ fn describe_outages(step: &PlanStep) -> Option<String> {
         .then(|| format!("all outages: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES)))
 }
 
-fn blocked_table(nodes: &[BlockedNode], wide: bool) -> Table {
+fn blocked_table(nodes: &[BlockedNode], has_fixes: bool, wide: bool) -> Table {
     let mut table = Table::new(&["BLOCKED", "WHY"], 1).limited("blocked node", wide);
     for (index, node) in nodes.iter().enumerate() {
         let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..index]);
@@ -166,7 +199,7 @@ fn blocked_table(nodes: &[BlockedNode], wide: bool) -> Table {
             node.other_blockers.values().take(MAX_LISTED_NAMES).map(|why| format!("also: {why}")),
         );
         // The first node's fix is already in the headline.
-        if index > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
+        if has_fixes && index > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
             let result = node
                 .ways
                 .first()
@@ -268,9 +301,11 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
         Some(provided) => format!("{summary}. This holds {}", provided.describe()),
         None => summary,
     };
-    let result = doc.blocked.first().and_then(|node| node.ways.first()).map(plans::describe_result);
+    let way = doc.blocked.first().and_then(|node| node.ways.first());
+    let result = if doc.rerun.is_some() { None } else { way.map(plans::describe_result) };
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
     let next = match doc.blocked.first() {
+        _ if let Some(rerun) = &doc.rerun => format!("{} (command below)", rerun.step),
         Some(node) => match risk.filter(|risk| risk.cure.is_repair && node.remedy.timing != RemedyTiming::First) {
 Some(risk) => format!("{}, then check again. If that cannot wait, {}", risk.cure.text, node.remedy.sentence_above_command()),
 None => node.remedy.sentence_above_command(), },

@@ -14,6 +14,7 @@ use crate::api::{Api, has_condition, namespace, str_at};
 use crate::cluster::Cluster;
 use crate::gpustack;
 use crate::kueue;
+use crate::reboots::{self, Reboots};
 use crate::settling;
 use crate::sockets::Sockets;
 use crate::state::State;
@@ -79,6 +80,7 @@ impl Kubelets {
             kueue: kueue::directory_if_requested(state)
                 .map(|folder| kueue::Processes::new(&folder, &cluster.kubeconfig)),
             gpustack: gpustack::Workers::default(),
+            reboots: Reboots::default(),
             pods: BTreeMap::new(),
             assigned_addresses: 0,
         };
@@ -98,6 +100,7 @@ impl Kubelets {
                         provision = Instant::now() + Duration::from_millis(500);
                         kubelets.provision_volumes();
                     }
+                    kubelets.reboots.observe(&kubelets.api);
                     kubelets.sync_pods();
                     std::thread::sleep(Duration::from_millis(100));
                 }
@@ -179,6 +182,7 @@ struct KubeletLoop {
     /// The processes of Kueue's pods; `None` if Kueue is simulated.
     kueue: Option<kueue::Processes>,
     gpustack: gpustack::Workers,
+    reboots: Reboots,
     pods: BTreeMap<String, PodRecord>,
     assigned_addresses: u16,
 }
@@ -205,6 +209,10 @@ struct PodRecord {
     brief_starts: u8,
     /// The restarts in its crash loop, which begins after the first short back-offs.
     restarts: u32,
+    /// The reboots of its node that it has gone through or missed.
+    reboots: u32,
+    /// The restarts that those have caused.
+    restarts_after_reboots: u32,
 }
 
 #[derive(PartialEq, Clone, Copy)]
@@ -350,6 +358,7 @@ impl KubeletLoop {
     ) {
         let uid = str_at(pod, "/metadata/uid");
         let host = pod["spec"]["hostNetwork"] == true;
+        let reboot = self.reboots.of_pod(pod);
         if !self.pods.contains_key(uid) {
             self.assigned_addresses += 1;
             let [high, low] = self.assigned_addresses.to_be_bytes();
@@ -363,6 +372,8 @@ impl KubeletLoop {
                 next_try: Instant::now(),
                 brief_starts: 0,
                 restarts: 2,
+                reboots: reboot.as_ref().map_or(0, |reboot| reboot.count),
+                restarts_after_reboots: 0,
             };
             self.pods.insert(uid.to_owned(), fresh);
         }
@@ -372,12 +383,31 @@ impl KubeletLoop {
         if record.stage == PodStage::Done {
             return;
         }
+        if let Some(reboot) = reboot.filter(|reboot| reboot.count > record.reboots) {
+            if reboot.has_stale_statuses {
+                return;
+            }
+            let crash = json!({"metadata": {"annotations": {"test.gpustack-ha/crash": reboot.is_broken.to_string()}}});
+            if reboot.is_broken || annotation_flag(pod, "crash") {
+                let _ = self.api.merge_patch(&pod_path(pod), &crash);
+            }
+            let _ = self
+                .api
+                .strategic_merge(&format!("{}/status", pod_path(pod)), &reboots::ended_status(pod));
+            self.sockets.close(uid);
+            (record.reboots, record.stage, record.started) =
+                (reboot.count, PodStage::New, Instant::now());
+            record.restarts_after_reboots += 1;
+            record.next_try = Instant::now() + Duration::from_millis(500);
+            return;
+        }
         let mut real_kueue = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
-        let (address, restarts) = (record.address, record.restarts);
+        let (address, restarts, after_reboots) =
+            (record.address, record.restarts, record.restarts_after_reboots);
         let status = |stage, taken: &[u16]| {
             let restarts =
                 restarts + u32::from(matches!(stage, PodStage::Restarted | PodStage::BrieflyReady));
-            pod_status(pod, stage, restarts, [address, node_address], taken)
+            pod_status(pod, stage, [restarts, after_reboots], [address, node_address], taken)
         };
         if pod["metadata"]["deletionTimestamp"].is_string() {
             let ending = *record.ending.get_or_insert_with(|| {
@@ -686,7 +716,7 @@ fn port_in_argument(argument: &str) -> Option<u16> {
 fn pod_status(
     pod: &Value,
     stage: PodStage,
-    restarts: u32,
+    [crashes_so_far, reboots]: [u32; 2],
     [address, host]: [IpAddr; 2],
     taken: &[u16],
 ) -> Value {
@@ -732,7 +762,7 @@ fn pod_status(
             };
             let last = if crashing { crash } else { json!({}) };
             json!({"name": container["name"], "image": container["image"], "imageID": "", "ready": is_ready,
-                "started": state["running"].is_object(), "restartCount": u32::from(crashing) * restarts, "state": state, "lastState": last})
+                "started": state["running"].is_object(), "restartCount": u32::from(crashing) * crashes_so_far + reboots, "state": state, "lastState": last})
         })
         .collect();
     let ready = if is_ready { "True" } else { "False" };

@@ -42,6 +42,7 @@ mod real_chart;
 mod real_drainers;
 mod real_nodes;
 mod reality;
+mod reboots;
 mod record;
 mod rollouts;
 #[path = "../support/sample.rs"]

@@ -9,6 +9,7 @@ mod models;
 mod nights;
 pub mod real_gpustack;
 mod resumes;
+mod returns;
 mod scene;
 mod scripts;
 
@@ -35,6 +36,7 @@ fn scenarios() -> impl Iterator<Item = &'static Scenario> {
         .chain(drills::SCENARIOS)
         .chain(nights::SCENARIOS)
         .chain(connections::SCENARIOS)
+        .chain(returns::SCENARIOS)
         .chain(models::SCENARIOS)
 }
 

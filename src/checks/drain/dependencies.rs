@@ -1,5 +1,6 @@
 //! Describes a drain to the rules for providers and node autoscalers.
 
+use crate::checks::impact::daemon_sets;
 use crate::checks::impact::event::{Circumstances, Event, StoppedPod};
 use crate::document::control_plane::Reboot;
 use crate::kubernetes::health;
@@ -37,8 +38,11 @@ pub(super) fn circumstances(context: &CheckContext<'_>) -> Circumstances {
     event(context, stopped.collect()).circumstances(pending)
 }
 
-/// Adds the users of the drained nodes' NFS exports, which stop only with the machine.
+/// Adds what stops only with the machine: its DaemonSets, and the users of its NFS exports.
 pub(super) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot) -> Reboot {
     reboot.findings.extend(event(context, Vec::new()).reboot_findings(&context.drained_nodes()));
+    reboot
+        .findings
+        .extend(daemon_sets::reboot_findings(context.snapshot, &context.drained_nodes()));
     reboot
 }

@@ -3,13 +3,13 @@
 
 use crate::catalog::operators;
 use crate::checks::impact::Outage;
+use crate::checks::impact::daemon_sets;
 use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::{self, Unavoidable, WorkloadImpact};
 use crate::checks::workload_ref;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Pod, Service};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::{Gap, GapSubjects};
@@ -17,8 +17,6 @@ use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::phrasing;
 use crate::document::preflight::CountRange;
 use crate::gpustack::components::LossImpact;
-use crate::gpustack::node_agents::NodeAgent;
-use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::workloads::desired_replicas;
 use crate::kubernetes::{autoscaling, startup};
@@ -236,37 +234,9 @@ fn grade_daemon_set(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Opt
         pod.metadata.namespace == row.namespace
             && pod.metadata.controller().is_some_and(|owner| owner.name == row.name)
     })?;
-    let services = context.snapshot.services.loaded_in_namespace(&row.namespace).iter();
-    let own = services
-        .filter(|service| PodRoute::for_service(service).any(|route| route.is_serving(pod)));
-    let is_agent = context
-        .snapshot
-        .daemon_sets
-        .find(&row.namespace, &row.name)
-        .and_then(NodeAgent::from_daemon_set)
-        .is_some();
-    let severity = own
-        .map(|service| {
-            if is_agent || serves_only_its_node(service, pod) {
-                Severity::Info
-            } else {
-                Severity::AtRisk
-            }
-        })
-        .max()?;
+    let severity = daemon_sets::grade_last_pod(context.snapshot, pod)?;
     let message = format!("{} has no Ready pod{}", row.name, describe_outage_end(context, row));
     Some((Code::FailureStaysDown, severity, Certainty::Certain, message))
-}
-
-/// Returns whether nobody needs a DaemonSet's pod once its node is gone.
-fn serves_only_its_node(service: &Service, pod: &Pod) -> bool {
-    let spec = &service.spec;
-    let is_local =
-        spec.internal_traffic_policy == "Local" && matches!(spec.kind.as_str(), "" | "ClusterIP");
-    // An ingress controller on host ports may have a Service only for its metrics.
-    let is_exporter = pod.metadata.name.contains("exporter")
-        && spec.ports.iter().all(|port| port.name.contains("metrics"));
-    is_local || is_exporter
 }
 
 /// Returns a gap for a DaemonSet that loses its last pod, if a Service may select that pod.

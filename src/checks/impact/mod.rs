@@ -14,6 +14,7 @@
 pub(crate) mod autoscaler;
 pub(crate) mod backend;
 pub(crate) mod conclusion;
+pub(crate) mod daemon_sets;
 pub(crate) mod data;
 pub(crate) mod dependencies;
 pub(crate) mod event;

@@ -7,6 +7,7 @@ use crate::commands::execution::stop::Stop;
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Verdict};
+use crate::document::outcome::BLOCKING_CODES;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -147,12 +148,17 @@ fn names_workload(value: &str, key: &WorkloadKey) -> bool {
 }
 
 fn breach(what: &str, finding: Option<&Finding>) -> Stop {
+    let stop = Stop::new(format!("the drain has become worse than planned: {what}"));
+    // To accept a blocked drain would only leave its node cordoned.
+    if let Some(blocker) = finding.filter(|finding| BLOCKING_CODES.contains(&finding.code)) {
+        return stop.with_hint(&blocker.remedy.text);
+    }
     let acceptable = finding.filter(|finding| finding.code != Code::NotAssessed);
     let flag = acceptable
         .map(|finding| shell_quote(&format!("--accept={}", AcceptRule::announced(&finding.key()))));
     Stop {
         hint: flag.map(|flag| format!("fix that, or add {flag} to continue despite it")),
-        ..Stop::new(format!("the drain has become worse than planned: {what}"))
+        ..stop
     }
 }
 

@@ -53,7 +53,9 @@ impl WriteError {
         // Lines of klog, such as "E0102 15:04:05", repeat the error for each attempt at the discovery.
         let is_klog = |line: &str| line.get(1..5).is_some_and(|date| date.parse::<u16>().is_ok());
         let text = stderr.lines().filter(|line| !is_klog(line)).collect::<Vec<_>>().join(" ");
-        if REFUSALS.iter().any(|reason| text.contains(reason)) {
+        // Since kubectl 1.32, that is the error for a pod that outlasts `--timeout` (`pkg/drain/drain.go`).
+        let has_timed_out = text.contains("to terminate: context deadline exceeded");
+        if has_timed_out || REFUSALS.iter().any(|reason| text.contains(reason)) {
             Self::Refused(text)
         } else {
             Self::Unavailable(text)
@@ -61,9 +63,10 @@ impl WriteError {
     }
 
     /// Builds the stop for a failed action, which `what` describes.
-    pub(super) fn into_stop(self, what: &str) -> Stop {
+    pub(crate) fn into_stop(self, what: &str) -> Stop {
         Stop {
             is_temporary: !matches!(self, Self::Refused(_)),
+            is_forbidden: matches!(&self, Self::Refused(text) if text.contains("(Forbidden)")),
             ..Stop::new(format!("{what}: {self}"))
         }
     }
@@ -177,7 +180,7 @@ impl KubectlRunner {
     }
 
     /// Returns an object, or `null` if it does not exist.
-    pub(super) fn get(&self, object: &PlanObject) -> Result<Value, WriteError> {
+    pub(crate) fn get(&self, object: &PlanObject) -> Result<Value, WriteError> {
         let mut errors = 0;
         loop {
             match self.request_object("get", object, &["--ignore-not-found"]) {

@@ -13,6 +13,8 @@ pub(crate) struct Stop {
     pub hint: Option<String>,
     /// Whether another attempt may succeed.
     pub is_temporary: bool,
+    /// Whether the server answered 403, as one does that is still loading its roles.
+    pub is_forbidden: bool,
 }
 
 impl Stop {
@@ -21,7 +23,14 @@ impl Stop {
     }
 
     pub(crate) fn with_outcome(outcome: RealDrainOutcome, because: impl Into<String>) -> Self {
-        Self { outcome, because: because.into(), exit: 1, hint: None, is_temporary: false }
+        Self {
+            outcome,
+            because: because.into(),
+            exit: 1,
+            hint: None,
+            is_temporary: false,
+            is_forbidden: false,
+        }
     }
 
     pub(crate) fn with_hint(self, hint: impl Into<String>) -> Self {
@@ -41,6 +50,7 @@ impl From<Failure> for Stop {
             exit: 3,
             hint: failure.hint.map(|hint| hint.to_string()),
             is_temporary: failure.exit_code == 3,
+            is_forbidden: false,
         }
     }
 }

@@ -113,9 +113,7 @@ pub(crate) fn review(
 pub(crate) fn template_checksum(deployment: &Value) -> u32 {
     let mut deployment = deployment.clone();
     json_patch::merge(&mut deployment, &FieldChange::new(Field::RestartedAt, (), "").merge_patch());
-    let mut checksum = flate2::Crc::new();
-    checksum.update(deployment["spec"]["template"].to_string().as_bytes());
-    checksum.sum()
+    super::checksum(&deployment["spec"]["template"].to_string())
 }
 
 #[cfg(test)]

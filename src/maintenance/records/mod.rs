@@ -144,6 +144,13 @@ fn is_recent(time: Timestamp, now: Timestamp) -> bool {
     time.as_second().abs_diff(now.as_second()) <= EXPIRY_SECONDS
 }
 
+/// Returns the CRC-32 of a text, which is the same in every version of the plugin.
+pub(crate) fn checksum(text: &str) -> u32 {
+    let mut checksum = flate2::Crc::new();
+    checksum.update(text.as_bytes());
+    checksum.sum()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

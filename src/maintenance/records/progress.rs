@@ -2,7 +2,7 @@
 //!
 //! Like a record, it is untrusted. It holds no command, and a run works only on nodes that its user selected.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -11,6 +11,7 @@ use crate::cluster::objects::{LabelSelector, Node, PROGRESS_ANNOTATION_PREFIX};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::object_change::is_name;
 use crate::document::schedule::Schedule;
+use crate::maintenance::inventory::Inventory;
 
 use super::{RecordError, RecordedChange, VERSION};
 
@@ -32,6 +33,10 @@ pub(crate) struct Progress {
     pub finished_steps: usize,
     /// The nodes that were deleted before their work.
     pub deleted: Vec<String>,
+    /// The nodes that the user no longer waits for.
+    pub skipped: BTreeSet<String>,
+    /// A digest of `--exec` and `--until`. It is too short to reveal the command.
+    pub work_digest: Option<u16>,
     pub step: StepProgress,
 }
 
@@ -48,7 +53,7 @@ pub(crate) struct StepProgress {
     pub models: Option<Vec<String>>,
     /// Whether GPUStack's workers on these nodes may be in maintenance mode.
     pub is_moving_models: bool,
-    /// The node whose work has stopped the run.
+    /// The node that `--resume` refers to.
     pub stopped_at: Option<String>,
 }
 
@@ -59,7 +64,18 @@ pub(crate) struct NodeProgress {
     pub uid: String,
     /// The boot ID before the work.
     pub boot_id: String,
+    /// What worked before the first work; `None` until then, and in older records.
+    pub inventory: Option<Inventory>,
+    /// Whether the command failed after the reboot, as the user's own test may.
+    pub failed_after_reboot: bool,
     pub backup: RecordBackup,
+}
+
+impl NodeProgress {
+    /// Lets the node be drained and worked on again.
+    pub(crate) const fn start_over(&mut self) {
+        (self.phase, self.failed_after_reboot) = (NodePhase::Prepare, false);
+    }
 }
 
 /// A copy of a node's record, in case the work deletes or damages it.

@@ -25,7 +25,7 @@ pub const SCENARIOS: &[Scenario] = &[
     ("night-in-a-pod", "web:ab", in_a_pod),
 ];
 
-fn edit_kubeconfig(scene: &Scene<'_>, pointer: &str, value: Value) {
+pub fn edit_kubeconfig(scene: &Scene<'_>, pointer: &str, value: Value) {
     let mut config: Value =
         fs::read_to_string(scene.folder.join("sre.json")).expect("a file").parse().expect("JSON");
     *config.pointer_mut(pointer).expect("a field") = value;

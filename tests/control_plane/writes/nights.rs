@@ -34,11 +34,11 @@ pub fn start_script(scene: &Scene<'_>, variables: &str) -> RunningCommand {
     scene.start(&format!("env UNTIL=reboot {variables} sh plan.sh"))
 }
 
-fn reboot(scene: &Scene<'_>, node: &str) -> Step {
+pub fn reboot(scene: &Scene<'_>, node: &str) -> Step {
     scene.admin(&format!("NODE={node}; {REBOOT}")).map(drop)
 }
 
-fn worked(scene: &Scene<'_>) -> String {
+pub fn worked(scene: &Scene<'_>) -> String {
     fs::read_to_string(scene.folder.join("worked")).unwrap_or_default().replace('\n', "")
 }
 
@@ -83,7 +83,7 @@ fn work_status(scene: &Scene<'_>) -> Step {
 }
 
 /// Replaces a node by a Ready one that has the same labels, and takes no pods.
-fn replace(scene: &Scene<'_>, old: &str, new: &str) -> Step {
+pub fn replace(scene: &Scene<'_>, old: &str, new: &str) -> Step {
     let mut node = scene.get(old);
     node["metadata"] = json!({"name": new, "labels": node["metadata"]["labels"]});
     node["spec"] = json!({"taints": [{"key": "new", "effect": "NoSchedule"}]});
@@ -98,10 +98,11 @@ fn replace(scene: &Scene<'_>, old: &str, new: &str) -> Step {
 /// The process is dead while the node, and the record of its extra replica, are deleted.
 fn replaced(scene: &Scene<'_>) -> Step {
     save(scene, "drain-plan a")?;
-    finish(start_script(scene, "UNTIL=replaced WORK='kill -9 $PPID'")).expect(137, "replicas=3")?;
+    let work = "UNTIL=replaced WORK='kill -9 $PPID'";
+    finish(start_script(scene, work)).expect(137, "replicas=3")?;
     replace(scene, "a", "d")?;
     scene.expire_heartbeats();
-    finish(start_script(scene, "UNTIL=replaced")).expect(0, "DONE")?;
+    finish(start_script(scene, work)).expect(0, "DONE")?;
     expect_finished(scene, 2)?;
 
     // The selector matches only the replacement when the run resumes.
@@ -126,7 +127,8 @@ fn resume(scene: &Scene<'_>) -> Step {
 
     // The second run finds the DONE file of the first.
     for _ in 0..2 {
-        finish(scene.start("sh -c 'mkdir -p other && cd other && sh ../plan.sh'")).expect(0, "")?;
+        let again = "mkdir -p other && cd other && sh ../plan.sh $(test -e done || echo --resume skip) && touch done";
+        finish(scene.start(&format!("sh -c '{again}'"))).expect(0, "")?;
         expect_worked(scene, "ab")?;
     }
     expect_finished(scene, 2)

@@ -58,6 +58,7 @@ impl LiveNodes {
 fn check_listed(snapshot: &Snapshot) -> Result<(), Stop> {
     snapshot.nodes.all().map(drop).map_err(|missing| Stop {
         is_temporary: matches!(missing.reason, NotReadReason::Failed(_)),
+        is_forbidden: missing.reason == NotReadReason::Forbidden,
         ..Failure::unreadable(missing.to_string(), None).into()
     })
 }

@@ -135,7 +135,9 @@ impl Runner<'_> {
         self.check_etcd(current).await?;
 
         let unprepared = agreement.check(&current.document).map(|()| Vec::new());
-        let Some((steps, prepared)) = plan_preparation(current) else { return unprepared };
+        let Some((steps, prepared)) = plan_preparation(current, self.args.restore) else {
+            return unprepared;
+        };
         match agreement.check(&prepared) {
             Ok(()) => Ok(steps),
             // A restart may add a risk that the plain drain does not have.
@@ -223,12 +225,15 @@ impl Runner<'_> {
 }
 
 /// Returns the restarts and extra replicas that avoid outages, and the drain that follows them.
-fn plan_preparation(current: &CurrentPreflight) -> Option<(Vec<PreparationStep>, DrainPreflight)> {
+fn plan_preparation(
+    current: &CurrentPreflight,
+    unblocks: bool,
+) -> Option<(Vec<PreparationStep>, DrainPreflight)> {
     let CurrentPreflight { snapshot, request, document, .. } = current;
     let snapshot = with_assumptions(snapshot);
     let installations = install::find(&snapshot, None, request.namespace.as_deref());
     let (plan, prepared) =
-        StepPlanner::new().find_plan(document, &snapshot, &installations, request)?;
+        StepPlanner::new().find_plan(document, &snapshot, &installations, request, unblocks)?;
     let steps =
         plan.before.iter().filter_map(|command| PreparationStep::from_action(&command.action));
     Some((steps.flatten().collect(), prepared))

@@ -8,6 +8,7 @@ use clap::{Args, ValueEnum};
 use crate::commands::execution::parse_timeout;
 use crate::document::schedule::Schedule;
 use crate::maintenance::next_action::WorkEnd;
+use crate::maintenance::records::checksum;
 
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Maintenance")]
@@ -60,7 +61,7 @@ pub(crate) struct MaintenanceFlags {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Until {
-    /// The command has succeeded, and the node is Ready
+    /// The command has succeeded, and the kubelet has reported since
     Exit,
     /// The node is Ready with a new boot ID
     Reboot,
@@ -73,7 +74,7 @@ pub(crate) enum Until {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Resume {
-    /// Run the unfinished work again
+    /// Drain the node, and run its work again
     Redo,
     /// Treat the unfinished work, or the wait after it, as done
     Skip,
@@ -81,16 +82,47 @@ pub(crate) enum Resume {
 
 impl MaintenanceFlags {
     pub(super) fn work_end(&self) -> WorkEnd {
-        let command = self.exec.as_deref().unwrap_or_default();
         match self.until {
             Some(Until::Exit) => WorkEnd::Exit,
             Some(Until::Reboot) => WorkEnd::Reboot,
             Some(Until::Replaced) => WorkEnd::Replacement,
-            _ if ["reboot", "shutdown", "kexec"].iter().any(|word| command.contains(word)) => {
-                WorkEnd::Reboot
-            }
+            _ if self.mentions_reboot() => WorkEnd::Reboot,
             _ => WorkEnd::PossibleReboot,
         }
+    }
+
+    fn mentions_reboot(&self) -> bool {
+        let command = self.exec.as_deref().unwrap_or_default();
+        ["reboot", "shutdown", "kexec"].iter().any(|word| command.contains(word))
+    }
+
+    /// Returns a warning for each likely mistake in the command.
+    pub(super) fn warnings(&self) -> Vec<&'static str> {
+        let mut warnings = Vec::new();
+        if self
+            .exec
+            .as_ref()
+            .is_some_and(|command| !command.contains("$NODE") && !command.contains("${NODE"))
+        {
+            warnings.push("Warning: your command does not use $NODE. Unless it reads that variable itself, it does the same for every node. In double quotes, your shell has replaced $NODE already, so use single quotes.");
+        }
+        if self.until == Some(Until::Exit) && self.mentions_reboot() {
+            warnings.push("Warning: your command mentions a reboot, but --until exit does not wait for one. Use --until reboot.");
+        }
+        warnings
+    }
+
+    /// Returns a digest that tells this work from other work.
+    pub(super) fn work_digest(&self) -> u16 {
+        let end = match self.work_end() {
+            WorkEnd::Exit => "exit",
+            WorkEnd::Reboot => "reboot",
+            WorkEnd::Replacement => "replaced",
+            WorkEnd::PossibleReboot => "guess",
+        };
+        let [first, second, third, fourth] =
+            checksum(&format!("{end} {}", self.exec.as_deref().unwrap_or_default())).to_be_bytes();
+        u16::from_be_bytes([first ^ third, second ^ fourth])
     }
 
     pub(super) fn return_timeout(&self) -> Duration {

@@ -1,18 +1,22 @@
 //! `drain --exec`: takes nodes through their phases, in one process that may be killed at any time.
 //!
-//! `start` makes a plan or finds the run to resume. The `runner` then reads the `cluster`, lets
-//! `next_action` choose, and performs that action: `draining`, the `work` or `settling`. Each action
-//! but the work may be repeated, so a resumed run and a retry are the same thing.
+//! `start` makes a plan or finds the run for `resuming`. The `runner` then reads the `cluster` and the
+//! `returning` nodes, lets `next_action` choose, and performs that action: `draining`, the `work`, one
+//! of the `waits`, or `settling`. Each action but the work may be repeated, so a resumed run and a
+//! retry are the same thing.
 
 mod cluster;
 mod done_file;
 mod draining;
 mod flags;
 mod model_moves;
+mod resuming;
+mod returning;
 mod runner;
 mod settling;
 mod start;
 mod summary;
+mod waits;
 mod work;
 
 use crate::commands::common::failure::Failure;
@@ -33,13 +37,15 @@ pub(super) async fn run(args: &DrainArgs, mut question: Question) -> Result<u8, 
     let mut cluster = LiveNodes::connect(&mut question.connection).await?;
 
     let selected = start::selected_nodes(args, &cluster.snapshot);
-    let progress = match start::find_stopped_run(args, &selected, &mut cluster, &question).await? {
-        Some(progress) => start::resume(args, progress, &selected, &cluster, &question, &done)?,
-        None => start::begin(args, &question, &cluster, &done).await?,
-    };
+    let mut progress =
+        match start::find_stopped_run(args, &selected, &mut cluster, &question).await? {
+            Some(progress) => start::resume(args, progress, &selected, &cluster, &question, &done)?,
+            None => start::begin(args, &question, &cluster, &done).await?,
+        };
     if progress.schedule.steps.is_empty() {
         return Ok(summary::print_without_steps(&progress.schedule));
     }
+    progress.work_digest = Some(args.maintenance.work_digest());
     if !start::confirm_work(args, &progress, &cluster.snapshot)? {
         crate::tell!("Nothing was changed: you said no.");
         return Ok(1);

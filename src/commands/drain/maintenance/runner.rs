@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
+use crate::cluster::objects::Node;
 use crate::commands::drain::DrainArgs;
 use crate::commands::execution::checks::Question;
 use crate::commands::execution::child::KubectlRunner;
@@ -17,22 +18,29 @@ use crate::commands::execution::restore::{RestoreGuard, Run};
 use crate::commands::execution::stop::Stop;
 use crate::commands::execution::{log_progress, taints};
 use crate::document::drain_plan::TO_DO_TAINT;
-use crate::maintenance::next_action::{self, NextAction, NodeChange, NodeFacts, WorkRules};
+use crate::maintenance::next_action::{
+    self, NextAction, NextStep, NodeChange, NodeEvent, NodeFacts, WorkRules,
+};
 use crate::maintenance::records::progress::{
     self, NodePhase, NodeProgress, Progress, RecordBackup, StepProgress,
 };
 
 use super::cluster::LiveNodes;
 use super::done_file::DoneFile;
+use super::returning::{Heartbeats, Recovery};
 use super::summary::{self, Totals};
+use super::work::RunningWork;
 
 /// The default time for which errors are retried.
 const RETRY_PATIENCE: Duration = Duration::from_mins(5);
+/// The time for which a 403 is retried. A starting server sends it until it has loaded its roles
+/// (kubernetes/kubernetes#121635).
+const FORBIDDEN_PATIENCE: Duration = Duration::from_mins(1);
 /// The number of different errors that one series of retries logs.
 const MAX_LOGGED_ERRORS: usize = 3;
 const RETRY_PAUSE: Duration = Duration::from_secs(3);
 /// The default time to wait for an effect of work whose result is unknown.
-const WORK_GRACE: Duration = Duration::from_mins(2);
+pub(super) const WORK_GRACE: Duration = Duration::from_mins(2);
 /// The longest node name in front of a log line. The line of the drain has the whole names.
 const MAX_LABEL_COLUMNS: usize = 16;
 
@@ -44,6 +52,8 @@ pub(super) struct Runner<'a> {
     pub progress: Progress,
     pub step: StepMemory,
     pub totals: Totals,
+    /// The user's command, while it runs.
+    pub running: Option<RunningWork>,
     store: ProgressStore,
     done: DoneFile,
     has_started: bool,
@@ -56,6 +66,13 @@ pub(super) struct Runner<'a> {
 pub(super) struct StepMemory {
     pub drained: Vec<String>,
     pub is_uncordoned: bool,
+    /// The first heartbeats that were seen after the work on each node.
+    pub heartbeats: BTreeMap<String, Heartbeats>,
+    /// The nodes whose kubelet has reported since then.
+    pub alive: BTreeSet<String>,
+    pub recoveries: BTreeMap<String, Recovery>,
+    /// Whether all nodes have had their DaemonSets and devices again.
+    pub is_recovered: bool,
     pub ready_since: BTreeMap<String, Instant>,
     /// The start of each planned outage, by `kind/namespace/name`.
     pub down_since: BTreeMap<String, Timestamp>,
@@ -94,6 +111,10 @@ impl<'a> Runner<'a> {
         };
         Self {
             store: ProgressStore::open(&run, &progress, &cluster.snapshot),
+            totals: Totals {
+                finished_before: progress.finished_nodes().len(),
+                ..Totals::default()
+            },
             guard: Rc::new(RestoreGuard::install(run, Ending::Stop)),
             args,
             question,
@@ -101,7 +122,7 @@ impl<'a> Runner<'a> {
             progress,
             done,
             step: StepMemory::default(),
-            totals: Totals::default(),
+            running: None,
             has_started: false,
             tainted: BTreeSet::new(),
         }
@@ -114,6 +135,7 @@ impl<'a> Runner<'a> {
             return summary::print_done(&self.progress, &self.totals, started.elapsed());
         };
 
+        self.await_interrupted_work();
         let stop = guard.received_signal().map_or(stop, Stop::from);
         let undo = self
             .clean_up()
@@ -143,12 +165,13 @@ impl<'a> Runner<'a> {
 
     async fn advance_with_retries(&mut self) -> Result<(), Stop> {
         let (mut retried, mut logged) = (Duration::ZERO, BTreeSet::new());
+        let mut first_forbidden: Option<Instant> = None;
         loop {
             let mut stop = match self.advance().await {
                 Ok(true) => return Ok(()),
                 Ok(false) => {
                     logged.clear();
-                    retried = Duration::ZERO;
+                    (retried, first_forbidden) = (Duration::ZERO, None);
                     continue;
                 }
                 Err(stop) => stop,
@@ -168,7 +191,13 @@ impl<'a> Runner<'a> {
             };
             let start = Instant::now();
             loop {
-                if !stop.is_temporary || retried + start.elapsed() > patience {
+                let may_be_starting = is_node_away || !logged.is_empty();
+                let gives_up = if stop.is_forbidden && may_be_starting {
+                    first_forbidden.get_or_insert_with(Instant::now).elapsed() > FORBIDDEN_PATIENCE
+                } else {
+                    !stop.is_temporary || retried + start.elapsed() > patience
+                };
+                if gives_up {
                     return Err(stop);
                 }
                 if logged.len() < MAX_LOGGED_ERRORS && logged.insert(stop.because.clone()) {
@@ -194,11 +223,22 @@ impl<'a> Runner<'a> {
             self.start().await?;
         }
 
+        self.observe_kubelets().await?;
+        self.observe_recovery().await?;
+
         match self.next_action() {
-            None if self.progress.finished_steps == self.progress.schedule.steps.len() => {
-                return self.finish().map(|()| true);
+            None => {
+                let has_more_steps =
+                    self.progress.finished_steps < self.progress.schedule.steps.len();
+                match next_action::choose_between_steps(self.failed_finished_node(), has_more_steps)
+                {
+                    NextStep::Wait(node) => {
+                        self.wait_for(NodeEvent::FinishedNodeReady, &node).await?
+                    }
+                    NextStep::Begin => self.begin_step()?,
+                    NextStep::Finish => return self.finish().map(|()| true),
+                }
             }
-            None => self.begin_step()?,
             Some((NextAction::Skip, node)) => {
                 log_progress(&format!("skipping {node}, which was deleted or replaced"));
                 self.progress.deleted.push(node.clone());
@@ -209,6 +249,12 @@ impl<'a> Runner<'a> {
                 return Err(self
                     .stop_at(&node, format!("it is unknown whether the work on {node} was done")));
             }
+            Some((NextAction::StopFailed, node)) => {
+                return Err(
+                    self.stop_at(&node, format!("the work on {node} failed after its reboot"))
+                );
+            }
+            Some((NextAction::Uncordon, _)) => self.uncordon()?,
             Some((NextAction::Drain, _)) => self.drain().await?,
             Some((NextAction::Work, node)) => self.work(&node).await?,
             Some((NextAction::Wait(event), node)) => self.wait_for(event, &node).await?,
@@ -286,6 +332,14 @@ impl<'a> Runner<'a> {
                 is_drained: self.step.drained.contains(name)
                     && node.is_some_and(|node| node.spec.unschedulable),
                 has_replacement,
+                failed_after_reboot: recorded.failed_after_reboot,
+                is_alive: self.step.alive.contains(name),
+                is_uncordoned: self.step.is_uncordoned,
+                recovered_for: self
+                    .step
+                    .recoveries
+                    .get(name)
+                    .map_or(Some(Duration::MAX), Recovery::complete_for),
             };
             actions.push((next_action::choose(recorded.phase, facts, rules), name.clone()));
         }
@@ -298,11 +352,14 @@ impl<'a> Runner<'a> {
             !deleted.contains(name)
                 && NodeChange::between(node, self.cluster.node(name)).is_removal()
         });
-        // A replacement need not match the selector, which may name the old version.
-        let new = self.cluster.snapshot.nodes.loaded().iter().filter(|node| {
-            node.is_ready() && node.metadata.creation_timestamp.get() > step.newest_node
-        });
-        new.count() >= removed.count()
+        self.new_nodes().filter(|node| node.is_ready()).count() >= removed.count()
+    }
+
+    /// Returns the nodes that have joined during the step. They need not match the selector, which
+    /// may name the old version.
+    pub(super) fn new_nodes(&self) -> impl Iterator<Item = &Node> {
+        let nodes = self.cluster.snapshot.nodes.loaded().iter();
+        nodes.filter(|node| node.metadata.creation_timestamp.get() > self.progress.step.newest_node)
     }
 
     fn label_step(&self) {
@@ -318,6 +375,7 @@ impl<'a> Runner<'a> {
 
     fn begin_step(&mut self) -> Result<(), Stop> {
         self.label_step();
+        self.step.wait = None;
         let planned = &self.progress.schedule.steps[self.progress.finished_steps];
         let remaining = planned.iter().filter(|(name, _)| !self.done.contains(name));
         self.progress.step = StepProgress {
@@ -372,6 +430,8 @@ impl<'a> Runner<'a> {
             node.phase = phase;
         }
         self.step.ready_since.remove(name);
+        self.step.heartbeats.remove(name);
+        self.step.alive.remove(name);
         self.step.wait = None;
     }
 

@@ -111,13 +111,21 @@ fn desired_replicas(snapshot: &Snapshot, [kind, namespace, name]: [&str; 3]) -> 
 }
 
 impl Runner<'_> {
+    pub(super) fn uncordon(&mut self) -> Result<(), Stop> {
+        self.end_model_moves()?;
+        self.untaint(&self.progress.current_nodes())?;
+        self.close_journal(Ending::Uncordon)?;
+        self.step.is_uncordoned = true;
+        Ok(())
+    }
+
     /// Ends the step, or waits a moment if a workload is not back.
     pub(super) async fn settle(&mut self) -> Result<(), Stop> {
-        if !self.step.is_uncordoned {
-            self.end_model_moves()?;
-            self.untaint(&self.progress.current_nodes())?;
-            self.close_journal(Ending::Uncordon)?;
-            self.step.is_uncordoned = true;
+        if !self.step.is_recovered {
+            (self.step.is_recovered, self.step.wait) = (true, None);
+            if self.progress.step.stopped_at.take().is_some() {
+                self.save()?;
+            }
         }
         if !self.are_pods_back().await? || !self.are_models_back().await? {
             tokio::time::sleep(POD_POLL_INTERVAL).await;

@@ -1,8 +1,10 @@
 //! Plans a new maintenance, or finds the one to resume. Nothing here changes the cluster.
 
+use std::io::{self, IsTerminal};
 use std::time::{Duration, Instant};
 
 use crate::checks::acceptance;
+use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::failure::Failure;
@@ -17,19 +19,24 @@ use crate::commands::execution::stop::Stop;
 use crate::commands::reading::all_kinds;
 use crate::document::accepted::AcceptRule;
 use crate::document::drain_plan::DrainPlan;
+use crate::document::drain_plan::Rerun;
 use crate::document::finding::Verdict;
 use crate::document::phrasing::{describe_nodes, pluralize};
 use crate::document::schedule::Schedule;
 use crate::fixes::FixContext;
 use crate::gpustack::install;
+use crate::gpustack::models::NON_GPUSTACK_SELECTOR;
+use crate::kubernetes::selectors;
 use crate::maintenance::drain_plan;
 use crate::maintenance::next_action::WorkEnd;
-use crate::maintenance::records::progress::{self, NodePhase, NodeProgress, Progress};
+use crate::maintenance::records::progress::{self, NodePhase, Progress};
 use crate::remediation::proposed;
+use crate::text::shell::{escape_command, shell_quote};
 
 use super::cluster::LiveNodes;
 use super::done_file::DoneFile;
-use super::flags::{Resume, Until};
+use super::flags::Until;
+use super::resuming;
 use super::summary::print_note;
 
 /// The progress is an argument of kubectl, which Linux limits to 128 KiB. This leaves space for a step and for quoting.
@@ -107,8 +114,9 @@ pub(super) async fn print_plan(
     request.one_by_one = true;
 
     let progress = ProgressLine::new("planning the drains", Instant::now());
-    let mut plan =
-        drain_plan::assess(&snapshot, &request, args.maintenance.max_unavailable.unwrap_or(1));
+    let max_nodes = args.maintenance.max_unavailable.unwrap_or(1);
+    let mut plan = drain_plan::assess(&snapshot, &request, max_nodes, args.restore);
+    plan.rerun = suggest_flags(args, &plan, &snapshot, request.clone());
     let installations = install::find(&snapshot, None, request.namespace.as_deref());
     proposed::advise_on_plan(
         FixContext::new(&snapshot, installations.single()),
@@ -120,6 +128,48 @@ pub(super) async fn print_plan(
     plan.is_automatic = true;
     print(&plan, &args.output)?;
     Ok(plan)
+}
+
+/// Returns the user's command with the flags that let it drain more of the blocked nodes.
+fn suggest_flags(
+    args: &DrainArgs,
+    plan: &DrainPlan,
+    snapshot: &Snapshot,
+    mut request: DrainRequest,
+) -> Option<Rerun> {
+    let (mut flags, mut reasons) = (Vec::new(), Vec::new());
+    let mut blocked = plan.blocked.len();
+    if plan.blocked.iter().any(|node| node.refuses_models) && request.flags.pod_selector.is_none() {
+        flags.push(format!("--pod-selector={NON_GPUSTACK_SELECTOR}"));
+        reasons.push(
+            "--pod-selector, so that the drains skip the models, and only the work stops them",
+        );
+        request.flags.pod_selector = selectors::parse(NON_GPUSTACK_SELECTOR).ok();
+        blocked = drain_plan::assess(snapshot, &request, 1, args.restore).blocked.len();
+    }
+    if blocked > 0
+        && !args.restore
+        && drain_plan::assess(snapshot, &request, 1, true).blocked.len() < blocked
+    {
+        flags.push("--prepare".to_owned());
+        reasons.push("--prepare, which restarts or scales the workloads that their PDBs hold");
+    }
+    if flags.is_empty() {
+        return None;
+    }
+
+    let mut words = vec!["kubectl".to_owned(), "gpustack-ha".to_owned()];
+    let mut given = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned());
+    while let Some(word) = given.next() {
+        // An answer never has a credential.
+        if word == "--token" {
+            given.next();
+        } else if !word.starts_with("--token=") {
+            words.push(word);
+        }
+    }
+    let command: Vec<String> = words.iter().chain(&flags).map(|word| shell_quote(word)).collect();
+    Some(Rerun { step: format!("add {}", reasons.join(", and ")), command: command.join(" ") })
 }
 
 /// Returns the progress of a new run.
@@ -206,8 +256,19 @@ pub(super) fn resume(
     done: &DoneFile,
 ) -> Result<Progress, Stop> {
     let position = progress.describe();
-    let resolved =
-        args.maintenance.resume.and_then(|how| resolve_unfinished_work(&mut progress, how));
+    let undo = question.request.kubectl.command_to_undo_run(&progress.current_nodes());
+    let is_other_work =
+        progress.work_digest.is_some_and(|digest| digest != args.maintenance.work_digest());
+    let resolved = match args.maintenance.resume {
+        Some(how) if is_other_work => {
+            resuming::resolve_other_work(&mut progress, how, &cluster.snapshot)
+        }
+        Some(how) => resuming::resolve(&mut progress, how, &cluster.snapshot),
+        None if is_other_work => {
+            resuming::check_other_work(&progress, &cluster.snapshot, &undo).map(|()| None)?
+        }
+        None => None,
+    };
     let remaining =
         progress.schedule.steps[progress.finished_steps..].iter().flat_map(|step| step.keys());
     // The work may have changed the labels of its node.
@@ -224,7 +285,6 @@ pub(super) fn resume(
         .cloned()
         .collect();
     if !others.is_empty() {
-        let undo = question.request.kubectl.command_to_undo_run(&progress.current_nodes());
         let because = format!(
             "an unfinished maintenance of these nodes also covers {}",
             describe_nodes(&others)
@@ -271,32 +331,6 @@ pub(super) fn resume(
     Ok(progress)
 }
 
-/// Applies `--resume`, and returns a sentence about its effect.
-fn resolve_unfinished_work(progress: &mut Progress, how: Resume) -> Option<String> {
-    let step = &mut progress.step;
-    if how == Resume::Skip
-        && !step.nodes.is_empty()
-        && step.nodes.values().all(|node| node.phase == NodePhase::Settle)
-    {
-        step.ready.clear();
-        step.models = Some(Vec::new());
-        return Some("This step no longer waits for its workloads.".to_owned());
-    }
-    // In a step of several nodes, the answer is for the one that the user was asked about.
-    let is_unfinished =
-        |node: &NodeProgress| (NodePhase::Work..NodePhase::Settle).contains(&node.phase);
-    let stopped_at = step.stopped_at.take();
-    let unfinished = step.nodes.iter_mut().filter(|(_, node)| is_unfinished(node));
-    let (name, node) =
-        unfinished.min_by_key(|(name, node)| (Some(*name) != stopped_at.as_ref(), node.phase))?;
-    let (phase, effect) = match how {
-        Resume::Redo => (NodePhase::Prepare, "runs again"),
-        Resume::Skip => (NodePhase::Settle, "counts as done"),
-    };
-    node.phase = phase;
-    Some(format!("The work on {name} {effect}."))
-}
-
 /// Says what happens on each node, and asks the user.
 pub(super) fn confirm_work(
     args: &DrainArgs,
@@ -313,6 +347,13 @@ pub(super) fn confirm_work(
     };
     crate::tell!("");
     print_note(&format!("After each drain, the plugin {work}, and {end}."));
+    // The command may contain a secret, so it stays out of logs.
+    if io::stderr().is_terminal()
+        && let Some(command) = &flags.exec
+    {
+        crate::tell!("  {}", escape_command(command, false));
+    }
+    flags.warnings().into_iter().for_each(print_note);
     if flags.move_models {
         print_note(
             "It first moves the models that have no other replica, except for those with roles.",
@@ -330,39 +371,4 @@ pub(super) fn confirm_work(
         &format!("Do this for {} of {}?", pluralize(count, "node"), cluster_name(snapshot)),
         args.yes,
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::NodePhase::{Drain, Failed, Prepare, Return, Settle, Work};
-    use super::*;
-
-    #[test]
-    fn the_answer_of_the_user_resolves_one_thing() {
-        for (how, before, after, still_waits) in [
-            (Resume::Redo, [Work, Work], [Work, Prepare], true),
-            (Resume::Skip, [Return, Failed], [Return, Settle], true),
-            (Resume::Skip, [Work, Drain], [Settle, Drain], true),
-            (Resume::Skip, [Drain, Drain], [Drain, Drain], true),
-            (Resume::Skip, [Settle, Settle], [Settle, Settle], false),
-            (Resume::Redo, [Settle, Settle], [Settle, Settle], true),
-        ] {
-            let mut progress = Progress::default();
-            progress.step.stopped_at = Some("b".to_owned());
-            progress.step.ready.insert("deployment/app/web".to_owned(), 2);
-            for (name, phase) in ["a", "b"].into_iter().zip(before) {
-                progress
-                    .step
-                    .nodes
-                    .insert(name.to_owned(), NodeProgress { phase, ..NodeProgress::default() });
-            }
-
-            resolve_unfinished_work(&mut progress, how);
-            assert!(
-                progress.step.nodes.values().map(|node| node.phase).eq(after),
-                "{how:?} {before:?}"
-            );
-            assert_ne!(progress.step.ready.is_empty(), still_waits);
-        }
-    }
 }

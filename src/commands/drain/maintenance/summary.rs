@@ -9,13 +9,17 @@ use crate::commands::execution::log::hanging_lines;
 use crate::commands::execution::stop::Stop;
 use crate::document::phrasing::{capitalize_clause, format_duration, pluralize, with_period};
 use crate::document::schedule::Schedule;
-use crate::maintenance::records::progress::Progress;
+use crate::maintenance::records::progress::{NodePhase, Progress};
 use crate::text::escape;
 use crate::text::shell::escape_command;
+
+use super::waits::ask_about_work;
 
 /// The results that this process has seen.
 #[derive(Default)]
 pub(super) struct Totals {
+    /// The number of nodes that earlier processes have finished.
+    pub finished_before: usize,
     pub outage_seconds: BTreeMap<String, i64>,
     /// The changes and cordons that stay, one clause each.
     pub notes: BTreeSet<String>,
@@ -51,10 +55,13 @@ fn print_end(schedule: &Schedule, mut clauses: Vec<String>) -> u8 {
     }
     let names: Vec<&str> = schedule.left_out.iter().map(String::as_str).collect();
     clauses.push(format!("The plan left out: {}", names.join(", ")));
-    clauses.push(
-        "To do: check those nodes with `drain-plan`, and select only them in the next run"
-            .to_owned(),
-    );
+    // Without a step, the plan stands right above, and has the advice.
+    if !schedule.steps.is_empty() {
+        clauses.push(
+            "To do: select only those nodes in the next run, whose plan says what they need"
+                .to_owned(),
+        );
+    }
     print_block("PARTIAL", &clauses);
     1
 }
@@ -66,7 +73,12 @@ pub(super) fn print_without_steps(schedule: &Schedule) -> u8 {
 pub(super) fn print_done(progress: &Progress, totals: &Totals, time: Duration) -> u8 {
     let (nodes, time) = (pluralize(progress.finished_nodes().len(), "node"), format_time(time));
     let is_resumed = progress.revision > 0;
-    let mut clauses = vec![if is_resumed {
+    let mut clauses = vec![if totals.finished_before > 0 {
+        format!(
+            "{nodes}, {} of them in an earlier run. The resumed part took {time}",
+            totals.finished_before
+        )
+    } else if is_resumed {
         format!("{nodes}. The resumed part took {time}")
     } else {
         format!("{nodes} in {time}")
@@ -79,6 +91,7 @@ pub(super) fn print_done(progress: &Progress, totals: &Totals, time: Duration) -
         .collect();
     for (label, names) in [
         ("Down as planned", &outages),
+        ("Not checked after their work", &progress.skipped.iter().cloned().collect()),
         ("Skipped, because they were deleted or replaced", &progress.deleted),
     ] {
         if !names.is_empty() {
@@ -101,7 +114,11 @@ pub(super) fn print_stopped(
 ) {
     let mut clauses = vec![stop.because.clone()];
     clauses.extend(totals.notes.iter().filter(|note| **note != stop.because).cloned());
-    clauses.extend(stop.hint.iter().map(|hint| format!("To do: {hint}")));
+    // The same command does not get past work whose result only the user knows.
+    let mut nodes = progress.step.nodes.iter();
+    let unsure = nodes.find(|(_, node)| node.phase == NodePhase::Work || node.failed_after_reboot);
+    let hint = stop.hint.clone().or_else(|| Some(ask_about_work(unsure?.0)));
+    clauses.extend(hint.map(|hint| format!("To do: {hint}")));
     let Some(undo) = undo else { return print_block("STOPPED", &clauses) };
 
     let cordoned: Vec<&str> = progress
@@ -114,7 +131,10 @@ pub(super) fn print_stopped(
     if !cordoned.is_empty() {
         clauses.push(format!("Still cordoned: {}", cordoned.join(", ")));
     }
-    clauses.push(format!("It stopped {}. The same command resumes it", progress.describe()));
+    clauses.push(format!("It stopped {}", progress.describe()));
+    if unsure.is_none() {
+        clauses.push("The same command resumes it".to_owned());
+    }
     print_block("STOPPED", &clauses);
     let _ = writeln!(io::stdout(), "\nTo give up instead:\n  {}", escape_command(&undo, false));
 }
