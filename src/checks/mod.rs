@@ -59,6 +59,7 @@ pub(crate) fn new_finding(
         fix: None,
         stays_up: false,
         is_minor: false,
+        waits_by_design: false,
         is_covered: false,
         is_about_files: false,
         statement: None,

@@ -318,6 +318,9 @@ pub struct Finding {
     /// Whether it is so common and harmless that only `-o wide` shows it.
     #[serde(skip)]
     pub is_minor: bool,
+    /// Whether a replica waits for a node of its own, as the recommended settings intend.
+    #[serde(skip)]
+    pub waits_by_design: bool,
     /// Whether nobody notices the loss, because other pods do the work.
     #[serde(skip)]
     pub is_covered: bool,

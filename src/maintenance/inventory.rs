@@ -48,7 +48,7 @@ pub(crate) enum Return {
 
 impl Inventory {
     pub(crate) fn of(view: NodeView<'_>) -> Self {
-        let ready = view.daemon_pods().filter(|(_, pod)| view.works(pod));
+        let ready = view.daemon_pods().filter(|(_, pod)| health::is_serving(view.snapshot, pod));
         let resources = view.node.status.allocatable.keys().filter(|name| {
             is_extended(name) && device_family(name).is_none() && view.allocatable(name) > 0
         });
@@ -87,7 +87,9 @@ impl Inventory {
         for (name, before) in &self.daemon_sets {
             let is_back = pods.iter().any(|(own, pod)| {
                 let is_stale = *before != 0 && containers_checksum(pod) == *before;
-                own == name && view.works(pod) && !(how == Return::Rebooted && is_stale)
+                own == name
+                    && health::is_serving(view.snapshot, pod)
+                    && !(how == Return::Rebooted && is_stale)
             });
             if let Some((namespace, name)) = name.split_once('/')
                 && !is_back
@@ -187,11 +189,6 @@ impl<'a> NodeView<'a> {
                 pod.metadata.controller().filter(|owner| owner.kind == WorkloadKind::DaemonSet)?;
             Some((format!("{}/{}", pod.metadata.namespace, owner.name), pod))
         })
-    }
-
-    /// A crash-looping pod without a probe is Ready between its crashes.
-    fn works(&self, pod: &Pod) -> bool {
-        pod.is_ready() && !pod.metadata.is_terminating() && health::has_worked(pod)
     }
 
     /// Returns whether a DaemonSet still wants a pod on the node, or may.

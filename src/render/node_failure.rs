@@ -70,6 +70,11 @@ impl Report for NodeFailure {
             ),
         );
 
+        if self.findings.iter().any(|finding| finding.waits_by_design) {
+            let text = "replace a node that will not return. Each replica of GPUStack's components needs its own, and drains may wait until then.";
+            page.add_section(EMERGENCY_HEADING, [Prose::note(text).into()]);
+        }
+
         page.add_not_assessed(&self.not_assessed, wide);
         page.add_section(
             "Assumed",

@@ -22,6 +22,13 @@ run:
     spec: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app.kubernetes.io/name: kueue, control-plane: controller-manager}}, matchLabelKeys: [pod-template-hash], minDomains: 3}]}
     object: {metadata: {labels: {app.kubernetes.io/instance: gpustack-operator}}}
 cases:
+  a lost node has to be replaced:
+    ask: [node-failure, n1]
+    verdict: safe
+    exit: 0
+    findings: [failure-fewer-replicas: info]
+    shows: [replace a node that will not return]
+    hides: [kubectl delete node]
   the audit passes:
     ask: [audit, --accept, by-design]
     verdict: safe

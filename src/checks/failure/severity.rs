@@ -122,6 +122,7 @@ fn loss_finding(
     let severity = grade.map_or(least, |grade| grade.severity.max(least));
     let finding = Finding {
         not_tolerated: grade.and_then(|grade| grade.not_tolerated),
+        waits_by_design: impact.waits_by_design,
         ..to_finding(context, row, (code, severity, certainty, message))
     };
     Some(facts.describe_member(&key, finding))

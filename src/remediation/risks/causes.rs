@@ -257,5 +257,7 @@ fn starts_elsewhere(snapshot: &Snapshot, outage: &Problem) -> bool {
     let ObjectRef { kind, namespace, name } = &outage.subject;
     let key = WorkloadKey::new(kind.as_str(), namespace.as_deref().unwrap_or_default(), name);
     let mut pods = workloads::pods_of(snapshot, &key).into_iter();
-    pods.any(|pod| pod.node().is_some() && pod.node() != outage.node.as_deref() && !pod.is_ready())
+    pods.any(|pod| {
+        pod.node().is_some() && pod.node() != outage.node.as_deref() && !health::has_worked(pod)
+    })
 }

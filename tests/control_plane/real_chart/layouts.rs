@@ -168,14 +168,15 @@ fn avoid_full_node(user: &User<'_>) -> Step {
     user.wait_until_settled();
 
     // As the pod of a DaemonSet, the ballast needs no room elsewhere when its node is drained.
+    // Its priority keeps the components from preempting it.
     let cpu = format!("{}m", NODE_MILLICORES - requested_millicores(user, "n3") - 60);
     let container =
         json!({"name": "main", "image": "example", "resources": {"requests": {"cpu": cpu}}});
-    let spec = json!({"nodeSelector": {"kubernetes.io/hostname": "n3"}, "containers": [container]});
+    let spec = json!({"nodeSelector": {"kubernetes.io/hostname": "n3"}, "priorityClassName": "system-node-critical", "containers": [container]});
     let set = json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "ballast"},
         "spec": {"selector": {"matchLabels": {"app": "ballast"}}, "template": {"metadata": {"labels": {"app": "ballast"}}, "spec": spec}}});
-    user.succeed(&format!("echo '{set}' | kubectl create -n default -f -"))?;
-    user.succeed("kubectl rollout status daemonset/ballast -n default --timeout=60s")?;
+    user.succeed(&format!("echo '{set}' | kubectl create -n kube-system -f -"))?;
+    user.succeed("kubectl rollout status daemonset/ballast -n kube-system --timeout=60s")?;
 
     let report = follow_answer(user, "placement")?;
     ensure(report.contains("n3 has no room"), "the report does not name the full node")?;

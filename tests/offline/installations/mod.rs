@@ -248,7 +248,14 @@ impl<'a> Cluster<'a> {
                 .loaded()
                 .iter()
                 .filter(|pod| pod.metadata.name.starts_with(name));
-            let nodes = own.map(|pod| pod.node().filter(|_| pod.is_ready()).map(str::to_owned));
+            let nodes = own.map(|pod| {
+                let is_ready = pod
+                    .status
+                    .conditions
+                    .iter()
+                    .any(|own| *own.kind == "Ready" && *own.status == "True");
+                is_ready.then(|| pod.node().unwrap_or_default().to_owned())
+            });
             pods.insert(name.clone(), nodes.collect());
         }
         pods
