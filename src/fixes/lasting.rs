@@ -250,6 +250,9 @@ pub(crate) fn scheduling_step(
     let (Obstacle::Spread, Some(recommended)) = (obstacle, Recommended::find(context, key)) else {
         return obstacle.describe_step(name);
     };
+    if let Some(fix) = recommended::lowering_fix(context, key) {
+        return fix.text;
+    }
     match recommended.recommendation.nodes.step_to_gain_node() {
         Some(step) => {
             format!("{step}, or add a node, because each replica of {name} needs its own")

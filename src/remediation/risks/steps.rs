@@ -65,6 +65,9 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
             let budget = context.snapshot.budgets.find(&key.namespace, &lead.object.name);
             budget.map(|it| lasting::for_blocking_budget(context, it, &key)).unwrap_or_default()
         }
+        Cause::Other(Code::RolloutStalls | Code::ReplicasNotReady) => {
+            recommended::lowering_fix(context, &key).into_iter().collect()
+        }
         _ => Vec::new(),
     };
     // A check knows more about its own proposal, such as which pod is no leader.
