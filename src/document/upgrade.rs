@@ -31,7 +31,7 @@ pub(crate) struct ComponentRow {
     pub effect: UpgradeEffect,
 }
 
-/// What the upgrade does to the pods that a component has now.
+/// The effect of the upgrade on the current pods of a component.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum UpgradeEffect {
     #[default]

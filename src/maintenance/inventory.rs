@@ -37,7 +37,7 @@ pub(crate) struct NodeView<'a> {
     pub capacity: &'a ResourceList,
 }
 
-/// What the work has done to a node.
+/// The state in which a node returns from its work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Return {
     Running,

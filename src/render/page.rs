@@ -114,7 +114,7 @@ pub struct Section {
     pub blocks: Vec<Block>,
     /// Whether its commands ask about the same cluster, and so need the user's flags.
     pub takes_source_args: bool,
-    /// What stands in its place if `values generate` can write its values.
+    /// The pointer to `values generate` that replaces the blocks, if that writes their values.
     pub(crate) generated: Option<GeneratedFix>,
 }
 

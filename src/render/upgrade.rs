@@ -13,7 +13,7 @@ use super::risk_block::RiskBlock;
 use super::style::Tint;
 use super::table::{Cell, Table};
 
-/// What the report needs to know about this run.
+/// The output file and the follow-up commands of this run.
 pub(crate) struct Invocation<'a> {
     /// The file that has the values; `None` for standard output.
     pub file: Option<&'a str>,

@@ -221,7 +221,8 @@ fn workload_findings(
     // Jobs are reported in `jobs.rs`, except when their replacements do not run.
     let is_job = controllers.all(|controller| matches!(controller.owner, Owner::Job(_)));
     let issues = workload_issues(context, index, entry, leaders);
-    let mut impact = workload_impact(context, index, entry, unavoidable).filter(|_| !is_job);
+    let mut impact =
+        if is_job { None } else { workload_impact(context, index, entry, unavoidable) };
     if let Some(impact) = &mut impact
         && issues.first().is_some_and(|issue| issue.code == Code::ReplacementPending)
     {

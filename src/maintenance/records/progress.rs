@@ -64,7 +64,7 @@ pub(crate) struct NodeProgress {
     pub uid: String,
     /// The boot ID before the work.
     pub boot_id: String,
-    /// What worked before the first work; `None` until then, and in older records.
+    /// The DaemonSets and devices before the first work; `None` until then, and in older records.
     pub inventory: Option<Inventory>,
     /// Whether the command failed after the reboot, as the user's own test may.
     pub failed_after_reboot: bool,

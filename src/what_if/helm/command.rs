@@ -301,7 +301,7 @@ impl HelmCommand {
 /// Returns the plugin's connection flags as Helm spells them.
 pub(super) fn passed_flags(flags: &ConnectionFlags, context: Option<&str>) -> Vec<String> {
     let passed = [
-        ("--kubeconfig", flags.kubeconfig.as_ref().map(|it| it.to_string_lossy().into_owned())),
+        ("--kubeconfig", flags.kubeconfig.as_ref().map(|path| path.to_string_lossy().into_owned())),
         ("--kube-context", context.map(str::to_owned)),
         ("--kube-apiserver", flags.server.clone()),
         ("--kube-as-user", flags.as_user.clone()),
@@ -310,7 +310,7 @@ pub(super) fn passed_flags(flags: &ConnectionFlags, context: Option<&str>) -> Ve
         ("--kube-insecure-skip-tls-verify", flags.insecure_skip_tls_verify.then(|| "true".into())),
         ("--namespace", flags.namespace.clone()),
     ];
-    let groups = flags.as_group.iter().map(|it| ("--kube-as-group", Some(it.clone())));
+    let groups = flags.as_group.iter().map(|group| ("--kube-as-group", Some(group.clone())));
     let passed = passed.into_iter().chain(groups);
     passed.filter_map(|(flag, value)| Some(format!("{flag}={}", value?))).collect()
 }

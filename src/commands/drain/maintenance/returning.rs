@@ -23,7 +23,7 @@ const NODE_LEASE_NAMESPACE: &str = "kube-node-lease";
 /// The last renewal of a node's Lease, and the last heartbeat in its status.
 pub(super) type Heartbeats = [Option<Timestamp>; 2];
 
-/// What a node still lacks after its uncordon.
+/// The DaemonSets and devices that a node still lacks after its uncordon.
 pub(super) struct Recovery {
     pub missing: Vec<String>,
     /// The time at which `missing` last changed.
