@@ -38,4 +38,4 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [{rollout-rejected: unsafe}]
-    shows: [rollingUpdate]
+    shows: [rollingUpdate, kubectl patch deployment web -n shop]
