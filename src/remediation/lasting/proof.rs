@@ -409,7 +409,12 @@ pub(crate) fn harmed_objects<'o>(
         let known = worst.entry((&problem.subject, problem.event)).or_insert(grade(problem));
         *known = grade(problem).max(*known);
     }
+    let single = before.values().flatten().filter(|problem| problem.cause == Cause::OneReplica);
+    let had_one_replica: BTreeSet<&ObjectRef> = single.map(|problem| &problem.subject).collect();
     let open = after.values().flatten().filter(|problem| {
+        // Two replicas that a rollout may put on one node are no worse than one replica.
+        let was_on_one_node =
+            problem.code == Code::RolloutBreaksSpread && had_one_replica.contains(&problem.subject);
         // A spare replica that waits for a webhook is a risk of that webhook.
         let waits_for_webhook = problem.finding.stays_up
             && matches!(problem.cause, Cause::WebhookDown | Cause::WebhookDeadlock);
@@ -419,6 +424,7 @@ pub(crate) fn harmed_objects<'o>(
             && !TOLERATED_CODES.contains(&problem.code)
             && !waits_for_webhook
             && !is_uncovered
+            && !was_on_one_node
     });
     let worse = open
         .filter(|it| worst.get(&(&it.subject, it.event)).is_none_or(|known| grade(it) > *known));
