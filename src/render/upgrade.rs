@@ -58,8 +58,7 @@ pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page 
 
 fn obstacle_blocks(obstacle: &UpgradeObstacle) -> Vec<Block> {
     let statement = Statement { why: obstacle.why.clone(), ..Statement::new(&obstacle.effect) };
-    let step = obstacle.step.strip_prefix("first ").unwrap_or(&obstacle.step);
-    let to_do = format!("first {step}. Then generate the values again.");
+    let to_do = format!("{}. Then generate the values again.", obstacle.step);
     let risk = RiskBlock {
         advice: vec![Prose::labelled(TO_DO_LABEL, to_do)],
         ..RiskBlock::new(Severity::AtRisk, &statement)

@@ -62,7 +62,7 @@ fn follow_answer(user: &User<'_>, question: &str) -> Result<String, String> {
     let page = user.run(&format!("kubectl gpustack-ha {question}")).page;
     let generate = find_command(&page, "kubectl gpustack-ha values generate");
     let report = user.succeed(&generate.ok_or("the answer has no `values generate`")?)?;
-    ensure(!report.contains("To do: first"), "the report advises against the upgrade")?;
+    ensure(!report.contains("To do: "), "the report advises against the upgrade")?;
 
     if let Some(patch) = find_command(&report, "kubectl patch") {
         user.succeed(&patch)?;
