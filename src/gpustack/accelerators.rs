@@ -56,7 +56,14 @@ pub(crate) fn device_family(resource: &str) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use super::is_accelerator;
+    use super::{device_family, is_accelerator};
+
+    #[test]
+    fn the_modes_of_a_device_are_one_family() {
+        let names = ["nvidia.com/gpu", "nvidia.com/gpu.shared", "nvidia.com/mig-1g.10gb", "cpu"];
+        let families = [Some("nvidia.com/gpu"), Some("nvidia.com/gpu"), Some(names[2]), None];
+        assert_eq!(names.map(device_family), families);
+    }
 
     #[test]
     fn recognizes_accelerators_by_name() {

@@ -179,6 +179,19 @@ mod tests {
         assert!(!names_workload("dev/web", &key));
     }
 
+    #[test]
+    fn a_blocked_drain_gets_its_remedy_and_cannot_be_accepted() {
+        let hint = |code| {
+            let object = object_ref("Deployment", "app", "web");
+            let mut finding =
+                new_finding(code, Severity::Unsafe, Certainty::Certain, object, String::new());
+            finding.remedy.text = "repair it".to_owned();
+            breach("", Some(&finding)).hint.unwrap()
+        };
+        assert_eq!(hint(Code::PdbBlocksDrain), "repair it");
+        assert!(hint(Code::SingleReplica).contains("--accept="));
+    }
+
     fn surprises(code: Code, kind: &str, name: &str, severity: Severity) -> bool {
         let finding = |name, severity| {
             new_finding(

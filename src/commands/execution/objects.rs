@@ -280,6 +280,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_pod_that_outlasts_the_timeout_is_no_outage_of_the_server() {
+        let is_refused = |text| matches!(WriteError::from_stderr(text), WriteError::Refused(_));
+        assert!(is_refused(
+            "error when waiting for pod \"web\" in namespace \"app\" to terminate: context deadline exceeded"
+        ));
+        assert!(!is_refused("Unable to connect to the server: context deadline exceeded"));
+    }
+
+    #[test]
     fn a_release_removes_only_the_own_entries() {
         let entries = [FIELD_MANAGER, "helm", FIELD_MANAGER, "kubectl"]
             .map(|manager| json!({"manager": manager}));

@@ -368,6 +368,19 @@ mod tests {
     use super::super::testing::{cluster, filter_results, pod};
     use super::*;
 
+    #[test]
+    fn room_counts_running_and_added_pods() {
+        let snapshot = cluster("node a {status: {allocatable: {cpu: 3, pods: 4}}}");
+        let node = &snapshot.nodes.loaded()[0];
+        let one = pod("{spec: {containers: [{name: c, resources: {requests: {cpu: 1}}}]}}");
+        let free = pod("{spec: {containers: [{name: c}]}}");
+        let fits = |added: usize, new: &Pod| {
+            has_room(node, [&one].into_iter(), &vec![&*one.spec; added], &new.spec)
+        };
+        assert_eq!([fits(1, &one), fits(2, &one)], [true, false]);
+        assert_eq!([fits(2, &free), fits(3, &free)], [true, false]);
+    }
+
     fn requests(spec: &str, status: &str) -> Vec<(String, Option<i128>)> {
         let pod = pod(&format!("{{spec: {{{spec}}}, status: {{{status}}}}}"));
         let status = (!status.is_empty()).then_some(&pod.status);

@@ -140,3 +140,41 @@ fn parse_schedule(text: &str) -> Result<Schedule, &'static str> {
         .filter(Schedule::is_valid)
         .ok_or(super::super::script::NOT_FROM_A_SCRIPT)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn flags(exec: &str, until: Until) -> MaintenanceFlags {
+        MaintenanceFlags {
+            exec: Some(exec.to_owned()),
+            until: Some(until),
+            return_timeout: None,
+            max_unavailable: None,
+            move_models: false,
+            resume: None,
+            plan: None,
+            done: None,
+            stop_on: None,
+        }
+    }
+
+    #[test]
+    fn likely_mistakes_in_the_command_get_a_warning() {
+        let count = |exec, until| flags(exec, until).warnings().len();
+        assert_eq!(count("ssh ${NODE} sudo reboot", Until::Reboot), 0);
+        assert_eq!(count("ssh $NODE sudo reboot", Until::Exit), 1);
+        assert_eq!(count("ssh  sudo reboot", Until::Reboot), 1);
+    }
+
+    #[test]
+    fn the_digest_covers_the_command_and_its_end_but_no_timeout() {
+        let digest = flags("patch $NODE", Until::Exit).work_digest();
+        assert_ne!(digest, flags("other $NODE", Until::Exit).work_digest());
+        assert_ne!(digest, flags("patch $NODE", Until::Reboot).work_digest());
+
+        let mut patient = flags("patch $NODE", Until::Exit);
+        patient.return_timeout = Some(Duration::from_hours(1));
+        assert_eq!(digest, patient.work_digest());
+    }
+}
