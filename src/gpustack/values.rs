@@ -91,6 +91,8 @@ pub(crate) struct Settings {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SharedNode {
     TooFewNodes,
+    /// A required rule would depend on a node whose last room another pod may take.
+    TooLittleRoom,
     NoChartKey,
     /// A required rule would stall rollouts, because the server lacks its `matchLabelKeys`.
     NoLabelKeys,
@@ -147,7 +149,7 @@ impl Recommendation {
         self.wanted.replicas > 1
             && self.nodes.total() >= self.wanted.replicas
             && !self.changes(Field::Replicas)
-            && !self.changes(Field::Budget)
+            && (self.subject.is_budget_unknown || !self.changes(Field::Budget))
             && separation::is_required(&self.subject)
     }
 
@@ -163,6 +165,7 @@ impl Recommendation {
             SharedNode::TooFewNodes => {
                 format!("only {} can run them", pluralize(self.nodes.total(), "node"))
             }
+            SharedNode::TooLittleRoom => "some of their nodes are almost full".to_owned(),
             SharedNode::NoChartKey => "its chart has no key that keeps them apart".to_owned(),
             SharedNode::NoLabelKeys if self.subject.keys.spread.is_some() => {
                 "a required spread needs a spare node before Kubernetes 1.27".to_owned()
@@ -174,6 +177,20 @@ impl Recommendation {
                 "a spread forgets a deleted node before Kubernetes 1.27".to_owned()
             }
         })
+    }
+
+    /// Says why its rollouts stall until a node returns, as a clause that follows "while".
+    pub(crate) fn why_rollouts_wait(&self) -> Option<String> {
+        let (nodes, wanted) = (&self.nodes, &self.wanted);
+        let needs_spare_node = nodes.lacks_spread_label_keys
+            && !wanted.recreates
+            && separation::requires_spread(&self.subject, wanted);
+        if !needs_spare_node || nodes.has_spare_now(wanted.replicas) {
+            return None;
+        }
+        let groups = nodes.groups();
+        let (hindrance, names) = groups.iter().find(|(hindrance, _)| hindrance.is_temporary())?;
+        Some(hindrance.describe(names))
     }
 
     /// Says why the replicas cannot be kept apart, if so, and how to accept that.

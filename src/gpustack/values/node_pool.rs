@@ -165,6 +165,11 @@ impl NodePool {
         self.usable + self.away()
     }
 
+    /// Returns the nodes on which a replica can rely. An almost full node counts only as the second.
+    pub(super) fn dependable(&self) -> usize {
+        (self.roomy + self.away()).max(self.total().min(2))
+    }
+
     /// Returns the nodes that could run a pod if they were empty and in service.
     pub(crate) fn eligible(&self) -> usize {
         self.total() + self.with(&Hindrance::Full).len()

@@ -26,6 +26,8 @@ struct Separation<'a> {
     nodes: &'a NodePool,
     /// Whether each replica can have a node, also at the maximum of an autoscaler.
     has_node_each: bool,
+    /// The reason why a replica may lack a node.
+    shortage: SharedNode,
     has_spare_node: bool,
     /// Whether old and new pods run together, and may share a node.
     revisions_overlap: bool,
@@ -56,6 +58,11 @@ fn has_required_anti_affinity(subject: &Subject) -> bool {
 
 fn required_spread(subject: &Subject) -> Option<&TopologySpreadConstraint> {
     subject.current.spread.iter().find(|spread| is_strict(subject, spread))
+}
+
+/// Returns whether these settings have a required spread over nodes.
+pub(super) fn requires_spread(subject: &Subject, settings: &Settings) -> bool {
+    settings.spread.iter().any(|spread| is_strict(subject, spread))
 }
 
 fn is_strict(subject: &Subject, spread: &TopologySpreadConstraint) -> bool {
@@ -104,10 +111,16 @@ pub(super) fn keep_apart(
     settings: &mut Settings,
 ) -> Result<(), SharedNode> {
     let most = settings.replicas.max(subject.autoscaler_maximum);
+    // The room of an almost full node comes and goes, so no new requirement depends on it.
+    let is_bound = subject.binds_host_port || is_required(subject);
+    let count = if is_bound { nodes.total() } else { nodes.dependable() };
+    let shortage =
+        if most <= nodes.total() { SharedNode::TooLittleRoom } else { SharedNode::TooFewNodes };
     let separation = Separation {
         subject,
         nodes,
-        has_node_each: most <= nodes.total(),
+        has_node_each: most <= count,
+        shortage,
         has_spare_node: nodes.has_spare(most),
         revisions_overlap: !settings.recreates && !subject.binds_host_port,
     };
@@ -134,7 +147,7 @@ pub(super) fn keep_apart(
     } else if separation.has_node_each {
         Err(SharedNode::NoChartKey)
     } else {
-        Err(SharedNode::TooFewNodes)
+        Err(shortage)
     }
 }
 
@@ -173,12 +186,12 @@ impl Separation<'_> {
         constraints: &mut Vec<TopologySpreadConstraint>,
     ) -> Result<(), SharedNode> {
         let over_nodes = constraints.iter_mut().filter(|own| own.topology_key == HOSTNAME_LABEL);
-        // Beside a tainted node, a requirement allows one pod on each node. That would keep surplus
+        // Beside a tainted or a full node, a requirement allows one pod on each node. That would keep surplus
         // replicas Pending, and on an old server the surge pods, too.
         let stalls = self.revisions_overlap
             && self.nodes.lacks_spread_label_keys
             && !self.has_spare_node
-            && self.nodes.has_empty_domain(false);
+            && (self.nodes.has_empty_domain(false) || self.nodes.roomy < self.nodes.usable);
         let can_require = self.has_node_each && !stalls || self.subject.binds_host_port;
         match over_nodes.max_by_key(|own| own.when_unsatisfiable == REQUIRED) {
             Some(constraint) if can_require => self.correct(constraint),
@@ -196,7 +209,7 @@ impl Separation<'_> {
         }
 
         if !self.has_node_each {
-            Err(SharedNode::TooFewNodes)
+            Err(self.shortage)
         } else if stalls {
             Err(SharedNode::NoLabelKeys)
         } else if self.nodes.lacks_min_domains && !self.has_spare_node {
@@ -284,7 +297,7 @@ impl Separation<'_> {
         } else if self.has_node_each {
             Err(SharedNode::NoLabelKeys)
         } else {
-            Err(SharedNode::TooFewNodes)
+            Err(self.shortage)
         }
     }
 }

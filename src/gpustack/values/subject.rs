@@ -33,6 +33,8 @@ pub(crate) struct Subject {
     pub keys: ChartKeys,
     pub current: Settings,
     pub binds_host_port: bool,
+    /// Whether PDBs were not read, so that it may have one.
+    pub(super) is_budget_unknown: bool,
     /// Whether the snapshot controller gets the same affinity, so that it would avoid these pods.
     pub(super) shares_affinity: bool,
     /// The number of replicas above which it becomes no more available.
@@ -183,6 +185,7 @@ impl Subject {
             current,
             key: Some(key),
             binds_host_port: !host_ports::bound_ports(&template.spec).is_empty(),
+            is_budget_unknown: snapshot.budgets.in_namespace(&meta.namespace).is_err(),
             autoscaler_maximum: maximum.try_into().unwrap_or(0),
             labels: StringMap::clone(&template.metadata.labels),
             selector: deployment.spec.selector.clone(),

@@ -174,3 +174,22 @@ fn new_replicas_do_not_share_the_last_room_of_a_node() {
     let both = recommend_together(&subjects, NodeInfo::Snapshot(&cluster));
     assert_eq!(both.iter().map(|own| own.wanted.replicas).collect::<Vec<_>>(), [2, 1]);
 }
+
+#[test]
+fn no_new_requirement_depends_on_an_almost_full_node() {
+    let cluster = plain("12") + &nodes("3", "", "allocatable: {pods: '1'}");
+    let kueue = installed(Kueue, 3, "", &cluster);
+    assert_eq!(kueue.wanted.spread[0].when_unsatisfiable, "ScheduleAnyway");
+    assert_eq!(kueue.shared_node, Some(SharedNode::TooLittleRoom));
+    assert_eq!(installed(Kueue, 3, &spread("minDomains: 3"), &cluster).shared_node, None);
+}
+
+#[test]
+fn rollouts_on_an_old_server_wait_for_the_spare_node() {
+    let why = |version: &str| {
+        let status = format!("allocatable: {{pods: '9'}}, nodeInfo: {{kubeletVersion: {version}}}");
+        let cluster = nodes("123", "", &status) + &nodes("4", "unschedulable: true", &status);
+        installed(Kueue, 3, &spread(""), &cluster).why_rollouts_wait()
+    };
+    assert_eq!(["v1.26.9", "v1.34.0"].map(why), [Some("n4 is cordoned".to_owned()), None]);
+}

@@ -71,6 +71,15 @@ fn notes(cluster: &TargetCluster, components: &[Component<'_>]) -> Vec<String> {
         let names = names.unwrap_or_default();
         notes.push(format!("the replicas of {names} may share a node, because {reason}"));
     }
+    let causes: BTreeSet<String> =
+        components.iter().filter_map(|(_, own)| own.why_rollouts_wait()).collect();
+    for cause in causes {
+        let names = names(&|own| own.why_rollouts_wait().as_ref() == Some(&cause));
+        notes.push(format!(
+            "a rollout of {} may stall while {cause}, because a required spread needs a spare node before Kubernetes 1.27",
+            names.unwrap_or_default()
+        ));
+    }
     for name in &cluster.separate {
         notes.push(format!(
             "these values do not reach {name}, which is installed separately. `verify` has its fix"

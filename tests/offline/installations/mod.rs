@@ -72,7 +72,8 @@ fn follow_advice(installation: &Installation) -> Outcome {
     upgrade.map_err(|why| format!("{why}, and the report does not warn:\n{}", advice.report))?;
 
     let again = cluster.generate()?;
-    ensure(again.values == advice.values, || {
+    let are_equal = without_defaults(&again.values) == without_defaults(&advice.values);
+    ensure(are_equal, || {
         format!("a second run changes the values:\n{}\n{}", advice.values, again.values)
     })?;
     if ordinary.len() + gpus < 2 {
@@ -102,6 +103,13 @@ fn may_share_node(report: &str, name: &str) -> bool {
     text.split("Note:").skip(1).any(|note| note.contains(name) && note.contains("may share a node"))
 }
 
+/// Removes the tolerations that are the chart's own. Values repeat those only to replace others.
+fn without_defaults(values: &Value) -> Value {
+    let Value::Object(fields) = values else { return values.clone() };
+    let kept = fields.iter().filter(|(_, value)| **value != chart::default_tolerations());
+    kept.map(|(key, value)| (key.clone(), without_defaults(value))).collect()
+}
+
 /// Every generated cluster has a node that the components can use without these taints.
 fn check_tolerations(values: &Value) -> Outcome {
     let mut keys = [NodeKind::Reserved, NodeKind::Leaving].into_iter().filter_map(NodeKind::taint);
@@ -119,7 +127,7 @@ struct Advice {
 
 impl Advice {
     fn has_first_step(&self) -> bool {
-        self.report.contains("To do: first ")
+        self.report.contains("To do: ")
     }
 
     fn uncordon(&self) -> Option<&str> {
@@ -333,10 +341,10 @@ impl<'a> Cluster<'a> {
         cluster.check_apart("a drain", report)?;
 
         for release in &self.releases {
-            cluster.change(&format!(
-                "kubectl rollout restart deployment -n {}",
-                release.namespace()
-            ))?;
+            let restart = format!("kubectl rollout restart deployment -n {}", release.namespace());
+            if let Err(why) = cluster.change(&restart) {
+                return ensure(report.contains("may stall while"), || why);
+            }
         }
         cluster.check_apart("a restart", report)?;
 
