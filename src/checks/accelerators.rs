@@ -27,7 +27,7 @@ use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::scheduling::{
-    Decision, IncomingPod, NodeState, Placement, decide_on_node, requests,
+    Constraint, Decision, IncomingPod, NodeState, Placement, Rejection, decide_on_node, requests,
 };
 use crate::kubernetes::workloads;
 use crate::simulation::eviction::baseline::Baseline;
@@ -245,7 +245,7 @@ fn workloads_using_accelerators(
     rows.into_values().map(|(row, _)| row).collect()
 }
 
-/// Names a node that has the accelerators free, with the scheduler's reason for rejecting it.
+/// Names a node that has the accelerators free, with the constraint that excludes it.
 fn describe_rejection_despite_room(
     baseline: &Baseline<'_>,
     (pod, row): (&Pod, &EvictionRow),
@@ -253,8 +253,12 @@ fn describe_rejection_despite_room(
 ) -> Option<String> {
     let nodes = row.replacement.reasons.iter().flat_map(|reason| &reason.nodes);
     nodes.filter(|name| **name != row.node).find_map(|name| {
-        let why = rejection_despite_room(&baseline.placement, name, pod, requested)?;
-        Some(format!("{name}, but the scheduler rejects that node: {why}"))
+        let rejection = rejection_despite_room(&baseline.placement, name, pod, requested)?;
+        let why = match Constraint::deciding(std::slice::from_ref(&rejection)) {
+            Some(constraint) => constraint.describe("no such node"),
+            None => format!("the scheduler rejects that node: {}", rejection.message),
+        };
+        Some(format!("{name}, but {why}"))
     })
 }
 
@@ -265,11 +269,11 @@ fn rejection_despite_room(
     node: &str,
     pod: &Pod,
     requested: &BTreeMap<String, i64>,
-) -> Option<String> {
+) -> Option<Rejection> {
     let id = placement.node_id(node)?;
     let has_room = !requested.is_empty() && has_free_accelerators(placement.node(id), requested);
     match decide_on_node(placement, &IncomingPod::from_pod(pod), id) {
-        Decision::Refused(rejection) if has_room => Some(rejection.message),
+        Decision::Refused(rejection) if has_room => Some(rejection),
         _ => None,
     }
 }

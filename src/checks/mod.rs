@@ -137,9 +137,8 @@ pub(crate) fn describe_rejection(
     if let Some(place) = admission::pod_creation_outage_scope(snapshot, webhooks) {
         return Some(Statement { rejects_new_pods: true, ..effect(&format!("new pods{place}")) });
     }
-    let example = admission::affected_requests(snapshot, webhooks).into_iter().next()?;
-    Some(Statement {
-        details: vec![("Rejected", format!("for example, requests to {example}"))],
-        ..effect("some requests")
-    })
+    let requests = admission::affected_requests(snapshot, webhooks);
+    let others = if requests.len() > 1 { ", and others," } else { "" };
+    let what = format!("requests to {}{others}", requests.first()?);
+    Some(effect(if period.is_empty() { what.trim_end_matches(',') } else { &what }))
 }

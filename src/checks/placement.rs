@@ -106,6 +106,7 @@ fn component_placement<'a>(
         namespace: workload.key.namespace.clone(),
         desired: workload.desired,
         ready: saturating_i64(ready),
+        is_housekeeping: workload.id.is_some_and(|id| id.info().loss == LossImpact::Housekeeping),
         leaders,
         leader_nodes: leader_nodes(workload, &elections),
         elects: workload.id.map(|_| !workload.elections.is_empty()),

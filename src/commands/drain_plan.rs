@@ -25,6 +25,7 @@ use crate::gpustack::install::Installations;
 use crate::maintenance::drain_plan;
 use crate::maintenance::drainer_run::{self, RunOptions};
 use crate::remediation::{self, proposed};
+use crate::render::options::PageOptions;
 use crate::render::page::{Page, Report};
 
 use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
@@ -107,10 +108,10 @@ pub enum DrainPlanOutput {
 }
 
 impl Report for DrainPlanOutput {
-    fn page(&self, wide: bool) -> Page {
+    fn page(&self, options: &PageOptions) -> Page {
         match self {
-            Self::Plan(document) => document.page(wide),
-            Self::Run(document) => document.page(wide),
+            Self::Plan(document) => document.page(options),
+            Self::Run(document) => document.page(options),
         }
     }
 

@@ -32,6 +32,7 @@ use crate::maintenance::each;
 use crate::remediation;
 use crate::remediation::proposed;
 use crate::render::by_namespace;
+use crate::render::options::PageOptions;
 use crate::render::page::{Page, Report};
 use crate::render::prometheus::Gauge;
 
@@ -143,12 +144,12 @@ pub enum PreflightOutput {
 }
 
 impl Report for PreflightOutput {
-    fn page(&self, wide: bool) -> Page {
+    fn page(&self, options: &PageOptions) -> Page {
         match self {
-            Self::Drain(document) => document.page(wide),
-            Self::Namespaces(document) => by_namespace::page(document),
-            Self::Each(document) => document.page(wide),
-            Self::Run(document) => document.page(wide),
+            Self::Drain(document) => document.page(options),
+            Self::Namespaces(document) => by_namespace::page(document, options),
+            Self::Each(document) => document.page(options),
+            Self::Run(document) => document.page(options),
         }
     }
 

@@ -17,6 +17,7 @@ use crate::document::node_failure::{NodeFailure, NodeFailures};
 use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::maintenance::each_failure;
+use crate::render::options::PageOptions;
 use crate::render::page::{Page, Report};
 use crate::render::prometheus::Gauge;
 use crate::simulation::eviction::baseline::Baseline;
@@ -24,19 +25,16 @@ use crate::simulation::eviction::model::Effort;
 
 use crate::commands::common::drain_flags::parse_selector;
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::DryRunFlag;
 use crate::commands::common::flags::{
-    DowntimeFlags, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags,
-    fail_on_except, parse_accept,
+    DowntimeFlags, DryRunFlag, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags,
+    WithFlags, fail_on_except, parse_accept,
 };
 use crate::commands::common::nodes;
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::reading;
-use crate::remediation::lasting::{
-    self,
-    events::{Evaluator, Event},
-};
+use crate::remediation::lasting::events::{Evaluator, Event};
+use crate::remediation::lasting::{self};
 use std::time::Duration;
 
 /// Arguments of `node-failure`.
@@ -105,10 +103,10 @@ pub enum FailureOutput {
 }
 
 impl Report for FailureOutput {
-    fn page(&self, wide: bool) -> Page {
+    fn page(&self, options: &PageOptions) -> Page {
         match self {
-            Self::One(document) => document.page(wide),
-            Self::Each(document) => document.page(wide),
+            Self::One(document) => document.page(options),
+            Self::Each(document) => document.page(options),
         }
     }
 

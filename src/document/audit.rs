@@ -45,6 +45,9 @@ pub struct Audit {
     pub risks: Vec<Risk>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
+    /// Whether the user has named the workloads.
+    #[serde(skip)]
+    pub is_named: bool,
     /// Whether a drain may hang, fail or be refused, or a rollout may stall.
     #[serde(skip)]
     pub is_blocked: bool,

@@ -189,20 +189,9 @@ impl Remedy {
         matches!(self.timing, RemedyTiming::First | RemedyTiming::Before) && !self.text.is_empty()
     }
 
-    /// Returns whether the command only shows objects, and so is not the fix.
-    pub(crate) fn is_read_only(&self) -> bool {
-        self.command.as_ref().is_some_and(Script::is_read_only)
-    }
-
     /// Returns the command, unless it only shows objects.
     pub(crate) fn mutating_command(&self) -> Option<&Script> {
         self.command.as_ref().filter(|command| !command.is_read_only())
-    }
-
-    /// Returns the remedy as a sentence to print above its command.
-    pub(crate) fn sentence_above_command(&self) -> String {
-        let below = if self.mutating_command().is_some() { " (command below)" } else { "" };
-        format!("{}{below}.", self.text)
     }
 
     /// Creates a remedy for a problem that has no fix.
@@ -226,12 +215,6 @@ impl Remedy {
     /// Returns the Helm values that apply the remedy.
     pub(crate) fn releases(&self) -> Vec<ReleaseValues> {
         ReleaseValues::merge(self.values_key.iter().chain(&self.more_values))
-    }
-
-    /// Returns the text, with a colon if a command follows it.
-    pub(crate) fn text_before_command(&self) -> String {
-        let colon = if self.command.is_some() && !self.text.is_empty() { ":" } else { "" };
-        format!("{}{colon}", self.text)
     }
 }
 
@@ -513,9 +496,11 @@ pub struct NotAssessed {
 
 impl ObjectRef {
     pub(crate) fn is(&self, key: &WorkloadKey) -> bool {
-        self.name == key.name
-            && self.kind == key.kind.as_str()
-            && self.namespace.as_ref() == Some(&key.namespace)
+        self.is_named(key.kind.as_str(), &key.namespace, &key.name)
+    }
+
+    pub(crate) fn is_named(&self, kind: &str, namespace: &str, name: &str) -> bool {
+        self.name == name && self.kind == kind && self.namespace.as_deref() == Some(namespace)
     }
 
     /// Returns whether it is a workload, and not a node or another object that a view checks.

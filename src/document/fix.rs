@@ -271,6 +271,8 @@ pub struct Fix {
     pub needs_chart: bool,
     /// Whether its replicas crash without its spread.
     pub needs_spread: bool,
+    /// Whether each later rollout of its workload is an outage.
+    pub stops_in_rollouts: bool,
     /// Whether it is for one maintenance, and so cures nothing in an audit.
     pub is_temporary: bool,
     pub costs: Vec<Cost>,

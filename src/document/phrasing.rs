@@ -117,11 +117,23 @@ pub(crate) fn format_finding_subject(finding: &Finding) -> String {
     text
 }
 
+/// Words that start a clause, and are no name.
+const COMMON_WORDS: &str = "a after all an any aggregated both by could each every everything \
+    evictions if in it its lease model models no none nothing one only pod pods replacements set that the then \
+    there they this up webhook webhooks what when where whether which without your";
+
+/// Reverts [`capitalize_clause`], for a sentence that follows a label.
+pub(crate) fn uncapitalize_clause(sentence: &str) -> String {
+    match sentence.split_once(' ') {
+        Some((first, rest)) if COMMON_WORDS.split(' ').any(|word| capitalize(word) == first) => {
+            format!("{} {rest}", first.to_lowercase())
+        }
+        _ => sentence.to_owned(),
+    }
+}
+
 /// Capitalizes a clause that starts a sentence. A leading name keeps its case.
 pub(crate) fn capitalize_clause(clause: &str) -> String {
-    const COMMON_WORDS: &str = "a after all an any aggregated both by could each every everything if \
-        in it its lease model models no none nothing one only pod pods replacements that the then \
-        there they this up webhook webhooks what when where whether which without your";
     let first = clause.split(' ').next().unwrap_or_default();
     if COMMON_WORDS.split(' ').any(|word| word == first) {
         capitalize(clause)
@@ -164,15 +176,21 @@ pub(crate) fn format_minutes(minutes: u64) -> String {
     }
 }
 
-/// Returns the names of workloads, each with its namespace if another one has the same name.
+/// Returns the names of workloads. Where two are equal, it adds the namespace, and then the kind.
 pub(crate) fn distinct_names<'k>(keys: impl IntoIterator<Item = &'k WorkloadKey>) -> Vec<String> {
     let keys: Vec<&WorkloadKey> = keys.into_iter().collect();
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut by_name: BTreeMap<&str, Vec<&WorkloadKey>> = BTreeMap::new();
     for key in &keys {
-        *counts.entry(&key.name).or_default() += 1;
+        by_name.entry(&key.name).or_default().push(key);
     }
-    let names = keys.iter().map(|key| match counts[key.name.as_str()] {
-        1 => key.name.clone(),
+    let names = keys.iter().map(|key| match by_name[key.name.as_str()].as_slice() {
+        [_] => key.name.clone(),
+        all if all
+            .iter()
+            .any(|other| other.namespace == key.namespace && other.kind != key.kind) =>
+        {
+            format!("{} {}/{}", key.kind.to_lowercase(), key.namespace, key.name)
+        }
         _ => format!("{}/{}", key.namespace, key.name),
     });
     names.collect()
@@ -181,6 +199,12 @@ pub(crate) fn distinct_names<'k>(keys: impl IntoIterator<Item = &'k WorkloadKey>
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_name_keeps_its_capital_after_a_label() {
+        assert_eq!(uncapitalize_clause("After that, it is down"), "after that, it is down");
+        assert_eq!(uncapitalize_clause("Helm undoes it"), "Helm undoes it");
+    }
 
     #[test]
     fn joined_clauses_have_no_final_period() {

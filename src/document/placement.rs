@@ -45,6 +45,9 @@ pub struct ComponentPlacement {
     pub desired: Option<i64>,
     /// Number of Ready replicas on responsive nodes.
     pub ready: i64,
+    /// Whether it only cleans up, so that its outage is harmless.
+    #[serde(skip)]
+    pub is_housekeeping: bool,
     /// Distinct names of the pods that are leaders.
     pub leaders: Vec<String>,
     /// Distinct nodes that run a leader, including nodes where the leader is one of several

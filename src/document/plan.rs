@@ -10,8 +10,7 @@ use crate::document::finding::{Certainty, Finding, FindingKey, Severity, Verdict
 use crate::document::helm_values::HelmSetting;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
-use crate::document::preflight::DrainCall;
-use crate::document::preflight::DrainPreflight;
+use crate::document::preflight::{DrainCall, DrainPreflight};
 use crate::document::risk::Cure;
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -81,19 +80,6 @@ fn is_non_outage_cost(doc: &DrainPreflight, finding: &Finding) -> bool {
         }
         (Code::JobInterrupted | Code::LocalData, _) | (_, "Job") => finding.affects_verdict(),
         _ => false,
-    }
-}
-
-/// Describes what the plan's commands do.
-pub(crate) fn describe_steps(plan: &Plan) -> String {
-    let commands = match plan.command_count_through_drain() {
-        1 => "command below".to_owned(),
-        count if count > MAX_LISTED_COMMANDS => format!("{count} commands"),
-        count => format!("{count} commands below"),
-    };
-    match plan.steps.is_empty() {
-        true => format!("run the {commands}"),
-        false => format!("{} ({commands})", join_steps(plan)),
     }
 }
 

@@ -18,9 +18,7 @@ use crate::document::action::PlanCommand;
 use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::FindingKey;
-use crate::document::finding::Remedy;
-use crate::document::finding::{Certainty, Finding, NotAssessed};
+use crate::document::finding::{Certainty, Finding, FindingKey, NotAssessed};
 use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::models::{MigrationStep, ServedModel};
@@ -356,13 +354,5 @@ impl DrainPreflight {
     /// Returns the finding that decides the verdict.
     pub(crate) fn deciding_finding(&self) -> Option<&Finding> {
         Finding::most_severe(&self.findings)
-    }
-
-    /// Returns the remedy for the first risk, if there is no plan.
-    pub(crate) fn remedy_without_plan(&self) -> Option<&Remedy> {
-        if !self.ways.is_empty() {
-            return None;
-        }
-        Some(&self.risks.first()?.advised_finding(&self.findings)?.remedy)
     }
 }

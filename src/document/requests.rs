@@ -3,6 +3,7 @@
 use super::codes::Code;
 use super::finding::Finding;
 use super::phrasing::{abbreviated_sentence_list, singular_or_plural};
+use crate::document::finding::{ObjectRef, Severity};
 
 pub(crate) const CODES: [Code; 2] = [Code::ProbeMissing, Code::PreStopMissing];
 
@@ -16,7 +17,7 @@ pub(crate) fn describe(findings: &[&Finding]) -> Option<String> {
 }
 
 /// Says that the workloads of some findings have `lack`. Returns `None` if there are none.
-pub(crate) fn describe_lack(findings: &[&Finding], lack: &str) -> Option<String> {
+fn describe_lack(findings: &[&Finding], lack: &str) -> Option<String> {
     let names = Vec::from_iter(findings.iter().map(|it| it.object.name.clone()));
     let has = singular_or_plural(names.len(), "has", "have");
     (!names.is_empty()).then(|| format!("{} {has} {lack}", abbreviated_sentence_list(&names, 2)))
@@ -27,6 +28,22 @@ pub(crate) fn summarize<'a>(findings: impl Iterator<Item = &'a Finding> + Clone)
     let shown = findings.filter(|it| !it.is_minor && !it.accepted);
     let of_code = |code: &Code| Vec::from_iter(shown.clone().filter(|it| it.code == *code));
     CODES.iter().filter_map(|code| describe(&of_code(code))).collect()
+}
+
+/// Says which requests fail in a drain or a rollout. `is_down` tells whether a workload loses its
+/// last Ready pod.
+pub(crate) fn notes(findings: &[Finding], is_down: impl Fn(&ObjectRef) -> bool) -> Vec<String> {
+    // A few failed requests do not matter next to a risk or an outage.
+    let has_risk = findings.iter().any(Finding::affects_verdict);
+    let own = findings.iter().filter(|finding| {
+        CODES.contains(&finding.code) && finding.severity == Severity::Info && !finding.accepted
+    });
+    let shown = own.filter(|finding| {
+        finding.code == Code::ProbeMissing || !has_risk && !is_down(&finding.object)
+    });
+    let (down, up): (Vec<_>, Vec<_>) = shown.partition(|finding| is_down(&finding.object));
+    let longer = "no readiness probe, so clients may wait longer than the outage shown";
+    describe_lack(&down, longer).into_iter().chain(summarize(up.into_iter())).collect()
 }
 
 #[cfg(test)]

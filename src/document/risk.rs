@@ -12,9 +12,10 @@ use super::fix::{Applicability, Cost, Fix, script_of};
 use super::harm::{Harm, HarmClass};
 use super::helm_values::{HelmSetting, ReleaseValues};
 use super::kubectl::CommandBuilder;
-use super::phrasing::{abbreviated_sentence_list, distinct_names, with_period};
+use super::phrasing::{abbreviated_sentence_list, distinct_names};
 use super::script::Script;
 use crate::document::origin::Fault;
+use crate::document::phrasing::singular_or_plural;
 use crate::document::statement::Statement;
 
 /// The reason for a finding.
@@ -290,13 +291,6 @@ impl Risk {
         self.problems.first().map(|it| &*it.finding)
     }
 
-    /// Returns the finding whose remedy the cure repeats, or else its worst one. `findings` have their
-    /// final remedies.
-    pub(crate) fn advised_finding<'a>(&self, findings: &'a [Finding]) -> Option<&'a Finding> {
-        let key = self.cure.advised_by.clone().or_else(|| self.lead().map(Finding::key))?;
-        findings.iter().find(|finding| finding.affects_verdict() && finding.key() == key)
-    }
-
     pub(crate) fn contains(&self, finding: &Finding) -> bool {
         self.problems.iter().any(|it| it.code == finding.code && it.object == finding.object)
     }
@@ -397,6 +391,9 @@ pub struct Cure {
     /// The commands that people are shown.
     #[serde(skip)]
     pub shown: Option<Script>,
+    /// The commands that revert those after a maintenance.
+    #[serde(skip)]
+    pub undo: Option<Script>,
     /// The finding whose remedy it repeats, if it was not simulated.
     #[serde(skip)]
     pub advised_by: Option<FindingKey>,
@@ -435,6 +432,7 @@ impl Cure {
             values: remedy.values_key.iter().chain(&remedy.more_values).cloned().collect(),
             releases: remedy.releases(),
             shown: remedy.command.clone(),
+            undo: remedy.undo.clone(),
             is_inevitable: remedy.timing == RemedyTiming::Never,
             is_repair: remedy.timing == RemedyTiming::First,
             ..Self::in_words(&remedy.text)
@@ -493,21 +491,6 @@ impl Cure {
     pub(crate) fn can_be_pasted(&self) -> bool {
         !self.commands.is_empty() || !self.releases.is_empty()
     }
-
-    /// Returns the text as a sentence to print above the commands.
-    pub(crate) fn sentence(&self) -> String {
-        let commands = self.shown.iter().filter(|it| !it.is_read_only()).flat_map(Script::commands);
-        let below = match commands.count() {
-            _ if !self.releases.is_empty() && self.beside_values.is_some() => {
-                " (Helm upgrade and commands below)"
-            }
-            _ if !self.releases.is_empty() => " (Helm upgrade below)",
-            0 => "",
-            1 => " (command below)",
-            _ => " (commands below)",
-        };
-        with_period(&format!("{}{below}", self.text))
-    }
 }
 
 /// Returns whether one clause can describe both fixes. The plural form lists their workloads.
@@ -544,7 +527,27 @@ pub(crate) fn describe_fixes(fixes: &[&Fix]) -> String {
             format!("{} {names}{condition}", several[0].plural)
         }
     });
-    Vec::from_iter(clauses).join(". Also ")
+    let text = Vec::from_iter(clauses).join(". Also ");
+    std::iter::once(text).chain(describe_outages(fixes)).collect::<Vec<_>>().join(". ")
+}
+
+/// Names the outages that fixes cause. `values generate` reports those of its own upgrade.
+fn describe_outages(fixes: &[&Fix]) -> Vec<String> {
+    let mut sentences = Vec::new();
+    let stopping = fixes.iter().filter(|fix| fix.stops_in_rollouts);
+    let names =
+        distinct_names(stopping.filter_map(|fix| fix.workload.as_ref()).collect::<BTreeSet<_>>());
+    if !names.is_empty() {
+        let is = singular_or_plural(names.len(), "is", "are");
+        let subject =
+            if fixes.len() == 1 { "It".to_owned() } else { abbreviated_sentence_list(&names, 2) };
+        sentences.push(format!("{subject} {is} then down during each rollout"));
+    }
+
+    let own = fixes.iter().filter(|fix| fix.values.iter().all(|value| !value.is_generated));
+    let outages = own.flat_map(|fix| &fix.costs).filter(|cost| matches!(cost, Cost::Outage(_)));
+    sentences.extend(Cost::describe_all(outages));
+    sentences
 }
 
 #[cfg(test)]
@@ -566,7 +569,7 @@ mod tests {
     #[test]
     fn fixes_of_one_kind_share_a_clause_and_a_command() {
         let cure = Cure::from_fixes(&[&scale("a"), &scale("b")], &CommandBuilder::default());
-        assert_eq!(cure.sentence(), "run another replica of a and b (command below).");
+        assert_eq!(cure.text, "run another replica of a and b");
         assert_eq!(
             Vec::from_iter(cure.commands.iter().map(ToString::to_string)),
             ["kubectl scale deployment/a deployment/b -n app --replicas=2"]

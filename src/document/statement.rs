@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-use super::phrasing::{capitalize_clause, join_clauses};
+use super::phrasing::join_clauses;
 
 /// Each part is one or more whole sentences, without the first capital and the last period. It is
 /// serialized as one text.
@@ -14,30 +14,20 @@ pub struct Statement {
     pub effect: String,
     /// The cause, with its node, port or limit.
     pub why: Option<String>,
-    /// The other objects that are affected.
-    pub others: Option<Detail>,
-    pub details: Vec<Detail>,
     /// Whether the effect is that the API server rejects all new pods of some namespaces.
     pub rejects_new_pods: bool,
 }
-
-/// A label and its text.
-pub type Detail = (&'static str, String);
 
 impl Statement {
     pub fn new(effect: impl Into<String>) -> Self {
         Self { effect: effect.into(), ..Self::default() }
     }
 
-    /// Lists the first facts below the cause, such as the reasons of the scheduler.
-    pub(crate) fn list_facts(&mut self, facts: &[String]) {
-        const MAX_FACTS: usize = 5;
-        self.details.extend(facts.iter().take(MAX_FACTS).map(|fact| ("Evidence", fact.clone())));
-    }
-
-    /// Makes the effect the start of a paragraph.
-    pub(crate) fn capitalized(self) -> Self {
-        Self { effect: capitalize_clause(&self.effect), ..self }
+    /// Adds sentences about what else has this cause. They follow the cause, which may begin with "it".
+    pub(crate) fn and_then(mut self, sentences: Vec<String>) -> Self {
+        let text = self.why.as_mut().unwrap_or(&mut self.effect);
+        *text = join_clauses(&[vec![text.clone()], sentences].concat());
+        self
     }
 
     pub(crate) fn because(self, why: impl Into<String>) -> Self {
@@ -49,7 +39,6 @@ impl fmt::Display for Statement {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut clauses = vec![self.effect.clone()];
         clauses.extend(self.why.clone());
-        clauses.extend(self.others.iter().map(|(label, names)| format!("{label}: {names}")));
         formatter.write_str(&join_clauses(&clauses))
     }
 }
@@ -65,9 +54,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn its_text_has_the_effect_the_cause_and_the_names() {
-        let mut statement = Statement::new("web is down").because("it has one replica");
-        statement.others = Some(("Same cause", "api".to_owned()));
-        assert_eq!(statement.to_string(), "web is down. It has one replica. Same cause: api");
+    fn its_text_has_the_effect_and_the_cause() {
+        let statement = Statement::new("web is down").because("it has one replica");
+        assert_eq!(statement.to_string(), "web is down. It has one replica");
     }
 }

@@ -3,8 +3,7 @@
 use super::findings::Findings;
 use serde::Serialize;
 
-use crate::document::accepted::accepted_findings;
-use crate::document::finding::{Finding, NotAssessed};
+use crate::document::finding::NotAssessed;
 use crate::document::header::Header;
 use crate::document::phrasing::with_period;
 
@@ -59,37 +58,26 @@ impl ValuesLint {
             .count();
         let files = self.files.join(", ");
         let todo = match (self.fixable, problems) {
-            (_, 0) => None,
-            (0, _) => Some("see each fix below".to_owned()),
+            (0, _) | (_, 0) => None,
             (fixable, problems) if fixable >= problems => {
                 Some("--fix corrects all of it".to_owned())
             }
-            (fixable, problems) => Some(format!(
-                "--fix corrects {fixable} of these {problems}; for the others see below"
-            )),
+            (fixable, problems) => Some(format!("--fix corrects {fixable} of these {problems}")),
         };
-        let text = match (
-            Finding::most_severe(&self.findings)
-                .or_else(|| accepted_findings(&self.findings).next()),
-            problems,
-        ) {
-            (None, _) if checked == LintCoverage::PartOfGpustack => format!(
+        let text = match checked {
+            LintCoverage::PartOfGpustack => format!(
                 "{files} is read as values of GPUStack's own chart. No problem was found in what \
-                    it sets for the operator"
+                it sets for the operator"
             ),
-            (None, _) if checked == LintCoverage::PartOfUmbrella => {
+            LintCoverage::PartOfUmbrella => {
                 format!("No problem was found in what {files} sets below gpustack-operator")
             }
-            (None, _) if checked == LintCoverage::Nothing => format!(
+            LintCoverage::Nothing => format!(
                 "{files} sets nothing: the chart's defaults apply, with one replica of each \
-                    component"
+                component"
             ),
-            (None, _) => {
+            LintCoverage::Everything => {
                 format!("Every setting of {files} has its effect, and no PDB of it stops a drain")
-            }
-            (Some(finding), 0 | 1) => format!("{files}: {}", finding.message),
-            (Some(finding), problems) => {
-                format!("{files}, the worst of {problems}: {}", finding.message)
             }
         };
         self.headline =

@@ -1,5 +1,7 @@
 //! The result of `verify`.
 
+use std::collections::BTreeMap;
+
 use super::findings::Findings;
 use serde::Serialize;
 
@@ -27,6 +29,12 @@ pub struct Verification {
     /// Where the replicas run.
     #[serde(skip)]
     pub components: Vec<ComponentPlacement>,
+    /// The evictions that the PDBs of each component allow now, by its name.
+    #[serde(skip)]
+    pub allowed_evictions: BTreeMap<String, i64>,
+    /// Whether it checks all workloads, so that each check summarizes them.
+    #[serde(skip)]
+    pub is_whole_cluster: bool,
     /// Whether the cluster is known to have exactly one node.
     #[serde(skip)]
     pub single_node: bool,

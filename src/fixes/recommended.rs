@@ -171,6 +171,7 @@ impl<'a> Recommended<'a> {
         let (kind, text, plural) = self.describe();
         let mut fix =
             Fix { text, plural, kind, workload: Some(self.key.clone()), ..Fix::default() };
+        fix.stops_in_rollouts = kind == FixKind::Strategy && recommendation.wanted.recreates;
         for step in steps {
             fix.needs_chart |= step.needs_chart || step.stand_in.is_some();
             fix.actions.extend_from_slice(step.simulated_actions());

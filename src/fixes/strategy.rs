@@ -13,6 +13,7 @@ use crate::document::chart_goal::ChartGoal;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::values::Field;
 use crate::kubernetes::surge;
+use crate::kubernetes::workloads::desired_replicas;
 use crate::simulation::apply::edit::merge_patched;
 use crate::simulation::rollout::{GroupSet, Rollout, Workload};
 
@@ -207,6 +208,11 @@ pub(crate) fn patch_only(
         values: Vec::from_iter(value),
         goals: patch.goal(workload).into_iter().collect(),
         costs: cost.into_iter().chain(conflict).collect(),
+        stops_in_rollouts: match patch {
+            Patch::Recreate => true,
+            Patch::StopFirst(_) => desired_replicas(context.snapshot, &key) == Some(1),
+            _ => false,
+        },
         workload: Some(key),
         ..Fix::default()
     };

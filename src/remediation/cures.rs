@@ -8,16 +8,17 @@ use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
-use crate::document::finding::{FindingKey, RemedyTiming};
+use crate::document::finding::{FindingKey, Remedy, RemedyTiming};
 use crate::document::helm_values::ReleaseValues;
 use crate::document::kubectl::CommandBuilder;
-use crate::document::outcome::DrainOutcome;
-use crate::document::outcome::describe_outcome;
-use crate::document::phrasing::capitalize_clause;
-use crate::document::phrasing::{describe_nodes, singular_or_plural};
+use crate::document::outcome::{DrainOutcome, describe_outcome};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_sentence_list, capitalize_clause, describe_nodes, join_clauses,
+    singular_or_plural,
+};
 use crate::document::plan::{self, Plan};
 use crate::document::preflight::DrainPreflight;
-use crate::document::risk::{Cure, CureKind, Risk, describe_fixes};
+use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
 use crate::fixes::{Fix, FixContext};
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::text::Occasion;
@@ -151,16 +152,19 @@ impl Prover for PlanParts<'_> {
             {
                 cure.text = plan::join_steps(plan);
             }
-            let remedy = &hazards[0].lead().finding.remedy;
-            if remedy.timing == RemedyTiming::First
+            // Loosening a PDB for a workload that cannot create pods takes it down.
+            if let Some(repair) = self.repair_of_same_workload(&hazards)
+                && cure.advised_by.is_none()
+                && plan.is_some()
+            {
+                cure.text = after_repair(repair, &cure.text);
+            }
+            let mut remedies = hazards[0].problems.iter().map(|problem| &problem.finding.remedy);
+            if let Some(remedy) = remedies.find(|remedy| remedy.timing == RemedyTiming::First)
                 && cure.advised_by.is_none()
                 && let Some(plan) = plan
             {
-                cure.text = format!(
-                    "{}, then check again. If that cannot wait, {}",
-                    remedy.text,
-                    plan::join_steps(plan)
-                );
+                cure.text = after_repair(remedy, &plan::join_steps(plan));
                 parts.push(Part::new(hazards, cure));
                 continue;
             }
@@ -201,13 +205,45 @@ pub(super) fn risks(
         && let Some(reason) = drain.reason(&document.findings)
         && let Some(blocking) = risks.first_mut().filter(|risk| risk.contains(reason))
     {
+        let mut clauses = vec![reason.qualify(&drain.why)];
+        let others = blocking
+            .problems
+            .iter()
+            .filter(|problem| problem.code == reason.code && problem.object != reason.object);
+        let names: Vec<String> = others.map(|problem| problem.object.name.clone()).collect();
+        if !names.is_empty() {
+            let is = singular_or_plural(names.len(), "is", "are");
+            let names = abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
+            clauses.push(format!("{names} {is} in its way, too"));
+        }
+        let cordon = document.findings.iter().find(|own| own.code == Code::AnotherNodeCordoned);
+        if let (Cause::BlockingBudget, Some(cordon)) = (blocking.cause, cordon) {
+            clauses.push(cordon.message.clone());
+        }
         blocking.text.effect = describe_outcome(nodes, drain.outcome, drain.certainty);
-        blocking.text.why = Some(reason.qualify(&drain.why));
+        blocking.text.why = Some(join_clauses(&clauses));
     }
     risks
 }
 
+fn after_repair(repair: &Remedy, steps: &str) -> String {
+    format!("{}, then check again. If that cannot wait, {steps}", repair.text)
+}
+
 impl PlanParts<'_> {
+    /// Returns the repair that another risk of the same workload needs before the drain.
+    fn repair_of_same_workload(&self, hazards: &[&Hazard]) -> Option<&Remedy> {
+        let problems = || hazards.iter().flat_map(|hazard| &hazard.problems);
+        let mut findings = self.document.findings.iter();
+        let finding = findings.find(|finding| {
+            finding.affects_verdict()
+                && finding.remedy.timing == RemedyTiming::First
+                && problems().any(|problem| problem.subject == finding.object)
+                && problems().all(|problem| problem.finding.key() != finding.key())
+        })?;
+        Some(&finding.remedy)
+    }
+
     /// Returns the step in words for hazards that no simulated change prevents.
     fn unplanned_cure(&self, plan: &Plan, hazards: &[&Hazard]) -> Cure {
         let (document, finding) = (self.document, &hazards[0].lead().finding);
@@ -227,10 +263,9 @@ impl PlanParts<'_> {
         let is_for_afterwards =
             finding.code == Code::HostPortCollision && finding.remedy.timing == RemedyTiming::After;
         match (instead, plan.is_unchanged_drain) {
-            (Some(instead), _) if is_for_afterwards => Cure {
-                costs: vec![format!("If you drain now, {}", finding.remedy.text)],
-                ..Cure::in_words(instead)
-            },
+            (Some(instead), _) if is_for_afterwards => {
+                Cure::in_words(format!("{instead}. If you drain now, {}", finding.remedy.text))
+            }
             (Some(instead), true) => Cure::in_words(instead),
             (None, true) => whole,
             // The plan leaves this to an operator or to a dry run.

@@ -32,11 +32,10 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::distinct_names;
-use crate::document::plan;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
-use crate::document::requests;
 use crate::document::risk::Risks;
+use crate::document::{plan, requests};
 use crate::fixes::FixContext;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -353,7 +352,7 @@ pub(crate) fn attach_to_drain_plan(
         attach_plans(&mut document, snapshot, installations, &node_request);
         let node = &blocked.node;
         let text = match document.ways.first() {
-            Some(plan) => format!("for {node}, {}", plan::describe_steps(plan)),
+            Some(plan) => format!("for {node}, {}", plan::join_steps(plan)),
             None => continue,
         };
         blocked.remedy = Remedy { text, ..Remedy::default() };

@@ -120,8 +120,7 @@ pub(crate) fn advise_on_run(
 
     let summary = document.describe_stop();
     if let Some(position) = document.blocking_risk() {
-        let text = &mut document.risks[position].text;
-        *text = Statement { others: text.others.take(), ..Statement::new(summary) };
+        document.risks[position].text = Statement::new(summary);
     }
 }
 

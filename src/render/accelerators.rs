@@ -2,7 +2,7 @@
 
 use crate::document::accelerators::{AcceleratorStatus, AcceleratorWorkload, Accelerators};
 use crate::document::phrasing::abbreviated_list;
-use crate::render::page::Page;
+use crate::render::page::Listing;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
@@ -33,7 +33,7 @@ impl view::ViewContent for Accelerators {
         doc.nodes.is_empty().then(|| "no node advertises GPUs or other accelerators".to_owned())
     }
 
-    fn add_tables(doc: &AcceleratorStatus, page: &mut Page, wide: bool) {
+    fn tables(doc: &AcceleratorStatus, wide: bool) -> Vec<Listing> {
         let mut table = Table::new(
             &[
                 "NODE",
@@ -106,7 +106,7 @@ impl view::ViewContent for Accelerators {
                 );
             }
         }
-        page.add_section("Nodes", [table.into()]);
+        vec![Listing::new("Nodes", table)]
     }
 
     fn names(&self) -> Vec<String> {

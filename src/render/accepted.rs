@@ -6,6 +6,7 @@ use serde::Serialize;
 use crate::document::accepted::accepted_findings;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::render::options::PageOptions;
 use crate::render::page::Report;
 
 /// Returns the verdict's label: `accepted` instead of `safe` if any finding was accepted.
@@ -17,14 +18,14 @@ pub(crate) fn verdict_label(verdict: Verdict, accepted: bool) -> &'static str {
 }
 
 /// Returns the "To do" text for a result whose only problems are accepted findings.
-pub(crate) fn accepted_reminder(findings: &[Finding]) -> Option<String> {
+fn accepted_reminder(findings: &[Finding]) -> Option<String> {
     let mut codes: Vec<String> =
         accepted_findings(findings).map(|finding| finding.code.as_str().to_owned()).collect();
     codes.sort();
     codes.dedup();
     (!codes.is_empty() && !findings.iter().any(Finding::affects_verdict)).then(|| {
         format!(
-            "nothing, as you accepted {}. It still happens (see below).",
+            "nothing, as you accepted {}. It still happens.",
             abbreviated_list(&codes, MAX_LISTED_NAMES)
         )
     })
@@ -59,13 +60,11 @@ impl<'a, D: Report> OutputDocument<'a, D> {
     /// Wraps a document with its headline and accepted findings.
     pub(crate) fn wrap(document: &'a D) -> Self {
         let accepted = document.findings().map(|findings| accepted_findings(findings).collect());
-        let page = document.page(false);
-        let headline = page.headline().map(|headline| HeadlineJson {
-            text: headline.text(),
-            todo: headline.to_do.as_ref().map(|to_do| match &headline.plan {
-                Some(plan) => format!("{} {plan}", to_do.text),
-                None => to_do.text.clone(),
-            }),
+        let page = document.page(&PageOptions::default());
+        let reminder = document.findings().and_then(accepted_reminder);
+        let headline = page.label.is_some().then(|| HeadlineJson {
+            text: page.headline(),
+            todo: reminder.or_else(|| page.to_do()),
         });
         Self { document, headline, accepted }
     }

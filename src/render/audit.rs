@@ -1,22 +1,27 @@
 //! Renders the result of `audit`.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::risks::effect;
 use super::values_files;
-use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
+use crate::document::audit::{Audit, AuditCell, EventKind, Problem, WorkloadAudit};
+use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity, Verdict};
-use crate::document::phrasing::{abbreviated_sentence_list, pluralize, singular_or_plural};
+use crate::document::phrasing::{
+    abbreviated_sentence_list, format_object, pluralize, singular_or_plural, with_period,
+};
 use crate::document::risk::CureKind;
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
-use crate::render::page::{CURE_HEADING, RISKS_HEADING};
+use crate::render::answer::{Answer, NOTHING_CHECKED};
+use crate::render::blocks::MAX_WHOLE_BLOCKS;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, RiskBlock, Size, Step};
 use crate::render::prometheus::{self, Gauge};
-use crate::render::risk_block::RiskBlock;
+use crate::render::risks::describe_case;
+use crate::render::steps::{Fixes, generate_step};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::terminal::severity_tint;
-
-/// The heading of the table that the picture of an HTML page replaces.
-pub(super) const WORKLOADS_HEADING: &str = "Workloads";
+use crate::render::view;
 
 pub(super) fn cell(cell: &AuditCell) -> Cell {
     match (&cell.worst, cell.verdict()) {
@@ -24,47 +29,14 @@ pub(super) fn cell(cell: &AuditCell) -> Cell {
         (Some(worst), Verdict::Unknown) => {
             Cell::new(format!("{}, or worse", effect(worst))).tinted(Some(Tint::Unknown))
         }
-        (Some(worst), _) => Cell::new(effect(worst)).tinted(Some(severity_tint(worst.severity))),
+        (Some(worst), _) => {
+            Cell::new(effect(worst)).tinted(Some(Tint::for_severity(worst.severity)))
+        }
         (None, _) => Cell::new("ok"),
     }
 }
 
 impl Audit {
-    fn answer(&self) -> Answer<'_> {
-        Answer::new(&self.header, &self.findings, &self.risks)
-    }
-
-    fn headline(&self, wide: bool) -> Headline {
-        let answer = self.answer();
-        let mut headline = match answer.first_risk() {
-            None => answer.open_with(self.describe_safe(), wide),
-            Some(risk) if answer.first_fixable().is_none() && self.for_verify.is_none() => {
-                let summary =
-                    if answer.counted_risks().all(|risk| risk.cure.kind == CureKind::ByDesign) {
-                        "nothing is left to fix. The remaining risk is by design"
-                    } else {
-                        "no change removes the remaining risks"
-                    };
-                answer.open_with_summary(summary, Some(risk), wide)
-            }
-            Some(risk) => answer.open_with_risk(risk, wide),
-        };
-        if let Some(upgrade) = self.values_files.as_deref().and_then(values_files::to_do) {
-            headline = headline.with_to_do(upgrade);
-        } else if let Some(risk) = answer.first_risk()
-            && risk.cure.is_inevitable
-            && risk.cure.kind != CureKind::ByDesign
-        {
-            headline = headline
-                .with_to_do(format!("{} Then use the --accept below.", risk.cure.sentence()));
-        }
-        let counts = self.describe_counts().map(Prose::text);
-        let rollouts =
-            self.describe_operator_rollouts().map(|text| Prose::labelled("Not simulated", text));
-        Headline { is_skipped: self.workloads.is_empty(), ..headline }
-            .with_notes(counts.into_iter().chain(rollouts))
-    }
-
     /// Says what was checked, if nothing was found.
     fn describe_safe(&self) -> String {
         let whom = match self.workloads.as_slice() {
@@ -80,21 +52,6 @@ impl Audit {
         format!("no {events} puts {whom} at risk")
     }
 
-    fn describe_counts(&self) -> Option<String> {
-        let all = pluralize(self.workloads.len(), "workload");
-        let at_risk = self.at_risk().count();
-        let open = self.workloads.iter().filter(|row| row.has_gap()).count();
-        let sentences = [
-            (at_risk, singular_or_plural(at_risk, "is at risk", "are at risk")),
-            (open, singular_or_plural(open, "was not fully checked", "were not fully checked")),
-        ];
-        let sentences =
-            sentences.iter().filter(|(count, _)| *count > 0 && self.workloads.len() > 1);
-        let sentences =
-            Vec::from_iter(sentences.map(|(count, state)| format!("{count} of {all} {state}.")));
-        (!sentences.is_empty()).then(|| sentences.join(" "))
-    }
-
     /// Returns the names of the workloads whose rollout an operator runs.
     fn operator_rollouts(&self) -> Vec<String> {
         let rows = self.workloads.iter().filter(|row| {
@@ -103,15 +60,114 @@ impl Audit {
         rows.map(|row| row.title.clone()).collect()
     }
 
-    fn describe_operator_rollouts(&self) -> Option<String> {
-        match self.operator_rollouts().as_slice() {
-            [] => None,
-            [name] => Some(format!("the rollout of {name}, which an operator runs.")),
-            names => Some(format!(
-                "the rollouts of {}, which operators run.",
-                abbreviated_sentence_list(names, 2)
-            )),
+    /// Counts the workloads whose audit is incomplete.
+    fn describe_limits(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        let open = self.workloads.iter().filter(|row| row.has_gap()).count();
+        if open > 0 && self.workloads.len() > 1 {
+            let was = singular_or_plural(open, "was", "were");
+            lines.push(format!(
+                "{open} of {} workloads {was} not fully checked",
+                self.workloads.len()
+            ));
         }
+        let names = self.operator_rollouts();
+        if !names.is_empty() {
+            lines.push(format!(
+                "Rollouts of {} are not simulated, because an operator runs them",
+                abbreviated_sentence_list(&names, 2)
+            ));
+        }
+        lines
+    }
+
+    fn summary(&self, answer: Answer<'_>) -> Option<String> {
+        if answer.first_risk().is_none() {
+            return view::summary(answer, || self.describe_safe()).pop();
+        }
+        if self.for_verify.is_some() || answer.counted_risks().any(|risk| !risk.cure.is_inevitable)
+        {
+            return None;
+        }
+        let is_by_design = answer.counted_risks().all(|risk| risk.cure.kind == CureKind::ByDesign);
+        Some(if is_by_design {
+            "nothing is left to fix. The remaining risk is by design".to_owned()
+        } else {
+            "no change removes the remaining risks".to_owned()
+        })
+    }
+
+    /// Builds a row for each workload whose worst risk has no block.
+    fn further_risks(&self, answer: Answer<'_>, blocks: &[RiskBlock]) -> Listing {
+        let (mut rows, mut stated): (Vec<Vec<(&Problem, usize)>>, _) =
+            (Vec::new(), BTreeSet::new());
+        let mut positions = BTreeMap::new();
+        for (index, (group, block)) in answer.groups().iter().zip(blocks).enumerate() {
+            for problem in group.problems().filter(|problem| problem.code != Code::NotAssessed) {
+                if block.size != Size::Counted && problem.finding.severity == group.risk.severity {
+                    stated.insert(&problem.subject);
+                }
+                let position = *positions.entry(&problem.subject).or_insert(rows.len());
+                rows.resize_with(rows.len().max(position + 1), Vec::new);
+                rows[position].push((problem, index));
+            }
+        }
+        rows.retain(|row| !stated.contains(&row[0].0.subject));
+        rows.sort_by_key(|row| Reverse(row.iter().map(|(problem, _)| problem.rank()).max()));
+
+        let mut table =
+            Table::new(&["WORKLOAD", "WORST CASE"], 1).wrapping().limited("workload", false);
+        for row in &rows {
+            let Some((worst, _)) = row.iter().rev().max_by_key(|(problem, _)| problem.rank())
+            else {
+                continue;
+            };
+            let mut text = describe_case(worst);
+            let risks: BTreeSet<usize> = row.iter().map(|(_, index)| *index).collect();
+            if risks.len() > 1 {
+                text.push_str(&format!(", and {}", pluralize(risks.len() - 1, "more risk")));
+            }
+            let name = match &worst.subject.namespace {
+                Some(namespace) => Cell::namespaced(namespace, &worst.subject.name, false),
+                None => Cell::new(format_object(&worst.subject)),
+            };
+            table.push(vec![name, Cell::new(text)], Vec::new());
+            table.grade_last(worst.finding.severity.verdict(), false);
+        }
+        Listing::new("Workloads", table)
+    }
+
+    fn steps(&self, answer: Answer<'_>, is_long: bool) -> (Vec<Step>, Option<String>) {
+        let options = answer.options;
+        let files = self.values_files.as_deref();
+        let of_files =
+            files.map(|files| values_files::steps(files, options.wide)).unwrap_or_default();
+        if files.and_then(values_files::to_do).is_some() {
+            return (of_files, None);
+        }
+
+        let (mut steps, mut hint) = if self.is_named {
+            answer.fix_steps(|_, risk| risk.severity > Severity::Info)
+        } else {
+            answer.first_fixes()
+        };
+        if let Some(cure) = &self.for_verify
+            && answer.upgrade_step().is_none()
+        {
+            match generate_step("keeps GPUStack available", options) {
+                Some(step) if cure.is_generated() => steps.push(step),
+                _ => steps.extend(Fixes::new(options).of_cure(cure, "the components of GPUStack")),
+            }
+        }
+        let mut workloads = answer.counted_risks().flat_map(|risk| &risk.workloads);
+        if is_long && let Some(workload) = workloads.find(|workload| workload.is_workload()) {
+            let name = format!("{}/{}", workload.kind.to_lowercase(), workload.name);
+            let namespace = workload.namespace.as_deref().unwrap_or_default();
+            let command = options.follow_up(["audit", &name, "-n", namespace]);
+            steps.push(Step::new("To get the fixes for one workload, name it", [command]));
+            hint = Some("-o html writes a report".to_owned());
+        }
+        (steps.into_iter().chain(answer.accept_step()).chain(of_files).collect(), hint)
     }
 
     fn at_risk(&self) -> impl Iterator<Item = &WorkloadAudit> {
@@ -134,51 +190,67 @@ impl Audit {
 }
 
 impl Report for Audit {
-    fn page(&self, wide: bool) -> Page {
-        let cluster = self.header.cluster.context.as_ref();
-        let title = cluster.map_or_else(
-            || "Audit of drains, rollouts and node failures".to_owned(),
-            |it| format!("Audit of {it}"),
-        );
-        let mut page = Page::new(title);
-        page.picture = wide.then(|| super::pictures::audit::picture(self)).flatten();
-        page.add_section("", [self.headline(wide).into()]);
-        let answer = self.answer();
-        answer.add_risks(&mut page, Commands::PerRisk, wide);
-        for note in self.risks.iter().filter(|risk| !wide && risk.severity == Severity::Info) {
-            page.add_section(
-                RISKS_HEADING,
-                [Block::Risk(RiskBlock::of_risk(note, &note.cure.text))],
-            );
-        }
-        let files = self.values_files.as_deref();
-        if wide || files.and_then(values_files::to_do).is_none() {
-            if !wide {
-                answer.add_fixes(&mut page);
+    fn page(&self, options: &PageOptions) -> Page {
+        // Its own footer counts the rollouts that are not simulated.
+        let mut gaps = self.not_assessed.clone();
+        gaps.retain(|gap| options.wide || gap.affects_verdict);
+        let answer = Answer::new(&self.header, &self.findings, &self.risks, &gaps, options);
+        let is_long = !options.wide && !self.is_named && answer.groups().len() > MAX_WHOLE_BLOCKS;
+        let worst = answer.counted_risks().map(|risk| risk.severity).max();
+        let (mut fixes, mut whole) = (Fixes::new(options), 0..MAX_WHOLE_BLOCKS);
+        let mut risks = answer.risk_blocks(&mut fixes, |_, group| {
+            let risk = group.risk;
+            let is_worst = Some(risk.severity) == worst || risk.is_present();
+            if !is_long || group.is_urgent() || is_worst && whole.next().is_some() {
+                Size::Block
+            } else if is_worst || risk.severity == Severity::Unknown {
+                Size::Line
+            } else {
+                Size::Counted
             }
-            if let Some(cure) = &self.for_verify
-                && (wide || answer.first_fixable().is_none())
-            {
-                page.add_section(
-                    CURE_HEADING,
-                    [Prose::text(format!("To keep GPUStack available, {}", cure.sentence()))
-                        .into()],
-                );
-                super::answer::add_fix(&mut page, "", cure, "A Helm upgrade does that".to_owned());
-            }
-            answer.add_accept_flags(&mut page);
-        }
-        if let Some(files) = files {
-            page.add_section("Values files", values_files::blocks(files, wide));
-            page.add_section("", values_files::notes(files, wide));
-        }
-        page.add_section(WORKLOADS_HEADING, wide.then(|| self.workload_table().into()));
+        });
 
-        let decisive = self.not_assessed.iter().filter(|it| wide || it.affects_verdict);
-        page.add_not_assessed(&Vec::from_iter(decisive.cloned()), wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
+        let mut table = self.further_risks(answer, &risks);
+        if options.wide {
+            table = Listing::new("Workloads", self.workload_table());
+        } else if !is_long {
+            table.table = Table::new(&[], 0);
+        }
+        let (at_risk, all) = (self.at_risk().count(), self.workloads.len());
+        if at_risk > 0 && all > 1 {
+            let is = singular_or_plural(at_risk, "is", "are");
+            table.caption = vec![format!("{at_risk} of {all} workloads {is} at risk.")];
+        }
+
+        let is_note =
+            |finding: &Finding| self.risks.iter().any(|risk| risk.lead() == Some(finding));
+        let mut notes = answer.note_blocks(&mut fixes, is_note);
+        if !options.wide && answer.first_risk().is_some() {
+            for note in notes.iter_mut().filter(|note| note.size == Size::Block) {
+                note.size = if is_long { Size::Counted } else { Size::Line };
+            }
+        }
+        risks.extend(notes);
+
+        let (steps, hint) = self.steps(answer, is_long);
+        let files = self.values_files.as_deref();
+        let of_files = files.into_iter().flat_map(|files| values_files::notes(files, options.wide));
+        let limits = self.describe_limits().into_iter().chain(of_files);
+        Page {
+            title: match &self.header.cluster.context {
+                Some(context) => format!("Audit of {context}"),
+                None => "Audit of drains, rollouts and node failures".to_owned(),
+            },
+            label: answer.label_unless_skipped(self.workloads.is_empty()),
+            summary: answer.summary(self.summary(answer)),
+            risks,
+            tables: vec![table],
+            steps,
+            footer: limits.map(|line| with_period(&line)).chain(answer.footer(hint)).collect(),
+            picture: if options.wide { super::pictures::audit::picture(self) } else { None },
+            next: files.and_then(values_files::to_do),
+            ..Page::default()
+        }
     }
 
     /// Returns the workloads that are at risk.

@@ -1,128 +1,72 @@
 //! Renders a page within a word limit, for readers that pay per token. The headline comes first,
 //! followed by as much detail as fits.
 
-use crate::document::finding::Severity;
-use crate::document::phrasing::with_period;
-use crate::render::findings::FindingItem;
-use crate::render::helm_values;
-use crate::render::page::{Block, Headline, Page, Prose, Section};
-use crate::render::risk_block::RiskBlock;
+use crate::render::page::{Page, RiskBlock, Step};
 use crate::render::style::Tint;
 use crate::render::table::{EMPTY_CELL, Row, Table};
 use crate::text::escape;
-
-/// Number of consecutive detail lines that are listed before the rest are only counted.
-const MAX_DETAIL_LINES: usize = 3;
 
 /// Renders the page in at most `words` words. If anything is omitted, ends with `rest`, which says
 /// where to get the full output.
 pub(crate) fn render(page: &Page, words: usize, rest: &str) -> String {
     let rest = format!("There is more, and all commands: {rest}");
-    let room = words.saturating_sub(count_words(&rest));
-    let (mut kept, mut used, mut complete) = (Vec::new(), 0, true);
-    for section in &page.sections {
-        let lines = section_lines(section);
-        // Keep all commands of a section or none, because a partial list would do half the job.
-        let parts = match section
-            .blocks
-            .iter()
-            .any(|block| matches!(block, Block::Command { .. } | Block::Values(_)))
-        {
-            true => vec![lines],
-            false => lines.into_iter().map(|line| vec![line]).collect(),
-        };
-        for part in parts {
-            let part_words: usize = part.iter().map(|line| count_words(line)).sum();
-            if used + part_words > room {
-                complete = false;
-                break;
+    let mut room = words.saturating_sub(count_words(&rest));
+    let (mut opening, mut closing, mut is_complete) = (Vec::new(), Vec::new(), true);
+    let mut keep = |part: Vec<String>, kept: &mut Vec<String>| {
+        let left = room.checked_sub(part.iter().map(|line| count_words(line)).sum());
+        match left {
+            Some(left) => {
+                room = left;
+                kept.extend(part);
             }
-            used += part_words;
-            kept.extend(part);
+            None => is_complete = false,
         }
-    }
-    kept.extend((!complete).then_some(rest));
-    kept.iter().map(|line| escape(line, false)).collect::<Vec<_>>().join("\n")
-}
+        left.is_some()
+    };
 
-/// Returns the lines of a section, truncating long runs of detail lines.
-fn section_lines(section: &Section) -> Vec<String> {
-    let is_detail = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
-    let blocks: Vec<&Block> = section.blocks.iter().flat_map(Block::contents).collect();
-    let mut all = Vec::new();
-    for group in blocks.chunk_by(|one, next| is_detail(one) && is_detail(next)) {
-        let shown = if group.len() > MAX_DETAIL_LINES + 1 { MAX_DETAIL_LINES } else { group.len() };
-        all.extend(group[..shown].iter().flat_map(|block| block_lines(block)));
-        if group.len() > shown {
-            all.push(format!("and {} more", group.len() - shown));
+    let mut summary = page.summary.clone();
+    if let (Some(label), Some(first)) = (&page.label, summary.first_mut()) {
+        first.insert_str(0, &format!("{}: ", label.text));
+    }
+    keep(summary, &mut opening);
+    for (label, _, risk) in page.shown_risks() {
+        // An effect is worth its words even if its cause does not fit.
+        let mut lines = risk_lines(label, risk);
+        let rest = lines.split_off(1);
+        if keep(lines, &mut opening) {
+            keep(rest, &mut opening);
         }
     }
-    all
+    // The limits of an answer matter more than its rows.
+    for line in page.footer_lines() {
+        keep(vec![line], &mut closing);
+    }
+    for listing in page.listings() {
+        let lines = [listing.caption.clone(), table_lines(&listing.table), listing.legend.clone()];
+        for line in lines.into_iter().flatten() {
+            keep(vec![line], &mut opening);
+        }
+    }
+    // A part of a plan would do half the job, so an undo is kept or omitted with its step.
+    for steps in page.steps.chunk_by(|_, next| next.is_undo) {
+        keep(steps.iter().flat_map(Step::plain_lines).collect(), &mut opening);
+    }
+
+    if !is_complete {
+        closing.push(rest);
+    }
+    let lines: Vec<_> = opening.iter().chain(&closing).map(|line| escape(line, false)).collect();
+    lines.join("\n")
 }
 
 fn count_words(line: &str) -> usize {
     line.split_whitespace().count()
 }
 
-fn block_lines(block: &Block) -> Vec<String> {
-    match block {
-        Block::Headline(headline) => self::headline_lines(headline),
-        Block::Risk(risk) => risk_lines(risk),
-        Block::Findings(items) => {
-            let counts = |item: &&FindingItem| item.severity > Severity::Info && !item.accepted;
-            items.iter().filter(counts).filter_map(format_finding).collect()
-        }
-        Block::Table(table) => table_lines(table),
-        Block::Grid { list, .. } => list.iter().flat_map(block_lines).collect(),
-        Block::Prose(prose) => vec![format_prose(prose)],
-        Block::Command { label, command } if label.is_empty() => vec![command.clone()],
-        Block::Command { label, command } => vec![format!("{label}: {command}")],
-        Block::Values(values) => {
-            let (label, lines) = helm_values::label_and_lines(values, false);
-            [format!("{label}:")].into_iter().chain(lines).collect()
-        }
-        Block::Markdown(text) => text.lines().map(str::to_owned).collect(),
-        Block::Task(_) | Block::TicketOnly(_) => Vec::new(),
-    }
-}
-
-fn headline_lines(headline: &Headline) -> Vec<String> {
-    headline
-        .blocks()
-        .iter()
-        .flat_map(risk_lines)
-        .chain(headline.notes.iter().map(format_prose))
-        .collect()
-}
-
-fn risk_lines(risk: &RiskBlock) -> Vec<String> {
+fn risk_lines(label: &str, risk: &RiskBlock) -> Vec<String> {
     let code = risk.code.map(|code| format!(" [{}]", code.as_str())).unwrap_or_default();
-    std::iter::once(format!("{}: {}{code}", risk.label, risk.effect))
-        .chain(risk.lines().map(format_prose))
-        .collect()
-}
-
-fn format_prose(prose: &Prose) -> String {
-    match prose.label.as_str() {
-        "" => prose.text.clone(),
-        label => format!("{label}: {}", prose.text),
-    }
-}
-
-/// Formats a finding and its fix. Returns `None` if both are already shown elsewhere.
-fn format_finding(item: &FindingItem) -> Option<String> {
-    let remedy = &item.remedy;
-    if item.message.is_empty() && remedy.text.is_empty() {
-        return None;
-    }
-    let message =
-        if item.message.is_empty() { String::new() } else { format!(": {}", item.message) };
-    let mut text = with_period(&format!("- {} {}{message}", item.severity.as_str(), item.subject));
-    if !remedy.text.is_empty() {
-        text.push_str(&format!(" Fix: {}", remedy.text_before_command()));
-        text.extend(remedy.command.iter().map(|command| format!(" {command}")));
-    }
-    Some(text)
+    let lines = risk.lines().into_iter().map(|(label, text)| format!("{label}: {text}"));
+    std::iter::once(format!("{label}: {}{code}", risk.effect)).chain(lines).collect()
 }
 
 /// Returns one line per row, without empty cells. Skips rows whose first cell marks them as
@@ -152,13 +96,14 @@ fn format_row(table: &Table, row: &Row) -> String {
 mod tests {
     use super::*;
     use crate::render::documents;
+    use crate::render::options::detail;
     use crate::render::page::Report;
 
     #[test]
     fn headline_comes_first_within_the_word_limit() {
         for (name, document) in documents::all() {
-            let page = document.page(false);
-            let word = page.headline().unwrap().label();
+            let page = document.page(&detail(false));
+            let word = page.label.clone().unwrap().text;
             for words in [60, 120, 300] {
                 let text = render(&page, words, "kubectl gpustack-ha");
                 assert!(text.starts_with(&word), "{name}: {text}");
@@ -168,24 +113,16 @@ mod tests {
     }
 
     #[test]
-    fn commands_are_never_truncated() {
-        let command = |name: &str| Block::Command {
-            label: String::new(),
-            command: format!("kubectl {name} node"),
+    fn a_step_is_kept_or_omitted_with_its_undo() {
+        let step = |verb: &str| Step::new("Run", [format!("kubectl {verb} node")]);
+        let page = Page {
+            summary: vec!["one two".to_owned()],
+            steps: vec![step("drain"), Step { is_undo: true, ..step("uncordon") }],
+            footer: vec!["last".to_owned()],
+            ..Page::default()
         };
-        let mut page = Page::new("");
-        page.add_section("", [Prose::text("one two").into()]);
-        page.add_section("", [command("cordon"), command("drain"), command("uncordon")]);
-        page.add_section("", [Prose::text("last").into()]);
         let rest = "There is more, and all commands: x";
         assert_eq!(render(&page, 17, "x"), format!("one two\nlast\n{rest}"));
-        assert_eq!(render(&page, 20, "x").matches("kubectl").count(), 3);
-    }
-
-    #[test]
-    fn many_details_are_counted() {
-        let mut page = Page::new("");
-        page.add_section("", (0..6).map(|index| Prose::text(index.to_string()).indented(1).into()));
-        assert_eq!(render(&page, 99, ""), "0\n1\n2\nand 3 more");
+        assert_eq!(render(&page, 18, "x").matches("kubectl").count(), 2);
     }
 }

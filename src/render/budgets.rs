@@ -5,22 +5,29 @@ use std::collections::BTreeMap;
 
 use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView};
 use crate::document::codes::Code;
-use crate::document::finding::Finding;
-use crate::document::finding::Verdict;
-use crate::document::phrasing::abbreviated_sentence_list;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
-use crate::render::page::Block;
-use crate::render::page::{Page, Prose};
+use crate::document::finding::{Finding, Verdict};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, pluralize, singular_or_plural,
+};
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Step};
+use crate::render::steps::generate_step;
 use crate::render::style::Tint;
-use crate::render::table::MIN_ROWS;
-use crate::render::table::{Cell, Table};
+use crate::render::table::{Cell, MIN_ROWS, Table};
 use crate::render::view;
 
 impl view::ViewContent for BudgetRows {
     const TITLE: &str = "PDBs";
-    const IS_BRIEF: bool = true;
 
     fn healthy_headline(doc: &BudgetView) -> String {
+        if let single @ 1.. = count_single_replicas(doc) {
+            return format!(
+                "No PDB blocks a drain, because GPUStack has none. {single} of its {} {} one replica, which a drain takes down",
+                pluralize(doc.components.len(), "component"),
+                singular_or_plural(single, "has", "have"),
+            );
+        }
+
         let guarding: Vec<&BudgetRow> =
             doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
@@ -67,34 +74,61 @@ impl view::ViewContent for BudgetRows {
         (doc.budgets.is_empty() && doc.components.is_empty() && doc.unevaluated == 0).then_some(why)
     }
 
-    fn add_tables(doc: &BudgetView, page: &mut Page, wide: bool) {
-        page.add_section("PDBs", [budget_table(doc, wide).into()]);
-        if !doc.not_assessed.iter().any(|gap| gap.absent_kind == Some("PodDisruptionBudget")) {
-            page.add_section("Without a PDB", [unprotected_block(doc, wide)]);
+    fn tables(doc: &BudgetView, wide: bool) -> Vec<Listing> {
+        let unevaluated = (doc.unevaluated > 0).then(|| {
+            format!("{} cannot be checked without the pods", pluralize(doc.unevaluated, "PDB"))
+        });
+        let mut tables =
+            vec![Listing::new("PDBs", budget_table(doc, wide)).with_legend(unevaluated)];
+        if are_budgets_read(doc) {
+            tables.push(Listing::new("Without a PDB", unprotected_table(doc, wide)));
         }
         if wide {
-            page.add_section("Pods", [pod_table(doc).into()]);
+            tables.push(Listing::new("Pods", pod_table(doc)));
         }
-        if doc.unevaluated > 0 {
-            page.add_section(
-                "",
-                [Prose::text(format!(
-                    "{} cannot be checked without the pods.",
-                    pluralize(doc.unevaluated, "PDB")
-                ))
-                .into()],
-            );
+        tables
+    }
+
+    fn hints(doc: &BudgetView) -> Vec<String> {
+        let mut hints = Vec::new();
+        let names: Vec<String> =
+            unprotected(doc).map(|finding| finding.object.name.clone()).collect();
+        if names.len() > usize::from(count_single_replicas(doc) == 0) {
+            hints.push(format!("-o wide has a PDB for {}", abbreviated_sentence_list(&names, 2)));
         }
         if doc.elsewhere > 0 {
-            let text =
-                format!("-A also shows {} of other namespaces.", pluralize(doc.elsewhere, "PDB"));
-            page.add_section("", [Prose::text(text).into()]);
+            hints.push(format!(
+                "-A also shows {} of other namespaces",
+                pluralize(doc.elsewhere, "PDB")
+            ));
         }
+        hints
+    }
+
+    fn step(doc: &BudgetView, options: &PageOptions) -> Option<Step> {
+        if count_single_replicas(doc) == 0 {
+            return None;
+        }
+        generate_step("adds replicas and PDBs", options)
     }
 
     fn names(&self) -> Vec<String> {
         self.budgets.iter().map(|budget| format!("poddisruptionbudget/{}", budget.name)).collect()
     }
+}
+
+fn are_budgets_read(doc: &BudgetView) -> bool {
+    !doc.not_assessed.iter().any(|gap| gap.absent_kind == Some("PodDisruptionBudget"))
+}
+
+/// Counts the components with one replica, if the view is of a GPUStack that has no PDB at all.
+fn count_single_replicas(doc: &BudgetView) -> usize {
+    let Some(install) = &doc.header.install else { return 0 };
+    let is_only_gpustack = doc.components.iter().all(|row| row.namespace == install.namespace);
+    if !is_only_gpustack || doc.is_filtered || !doc.budgets.is_empty() || !are_budgets_read(doc) {
+        return 0;
+    }
+    doc.components.iter().filter(|row| row.replicas == Some(1)).count()
 }
 
 fn unprotected(doc: &BudgetView) -> impl Iterator<Item = &Finding> {
@@ -166,29 +200,25 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
     table
 }
 
-/// Lists the workloads without a PDB. Without `wide`, many of them are only counted.
-fn unprotected_block(doc: &BudgetView, wide: bool) -> Block {
-    let all = Vec::from_iter(doc.components.iter().filter(|it| it.budgets.is_empty()));
-    if !wide && all.len() > MIN_ROWS {
-        let names = Vec::from_iter(all.iter().map(|it| it.name.clone()));
-        let names = abbreviated_list(&names, MAX_LISTED_NAMES);
-        return Prose::labelled("Without a PDB", format!("{names}.")).into();
+fn unprotected_table(doc: &BudgetView, wide: bool) -> Table {
+    let mut rows: Vec<_> = doc.components.iter().filter(|row| row.budgets.is_empty()).collect();
+    if rows.len() > MIN_ROWS {
+        rows.sort_by_key(|row| Reverse(row.replicas));
     }
-    let mut table = Table::new(&["WITHOUT A PDB", "REPLICAS", "NAMESPACE"], 1);
+    let has_one_namespace = rows.windows(2).all(|pair| pair[0].namespace == pair[1].namespace);
+
+    let mut table = Table::new(&["WITHOUT A PDB", "REPLICAS"], 2).limited("workload", wide);
     table.is_secondary = true;
-    for component in all {
-        table.push(
-            vec![
-                Cell::new(format!("{}/{}", component.kind.to_lowercase(), component.name)),
-                Cell::new(
-                    component.replicas.map(|replicas| replicas.to_string()).unwrap_or_default(),
-                ),
-                Cell::new(&component.namespace),
-            ],
-            Vec::new(),
-        );
+    for row in rows {
+        let name = if has_one_namespace && !wide {
+            Cell::new(&row.name)
+        } else {
+            Cell::namespaced(&row.namespace, &row.name, wide)
+        };
+        let replicas = row.replicas.map(|replicas| replicas.to_string()).unwrap_or_default();
+        table.push(vec![name, Cell::new(replicas)], Vec::new());
     }
-    table.into()
+    table
 }
 
 fn pod_table(doc: &BudgetView) -> Table {

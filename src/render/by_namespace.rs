@@ -1,16 +1,16 @@
-//! Renders `--by-namespace`: one paragraph per namespace, which can be sent to the team that owns
+//! Renders `--by-namespace`: one row per namespace, which can be sent to the team that owns
 //! it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::phrasing::{self, MAX_LISTED_NAMES, abbreviated_list, pluralize, with_period};
-use crate::document::preflight::{
-    DrainPreflight, EvictionRow, OutageEnd, ServedKind, WorkloadLoss,
-};
-use crate::render::page::Report;
-use crate::render::page::{Block, Headline, Page, Prose};
+use crate::document::preflight::{DrainPreflight, OutageEnd, ServedKind, WorkloadLoss};
+use crate::render::answer::Answer;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, RiskBlock};
+use crate::render::table::{Cell, Table};
 
 /// Codes of findings about work that is lost or restarted.
 const LOST_WORK_CODES: [Code; 4] =
@@ -20,53 +20,52 @@ const LOST_WORK_CODES: [Code; 4] =
 const MAX_LISTED_WORKLOADS: usize = 8;
 
 /// Builds the page for the teams whose pods the drain affects.
-pub(crate) fn page(doc: &DrainPreflight) -> Page {
-    let full_page = doc.page(false);
-    let mut page = Page::new(format!("{}, by namespace", full_page.title));
-    // Drop the notes, which are instructions for the cluster administrator.
-    let headline = full_page.headline().map(|headline| Headline {
-        to_do: None,
-        notes: Vec::new(),
-        ..headline.clone()
-    });
-    page.add_section("", headline.map(Block::from));
-    let mut rows: BTreeMap<&str, Vec<&EvictionRow>> = BTreeMap::new();
-    for row in doc.removed_pods() {
-        rows.entry(&row.namespace).or_default().push(row);
-    }
+pub(crate) fn page(doc: &DrainPreflight, options: &PageOptions) -> Page {
+    let mut moved: BTreeMap<&str, bool> = BTreeMap::new();
     let findings = doc.findings.iter().filter_map(|finding| finding.object.namespace.as_deref());
-    let all: BTreeSet<&str> = rows.keys().copied().chain(findings).collect();
-    let mut paragraphs: Vec<Prose> =
-        plan_note(doc).into_iter().chain(cluster_wide_impact(doc)).collect();
-    let mut unaffected = Vec::new();
-    for namespace in all {
-        let moved = rows.get(namespace).map_or(0, Vec::len);
+    moved.extend(findings.map(|namespace| (namespace, false)));
+    moved.extend(doc.removed_pods().map(|row| (row.namespace.as_str(), true)));
+
+    let mut rows: Vec<(&str, String)> = Vec::new();
+    rows.extend(cluster_wide_impact(doc).map(|text| ("(all)", text)));
+    for (namespace, has_moved) in moved {
         match namespace_paragraph(doc, namespace) {
-            text if !text.is_empty() => paragraphs.push(Prose::labelled(namespace, text)),
-            _ if moved > 0 => unaffected.push(namespace.to_owned()),
+            text if !text.is_empty() => rows.push((namespace, text)),
+            _ if has_moved => rows
+                .push((namespace, "Pods restart on other nodes, and nothing pauses.".to_owned())),
             _ => {}
         }
     }
-    if !unaffected.is_empty() {
-        let pods = "Pods restart on other nodes, and nothing pauses";
-        paragraphs.push(Prose::labelled(unaffected.join(", "), with_period(pods)));
+    let mut table = Table::new(&["NAMESPACE", "WHAT HAPPENS"], 1).wrapping();
+    for (namespace, text) in rows {
+        table.push(vec![Cell::new(namespace), Cell::new(text)], Vec::new());
     }
-    page.add_section("Namespaces", paragraphs.into_iter().map(Block::from));
-    page.add_not_assessed(&doc.not_assessed, true);
-    page.add_assumptions(&doc.header.assumed, false);
-    page
+
+    // The other risks and the steps are for the administrator of the cluster.
+    let full = doc.page(&options.with_detail(false));
+    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks, &doc.not_assessed, options);
+    let first = full.risks.into_iter().take(usize::from(!doc.risks.is_empty()));
+    Page {
+        title: format!("{}, by namespace", full.title),
+        label: full.label,
+        summary: full.summary,
+        risks: first.map(|risk| RiskBlock { to_do: None, ..risk }).collect(),
+        tables: vec![Listing::new("Namespaces", table).with_caption(describe_plan(doc))],
+        footer: answer.footer([]),
+        ..Page::default()
+    }
 }
 
 /// Mentions that a better plan exists, because the rest of the page describes the unchanged drain.
-fn plan_note(doc: &DrainPreflight) -> Option<Prose> {
+fn describe_plan(doc: &DrainPreflight) -> Option<String> {
     let plan = doc.ways.first().filter(|plan| !plan.before.is_empty())?;
     let result = crate::render::plans::describe_result(plan);
     let command = format!("drain-preflight {}", doc.nodes.join(" "));
-    Some(Prose::text(format!("With the plan that {command} prints, {result} Without it:")))
+    Some(format!("With the plan that {command} prints, {result} Without it:"))
 }
 
 /// Describes the requests that the API server rejects during the drain, in every namespace.
-fn cluster_wide_impact(doc: &DrainPreflight) -> Vec<Prose> {
+fn cluster_wide_impact(doc: &DrainPreflight) -> Option<String> {
     let calls = doc.unserved.iter().filter(|row| {
         row.what != ServedKind::Service && row.until != OutageEnd::Already && !row.blast.is_empty()
     });
@@ -88,7 +87,7 @@ fn cluster_wide_impact(doc: &DrainPreflight) -> Vec<Prose> {
         )
     });
     let text = text.collect::<Vec<_>>().join(" ");
-    Vec::from_iter((!text.is_empty()).then(|| Prose::labelled("All namespaces", text)))
+    (!text.is_empty()).then_some(text)
 }
 
 /// Describes a namespace's outages, restarted work and blocking PDBs.

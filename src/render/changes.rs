@@ -2,12 +2,16 @@
 
 use serde::Serialize;
 
+use super::blocks::{self, MAX_WHOLE_BLOCKS};
 use crate::document::changes::{FindingChange, ResultDiff};
-use crate::document::finding::{Finding, Severity};
-use crate::document::phrasing::{self, pluralize, with_period};
-use crate::render::page::Block;
-use crate::render::page::{Headline, Page, Prose, Report};
+use crate::document::finding::Finding;
+use crate::document::fix::FixKind;
+use crate::document::phrasing::{self, pluralize, singular_or_plural, with_period};
+use crate::document::statement::Statement;
+use crate::render::options::PageOptions;
+use crate::render::page::{Evidence, Page, Report, RiskBlock, Size};
 use crate::render::prometheus::Gauge;
+use crate::render::style::Tint;
 
 /// A document together with its differences from an earlier one.
 #[derive(Serialize)]
@@ -24,74 +28,62 @@ impl<'a, D: Report> DocumentWithDiff<'a, D> {
     pub(crate) fn new(document: &'a D, changes: &'a ResultDiff) -> Self {
         Self { document, changes }
     }
-
-    /// Returns the current finding for each new entry.
-    fn new_findings(&self) -> impl Iterator<Item = &Finding> {
-        let findings = self.document.findings().unwrap_or_default();
-        self.changes.new.iter().filter_map(|change| {
-            findings.iter().find(|finding| {
-                finding.code.as_str() == change.code && finding.object == change.object
-            })
-        })
-    }
 }
 
 impl<D: Report> Report for DocumentWithDiff<'_, D> {
-    /// Shows the differences and the fixes for new findings. `wide` appends the full result.
-    fn page(&self, wide: bool) -> Page {
+    fn page(&self, options: &PageOptions) -> Page {
         let ResultDiff { new, gone, .. } = self.changes;
-        let mut full_page = self.document.page(wide);
-        let mut page = Page::new(format!("{}: changes", full_page.title));
-        let all = self.document.findings().unwrap_or_default().iter();
-        let mut unchecked: Vec<&Finding> = all
-            .filter(|finding| {
-                new.is_empty() && finding.severity == Severity::Unknown && finding.affects_verdict()
-            })
-            .collect();
-        // Each event reports the same gap.
-        let mut seen = std::collections::BTreeSet::new();
-        unchecked.retain(|finding| seen.insert(&finding.message));
-        let summary = if unchecked.is_empty() {
-            headline(self.changes)
-        } else {
-            "Nothing is new in what could be checked.".to_owned()
-        };
-        if let Some(now) = full_page.headline() {
-            let notes = vec![
-                Prose::text(describe_baseline(self.changes)),
-                Prose::labelled("All in all", now.text()),
-            ];
-            let stated = self.new_findings().filter(|_| new.len() == 1).map(Finding::key).collect();
-            let headline = Headline {
-                stated,
-                notes,
-                accepted: now.accepted,
-                is_skipped: now.is_skipped,
-                outage: now.outage.clone(),
-                ..Headline::new(now.verdict, &[], summary)
+        let full = self.document.page(&options.with_detail(true));
+        let findings = self.document.findings().unwrap_or_default();
+        let mut risks = Vec::new();
+        for change in new {
+            let is_same = |finding: &&Finding| {
+                finding.code.as_str() == change.code && finding.object == change.object
             };
-            page.add_section("", [headline.into()]);
-        }
-        let lines = |label: &str, texts: Vec<String>| {
-            let lines = texts.into_iter().map(|text| Prose::labelled(label, text).into());
-            lines.collect::<Vec<_>>()
-        };
-        if new.len() > 1 {
-            page.add_section("New", lines("new", new.iter().map(describe_new).collect()));
-        }
-        page.add_section(
-            "Resolved",
-            lines("resolved", gone.iter().map(describe_resolved).collect()),
-        );
-        page.add_findings(self.new_findings().chain(unchecked), wide);
-        if wide {
-            full_page.sections.retain(|section| section.heading != "Findings");
-            for section in &mut full_page.sections {
-                section.blocks.retain(|block| !matches!(block, Block::Findings(_)));
+            if let Some(finding) = findings.iter().find(is_same) {
+                let block = block_of(finding, describe_new(change), &full, &risks, options);
+                let is_whole = options.wide || risks.len() < MAX_WHOLE_BLOCKS;
+                risks.push(RiskBlock {
+                    size: if is_whole { Size::Block } else { Size::Line },
+                    ..block
+                });
             }
-            page.sections.append(&mut full_page.sections);
         }
-        page
+
+        let gaps = full.risks.iter().filter(|risk| new.is_empty() && risk.tint == Tint::Unknown);
+        risks.extend(gaps.map(|gap| with_detail(gap.clone(), options)));
+        let outcome = match new.len() {
+            0 if risks.is_empty() => "Nothing is new.".to_owned(),
+            0 => "Nothing is new in what could be checked.".to_owned(),
+            count => format!(
+                "{} {} new.",
+                pluralize(count, "finding"),
+                singular_or_plural(count, "is", "are")
+            ),
+        };
+        risks.extend(gone.iter().map(|change| RiskBlock {
+            label: "resolved",
+            size: Size::Line,
+            ..RiskBlock::note(describe_resolved(change))
+        }));
+
+        // The gate decides on what is new, so it stands beside that.
+        let gate = options.why_passed.and(full.summary.first()).cloned();
+        let outage = full.label.as_ref().and_then(|label| label.outage.clone());
+        let mut footer = vec![describe_baseline(self.changes)];
+        if !options.wide && findings.iter().filter(|own| own.affects_verdict()).count() > new.len()
+        {
+            footer.push("-o wide also has the findings that are not new.".to_owned());
+        }
+        let rest = if options.wide { full.clone() } else { Page::default() };
+        Page {
+            title: format!("{}: changes", full.title),
+            label: full.label,
+            summary: [Some(outcome), gate, outage].into_iter().flatten().collect(),
+            risks,
+            footer: [footer, rest.footer].concat(),
+            ..rest
+        }
     }
 
     fn names(&self) -> Vec<String> {
@@ -107,12 +99,53 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
     }
 }
 
-fn headline(changes: &ResultDiff) -> String {
-    match changes.new.as_slice() {
-        [] => "Nothing is new.".to_owned(),
-        [one] => describe_new(one),
-        several => format!("{} are new.", pluralize(several.len(), "finding")),
+/// Builds the block of a new finding, with the fix of its risk unless an earlier block has that.
+fn block_of(
+    finding: &Finding,
+    effect: String,
+    full: &Page,
+    earlier: &[RiskBlock],
+    options: &PageOptions,
+) -> RiskBlock {
+    let is_own = |own: &Evidence| own.code == finding.code && own.object == finding.object;
+    let risk = full.risks.iter().find(|risk| risk.findings.iter().any(is_own));
+    let mut block = RiskBlock::new(finding.severity, &Statement::new(effect));
+    block.code = Some(finding.code);
+    block.findings = vec![blocks::evidence(finding, options)];
+    if let Some(risk) = risk {
+        block.to_do.clone_from(&risk.to_do);
+        if earlier.iter().all(|other| other.fix != risk.fix) {
+            block.fix.clone_from(&risk.fix);
+        }
     }
+    if options.change.is_reviewed
+        && let Some(text) = correction(finding)
+    {
+        block = block.with_to_do(&text);
+    }
+    with_detail(block, options)
+}
+
+fn with_detail(mut block: RiskBlock, options: &PageOptions) -> RiskBlock {
+    if !options.wide {
+        block.findings.clear();
+    }
+    block
+}
+
+/// Returns `None` if the remedy changes no cluster, and so holds for a change, too.
+fn correction(finding: &Finding) -> Option<String> {
+    let step = match finding.fix.as_deref() {
+        Some(fix) if !fix.is_temporary => fix.describe(),
+        Some(fix) if fix.kind == FixKind::LooserBudget => {
+            "let that PDB allow an eviction".to_owned()
+        }
+        Some(_) => {
+            return Some("correct the change, or use --accept if that is intended".to_owned());
+        }
+        None => finding.remedy.mutating_command().map(|_| finding.remedy.text.clone())?,
+    };
+    Some(format!("correct the change: {step}"))
 }
 
 fn describe_baseline(changes: &ResultDiff) -> String {

@@ -1,9 +1,7 @@
 //! Renders the result of `control-plane`.
 
-use crate::document::control_plane::{ControlPlaneMembers, ControlPlaneStatus, Reboot};
-use crate::document::finding::Verdict;
-use crate::document::phrasing::with_period;
-use crate::render::page::{Block, Page, Prose};
+use crate::document::control_plane::{ControlPlaneMembers, ControlPlaneStatus};
+use crate::render::page::Listing;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
@@ -31,7 +29,7 @@ impl view::ViewContent for ControlPlaneMembers {
         })
     }
 
-    fn add_tables(doc: &ControlPlaneStatus, page: &mut Page, _wide: bool) {
+    fn tables(doc: &ControlPlaneStatus, _wide: bool) -> Vec<Listing> {
         let mut table =
             Table::new(&["NODE", "ETCD", "API SERVER", "API ADDRESS", "IF REBOOTED"], 3);
         for node in &doc.nodes {
@@ -51,26 +49,14 @@ impl view::ViewContent for ControlPlaneMembers {
                 vec![],
             );
         }
-        page.add_section("Nodes", [table.into()]);
         let together = doc.reboot.as_ref().map(|reboot| {
             let text = reboot.main_message().unwrap_or("the control plane keeps working");
-            Block::from(Prose::labelled(
-                "Rebooted together",
-                format!("{}: {}", reboot.findings.verdict().as_str(), with_period(text)),
-            ))
+            format!("To reboot them together is {}: {text}", reboot.findings.verdict().as_str())
         });
-        page.add_section("Reboot", together);
+        vec![Listing::new("Nodes", table).with_legend(together)]
     }
 
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
-    }
-}
-
-impl Reboot {
-    /// Returns a warning about rebooting, or `None` if the reboot is safe.
-    pub fn warning(&self) -> Option<Prose> {
-        let text = self.main_message().filter(|_| self.findings.verdict() != Verdict::Safe)?;
-        Some(Prose::labelled("If you reboot", with_period(text)))
     }
 }

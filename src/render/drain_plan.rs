@@ -1,119 +1,78 @@
 //! Renders the result of `drain-plan`.
 
-use std::collections::BTreeMap;
-
+use crate::document::action::PlanCommand;
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::downtime::sorted_by_harm;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::Severity;
-use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Verdict};
-use crate::document::outcome::BLOCKING_CODES;
+use crate::document::finding::{Finding, ObjectRef, Remedy, Severity, Verdict};
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_counts, pluralize,
-    singular_or_plural, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, capitalize, join_counts,
+    pluralize, singular_or_plural,
 };
-use crate::document::plan::Plan;
+use crate::document::plan::{LastingChange, Plan};
+use crate::document::script::Script;
 use crate::render::accepted::verdict_label;
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::{Block, Headline, Page, Prose, RESULT_LABEL, Report};
-use crate::render::page::{CURE_HEADING, RISKS_HEADING};
-use crate::render::risk_block::RiskBlock;
+use crate::render::answer::Answer;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, Step};
+use crate::render::steps::{chain, generate_step};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{each, plans};
 
-/// Maximum number of "Not together" node groups that are shown without `-o wide`.
-const MAX_SHOWN_CONFLICTS: usize = 2;
-
-/// Maximum number of workloads that are named as going down in one step without `-o wide`.
-const MAX_NAMED_OUTAGES: usize = 12;
-
 impl Report for DrainPlan {
-    fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new("Drain plan");
-        let headline = headline(self, wide);
-        page.picture = wide.then(|| super::pictures::steps::picture(self)).flatten();
-        page.add_section("", [headline.into()]);
-        page.add_section("Steps", [step_table(self, wide).into()]);
-        let tasks = self.steps.iter().flat_map(|step| {
-            let notes: String = step_notes(self, step, step.wait_for.len())
-                .iter()
-                .map(|note| format!("; {note}"))
-                .collect();
-            let text = format!(
-                "Step {}: drain {}, do the work, uncordon{notes}",
-                step.number,
-                step.nodes.join(" and ")
-            );
-            std::iter::once(Block::Task(text)).chain(step_commands(step))
+    fn page(&self, options: &PageOptions) -> Page {
+        let wide = options.wide;
+        // The user agrees only to the risks of the nodes that the plan drains.
+        let is_planned = |problem: &Problem| {
+            let mut nodes = self.steps.iter().flat_map(|step| &step.nodes);
+            self.rerun.is_none() || nodes.any(|node| Some(node) == problem.node.as_ref())
+        };
+        let mut risks = self.risks.clone();
+        risks.retain(|risk| risk.problems.iter().any(is_planned));
+        let mut findings = self.findings.to_vec();
+        findings.retain(|finding| {
+            !finding.affects_verdict() || risks.iter().any(|risk| risk.contains(finding))
         });
-        page.add_section("To tick", [Block::TicketOnly(tasks.collect())]);
-        let advises_nodes = self.rerun.is_none();
-        page.add_section("Blocked", [blocked_table(&self.blocked, advises_nodes, wide).into()]);
-        if let Some(rerun) = &self.rerun {
-            let label = "To include those nodes".to_owned();
-            page.add_section(
-                CURE_HEADING,
-                [Block::Command { label, command: rerun.command.clone() }],
-            );
-            page.add_not_assessed(&self.not_assessed, wide);
-            return self.with_risks_of_steps(page);
-        }
-        if self.blocked.iter().any(|node| node.refuses_models) {
-            let text = "To plan the nodes that serve models, add '--pod-selector=!runtime.gpustack.ai/workload'. `drain --exec` then waits for each load.";
-            page.add_section("", [Prose::text(text).into()]);
-        }
-        page.add_section("Fixes", fix_blocks(&self.blocked));
-        for node in &self.blocked {
-            let Some(plan) = node.ways.first() else { continue };
-            page.add_section("", plan_blocks(&node.node, plan));
-            let (blocks, generated) = plans::permanent_values(&plan.lasting);
-            page.add_cure(blocks, generated);
-        }
-        let shows_conflicts = wide || self.never_together.len() <= MAX_SHOWN_CONFLICTS;
-        let conflicts = self.never_together.iter().filter(|_| shows_conflicts).map(|group| {
-            let nodes = if wide {
-                group.nodes.join(" ")
-            } else {
-                abbreviated_list(&group.nodes, 2 * MAX_LISTED_NAMES)
-            };
-            Block::from(Prose::labelled("Not together", format!("{nodes}: {}", group.why)))
-        });
-        let count = format!(
-            "{} groups of nodes must not drain together: -o wide lists them.",
-            self.never_together.len()
-        );
-        let count = (!shows_conflicts).then(|| Prose::text(count).into());
-        page.add_section("Not together", conflicts.chain(count));
-        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
-            &mut page,
-            Commands::InPlan,
-            wide,
-        );
-        if !wide && self.verdict == Verdict::Safe {
-            page.add_findings(&self.findings, wide);
-        }
+        let answer = Answer::new(&self.header, &findings, &risks, &self.not_assessed, options);
+        let answer = Answer { verdict: self.verdict, ..answer };
 
-        // Each step already ends with an uncordon, so show the alternative instead.
-        for item in page.finding_items_mut() {
-            if item.remedy.timing == RemedyTiming::After
-                && item.remedy.command.is_some()
-                && let Some(instead) = item.remedy.alternative.take()
-            {
-                item.remedy = Remedy::new(instead);
+        let (summary, caption) =
+            answer.place_outcome(describe_outcome(self), !self.blocked.is_empty());
+        let by_hand = "After each step, uncordon, and wait until the Pending pods are Ready";
+        let is_by_hand = !self.is_automatic && !self.steps.is_empty();
+        let by_hand = is_by_hand.then(|| by_hand.to_owned());
+        let (summary, caption): (Vec<String>, Vec<String>) = match summary {
+            Some(outcome) if self.blocked.is_empty() => {
+                ([outcome].into_iter().chain(by_hand).collect(), Vec::new())
             }
+            _ => (summary.into_iter().collect(), caption.into_iter().chain(by_hand).collect()),
+        };
+
+        let mut hints: Vec<String> =
+            self.other_drainers.iter().map(OtherDrainer::describe).collect();
+        if is_by_hand {
+            hints.push("-o markdown writes a checklist with the commands. `drain --exec` runs the plan for you".to_owned());
         }
-        let unread =
-            Finding::most_severe(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
-        if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
-            page.add_fix(&unread.remedy);
+        let table = Listing::new("Steps", step_table(self, wide));
+        Page {
+            title: "Drain plan".to_owned(),
+            label: answer.label(),
+            summary: answer.summary(summary),
+            risks: answer.blocks(|_| false),
+            tables: vec![
+                table.with_caption(caption).with_legend(legend(self, wide)),
+                Listing::new("Blocked", blocked_table(&self.blocked, wide)),
+            ],
+            steps: steps(self, answer),
+            footer: answer.footer(hints),
+            picture: if wide { super::pictures::steps::picture(self) } else { None },
+            checklist: self.steps.iter().flat_map(|step| task(self, step)).collect(),
+            next: Some(describe_next(self)),
+            ..Page::default()
         }
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
     }
 
     /// Returns the nodes in step order.
@@ -131,45 +90,57 @@ impl Report for DrainPlan {
     }
 }
 
-impl DrainPlan {
-    /// Adds the risks that the user agrees to: those of the nodes that the plan drains.
-    fn with_risks_of_steps(&self, mut page: Page) -> Page {
-        let is_planned = |problem: &Problem| {
-            problem
-                .node
-                .as_ref()
-                .is_some_and(|node| self.steps.iter().any(|step| step.nodes.contains(node)))
-        };
-        let counted = self.risks.iter().filter(|risk| risk.severity > Severity::Info);
-        for risk in counted.filter(|risk| risk.problems.iter().any(is_planned)) {
-            page.add_section(
-                RISKS_HEADING,
-                [Block::Risk(RiskBlock::of_risk(risk, &risk.cure.text))],
-            );
-        }
-        page
-    }
-}
-
 /// Returns the commands of a step: up to the drain, and after the work.
-fn step_commands(step: &PlanStep) -> Vec<Block> {
-    let (mut blocks, after) = match &step.plan {
+fn task(doc: &DrainPlan, step: &PlanStep) -> [Step; 2] {
+    let (now, after) = match &step.plan {
         Some(plan) => (
-            plans::chain_commands(&plan.before, Some(&plan.drain_command)),
-            Vec::from_iter(
-                plan.after.iter().map(|command| plans::command_block(command.to_string())),
-            ),
+            chain(&plan.before, Some(&plan.drain_command)),
+            plan.after.iter().map(PlanCommand::to_string).collect(),
         ),
         None => {
-            let mut commands = step.commands.iter().map(plans::command_block);
-            (Vec::from_iter(commands.next()), commands.collect())
+            let (drain, after) = step.commands.split_at(step.commands.len().min(1));
+            (drain.to_vec(), after.to_vec())
         }
     };
-    // The uncordon must not be copied together with the drain.
-    blocks.push(Prose::text("After the work:").into());
-    blocks.extend(after);
-    blocks.extend(step.waits.iter().map(plans::command_block));
-    blocks
+    let heading = format!("Step {}: drain {}", step.number, step.nodes.join(" and "));
+    let undo = Step::new("After the work", [after, step.waits.clone()].concat());
+    [
+        Step::new(heading, now).with_notes(step_notes(doc, step, true)),
+        Step { is_undo: true, ..undo },
+    ]
+}
+
+/// Returns the steps that let the blocked nodes drain.
+fn steps(doc: &DrainPlan, answer: Answer<'_>) -> Vec<Step> {
+    if let Some(rerun) = &doc.rerun {
+        let heading = format!("To include the blocked nodes, {}", rerun.step);
+        return vec![Step::new(heading, [rerun.command.clone()])];
+    }
+    if doc.blocked.is_empty() {
+        return answer.fix_steps(|index, risk| index == 0 && risk.severity == Severity::Unknown).0;
+    }
+
+    let mut steps = Vec::new();
+    if doc.blocked.iter().any(|node| node.refuses_models) {
+        let text = "To plan the nodes that serve models, add '--pod-selector=!runtime.gpustack.ai/workload'. `drain --exec` then waits for each load";
+        steps.push(Step::new(text, []));
+    }
+    steps.extend(remedy_steps(&doc.blocked));
+    let mut lasting = Vec::new();
+    for node in &doc.blocked {
+        let Some(plan) = node.ways.first() else { continue };
+        let heading = format!("To drain {}", node.node);
+        steps.extend(plans::steps_with_result(heading, plan, Some(&plan.drain_command)));
+        lasting.extend_from_slice(&plan.lasting);
+    }
+    steps.extend(plans::lasting_steps(&lasting, answer.options));
+    if lasting
+        .iter()
+        .any(|change| matches!(change, LastingChange::Setting(own) if own.is_generated))
+    {
+        steps.extend(generate_step("prepares the cluster for later drains", answer.options));
+    }
+    steps
 }
 
 pub(super) fn describe_preparation(plan: &Plan) -> String {
@@ -179,13 +150,15 @@ pub(super) fn describe_preparation(plan: &Plan) -> String {
 
 /// Names the workloads that go down in a step, if its cell only counts them.
 fn describe_outages(step: &PlanStep) -> Option<String> {
+    const MAX_NAMED_OUTAGES: usize = 12;
+    let outages = sorted_by_harm(&step.down);
     let names: Vec<String> =
-        sorted_by_harm(&step.down).iter().map(|down| down.subject.name_among(&step.down)).collect();
+        outages.iter().map(|down| down.subject.name_among(&step.down)).collect();
     (names.len() > 1)
         .then(|| format!("all outages: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES)))
 }
 
-fn blocked_table(nodes: &[BlockedNode], has_fixes: bool, wide: bool) -> Table {
+fn blocked_table(nodes: &[BlockedNode], wide: bool) -> Table {
     let mut table = Table::new(&["BLOCKED", "WHY"], 1).limited("blocked node", wide);
     for (index, node) in nodes.iter().enumerate() {
         let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..index]);
@@ -195,21 +168,9 @@ fn blocked_table(nodes: &[BlockedNode], has_fixes: bool, wide: bool) -> Table {
             table.push(vec![name, Cell::new(format!("the same as {}", same.node))], Vec::new());
             continue;
         }
-        let mut notes = Vec::from_iter(
+        let notes = Vec::from_iter(
             node.other_blockers.values().take(MAX_LISTED_NAMES).map(|why| format!("also: {why}")),
         );
-        // The first node's fix is already in the headline.
-        if has_fixes && index > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
-            let result = node
-                .ways
-                .first()
-                .map(|plan| format!(" {RESULT_LABEL}: {}", plans::describe_result(plan)));
-            notes.push(format!(
-                "fix: {}{}",
-                node.remedy.sentence_above_command(),
-                result.unwrap_or_default()
-            ));
-        }
         table.push(vec![name, Cell::new(why_blocked(node, nodes))], notes);
     }
     table
@@ -228,41 +189,36 @@ fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
     }
 }
 
-/// Returns the remedy commands for blocked nodes that have no remediation plan.
-fn fix_blocks(nodes: &[BlockedNode]) -> Vec<Block> {
-    let mut commands: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for node in nodes {
-        if let Some(command) = &node.remedy.command {
-            commands.entry(command.to_string()).or_default().push(node.node.clone());
+/// Returns the remedies of the blocked nodes that have no plan.
+fn remedy_steps(nodes: &[BlockedNode]) -> Vec<Step> {
+    let mut remedies: Vec<(&Remedy, Vec<String>)> = Vec::new();
+    for node in nodes.iter().filter(|node| node.remedy.command.is_some()) {
+        match remedies.iter_mut().find(|(known, _)| known.command == node.remedy.command) {
+            Some((_, names)) => names.push(node.node.clone()),
+            None => remedies.push((&node.remedy, vec![node.node.clone()])),
         }
     }
-    let mut blocks = Vec::from_iter(commands.into_iter().map(|(command, nodes)| Block::Command {
-        label: format!("For {}", abbreviated_list(&nodes, MAX_LISTED_NAMES)),
-        command,
-    }));
-    if !blocks.is_empty() && nodes.iter().any(|node| !node.ways.is_empty()) {
-        let more = "That may not be enough. `drain-preflight NODE` looks for all commands, and those that undo them.";
-        blocks.push(Prose::text(more).into());
+    let steps = remedies.into_iter().map(|(remedy, names)| {
+        let heading =
+            format!("For {}, {}", abbreviated_list(&names, MAX_LISTED_NAMES), remedy.text);
+        Step::new(heading, remedy.command.iter().map(Script::to_string))
+    });
+    let mut steps: Vec<Step> = steps.collect();
+    if let Some(last) = steps.last_mut()
+        && nodes.iter().any(|node| !node.ways.is_empty())
+    {
+        last.notes.push("that may not be enough. `drain-preflight NODE` looks for all commands, and those that undo them.".to_owned());
     }
-    blocks
+    steps
 }
 
-fn plan_blocks(node: &str, plan: &Plan) -> Vec<Block> {
-    let mut blocks = vec![Prose::text(format!("To drain {node}:")).into()];
-
-    blocks.extend(plans::chain_commands(&plan.before, Some(&plan.drain_command)));
-    blocks.extend(plans::cleanup_blocks(&plan.after));
-    blocks.extend(plans::restart_note(plan));
-    blocks
-}
-
-fn headline(doc: &DrainPlan, wide: bool) -> Headline {
+fn describe_outcome(doc: &DrainPlan) -> String {
     let planned: usize = doc.steps.iter().map(|step| step.nodes.len()).sum();
     let all = planned + doc.blocked.len();
     let blocked: Vec<String> = doc.blocked.iter().map(|node| node.node.clone()).collect();
     let steps = pluralize(doc.steps.len(), "step");
     let drain = singular_or_plural(planned, "drains", "drain");
-    let summary = match blocked.as_slice() {
+    let outcome = match blocked.as_slice() {
         [] => format!("{} {drain} in {steps}", pluralize(all, "node")),
         _ if planned == 0 => "No node can be drained now".to_owned(),
         some => format!(
@@ -270,88 +226,64 @@ fn headline(doc: &DrainPlan, wide: bool) -> Headline {
             abbreviated_sentence_list(some, MAX_LISTED_NAMES)
         ),
     };
-    // These totals must match the table's columns.
+
+    let unsafe_steps = doc.steps.iter().filter(|step| step.verdict == Verdict::Unsafe).count();
+    let is = singular_or_plural(unsafe_steps, "is", "are");
+    match &doc.header.provided {
+        Some(provided) => format!("{outcome}. This holds {}", provided.describe()),
+        None if unsafe_steps > 0 => format!("{outcome}, of which {unsafe_steps} {is} unsafe"),
+        None if doc.never_together.is_empty() || !blocked.is_empty() => outcome,
+        None => format!("{outcome}, because some must not drain together"),
+    }
+}
+
+fn describe_next(doc: &DrainPlan) -> String {
+    match (&doc.rerun, doc.blocked.first()) {
+        (Some(rerun), _) => capitalize(&rerun.step),
+        (_, Some(node)) if !node.ways.is_empty() => capitalize(&node.remedy.text),
+        (_, Some(node)) => format!("For {}, {}", node.node, node.remedy.text),
+        _ if doc.verdict == Verdict::Unsafe => {
+            "Fix the unsafe risks first, or accept them".to_owned()
+        }
+        _ => {
+            "Follow the steps, and after each, uncordon the node and wait until the pods are Ready"
+                .to_owned()
+        }
+    }
+}
+
+/// Returns the lines below the steps. The totals and the conflicts are for `-o wide`.
+fn legend(doc: &DrainPlan, wide: bool) -> Vec<String> {
+    let mut lines = Vec::new();
+    if !doc.is_automatic {
+        let plans = doc.steps.iter().filter_map(|step| step.plan.as_ref());
+        lines.extend(plans.filter_map(|plan| plan.helm_conflict.clone()).take(1));
+    }
+    // The question before a run names its length.
+    if wide || doc.is_automatic {
+        lines.extend(describe_totals(doc));
+        lines.extend(describe_duration(doc));
+    }
+    if wide {
+        lines.extend(doc.never_together.iter().map(|group| {
+            format!("{} must not drain together: {}", group.nodes.join(", "), group.why)
+        }));
+    }
+    lines
+}
+
+fn describe_totals(doc: &DrainPlan) -> Option<String> {
     let evictions: usize = doc.steps.iter().map(|step| step.evictions).sum();
     let leaders: usize = doc.steps.iter().map(|step| step.leaders.len()).sum();
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
     let totals =
-        join_counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
-    let answer = Answer {
-        header: &doc.header,
-        verdict: doc.verdict,
-        findings: &doc.findings,
-        risks: &doc.risks,
-    };
-    let first_blocked = doc.blocked.first().map(|blocked| &blocked.node);
-    let is_first = |problem: &Problem| {
-        first_blocked.is_none()
-            || problem.node.as_ref() == first_blocked && BLOCKING_CODES.contains(&problem.code)
-    };
-    let risk = answer
-        .counted_risks()
-        .find(|risk| doc.header.provided.is_none() && risk.problems.iter().any(is_first));
-    // A blocked node has a simulated fix, which the page prints.
-    let own_fix = if blocked.is_empty() { risk } else { None };
-    let unsafe_steps = doc.steps.iter().filter(|step| step.verdict == Verdict::Unsafe).count();
-    let summary = match &doc.header.provided {
-        None if unsafe_steps > 0 => format!(
-            "{summary}, of which {unsafe_steps} {} unsafe",
-            singular_or_plural(unsafe_steps, "is", "are")
-        ),
-        Some(provided) => format!("{summary}. This holds {}", provided.describe()),
-        None => summary,
-    };
-    let way = doc.blocked.first().and_then(|node| node.ways.first());
-    let result = if doc.rerun.is_some() { None } else { way.map(plans::describe_result) };
-    let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
-    let next = match doc.blocked.first() {
-        _ if let Some(rerun) = &doc.rerun => format!("{} (command below)", rerun.step),
-        Some(node) => match risk.filter(|risk| risk.cure.is_repair && node.remedy.timing != RemedyTiming::First) {
-Some(risk) => format!("{}, then check again. If that cannot wait, {}", risk.cure.text, node.remedy.sentence_above_command()),
-None => node.remedy.sentence_above_command(), },
-        None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
-            "fix the unsafe risks first, or accept them"
-                .to_owned()
-        }
-        None if doc.verdict == Verdict::Unknown => unread.map_or_else(
-            || "see what was not checked".to_owned(),
-            |finding| finding.remedy.sentence_above_command(),
-        ),
-        None => "follow the steps below, and after each, uncordon the node and wait until the pods are Ready. \
-            `drain --exec` does that for you"
-            .to_owned(),
-    };
+        join_counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")])?;
     // A maintenance steers pods to nodes that are done, and the simulation does not.
-    let bound =
-        if evictions > doc.pod_moves.at_least && doc.steps.len() > 1 { "up to " } else { "" };
-    let totals = totals.map(|totals| Prose::labelled("In all", format!("{bound}{totals}.")));
-    let conflict = doc.steps.iter().find_map(|step| step.plan.as_ref()?.helm_conflict.as_ref());
-    let conflict = if doc.is_automatic {
-        None
-    } else {
-        conflict.map(|text| Prose::labelled("By hand", with_period(text)))
-    };
-    let notes = result.iter().map(|it| Prose::labelled(RESULT_LABEL, it)).chain(totals);
-    let notes: Vec<Prose> = notes
-        .chain(duration_note(doc))
-        .chain(conflict)
-        .chain(OtherDrainer::notes(&doc.other_drainers))
-        .collect();
-    let headline = Headline {
-        plan: result.map(|result| format!("{RESULT_LABEL}: {result}")),
-        ..answer.open_with_summary(&summary, risk, wide)
-    }
-    .with_notes(notes);
-    if doc.is_automatic && blocked.is_empty() && doc.verdict <= Verdict::AtRisk {
-        return headline;
-    }
-    headline
-        .with_notes(own_fix.map(|_| Prose::labelled("Next", with_period(&next))))
-        .with_to_do(with_period(own_fix.map_or(&next, |risk| &risk.cure.text)))
+    let is_bound = evictions > doc.pod_moves.at_least && doc.steps.len() > 1;
+    Some(format!("The plan has {}{totals}", if is_bound { "up to " } else { "" }))
 }
 
-/// Returns the note with the plan's estimated duration.
-fn duration_note(doc: &DrainPlan) -> Option<Prose> {
+fn describe_duration(doc: &DrainPlan) -> Option<String> {
     let estimate = doc.estimate.filter(|estimate| estimate.seconds.most > 0)?;
     let unknown = match estimate.unknown_pods {
         0 => String::new(),
@@ -362,8 +294,10 @@ fn duration_note(doc: &DrainPlan) -> Option<Prose> {
             )
         }
     };
-    let text = format!("{}, plus your work on the nodes.{unknown}", estimate.seconds.format_long());
-    Some(Prose::labelled("Time", text))
+    Some(format!(
+        "It takes {}, plus your work on the nodes.{unknown}",
+        estimate.seconds.format_long()
+    ))
 }
 
 fn step_duration(step: &PlanStep) -> String {
@@ -376,13 +310,11 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
         &["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS", "DRAIN TIME", "DOWN"],
         3,
     );
-    let optional: &[&str] =
-        if wide { &[] } else { &["LEADERS", "EVICTED", "PENDING", "DRAIN TIME"] };
+    let optional: &[&str] = if wide { &[] } else { &["EVICTED", "PENDING", "DRAIN TIME"] };
     table = table.optional(optional).limited("step", wide);
     let worst = doc.steps.iter().rev().max_by_key(|step| step.verdict).map(|step| step.number);
     for step in &doc.steps {
-        let max_names = if wide { step.wait_for.len().max(MAX_LISTED_NAMES) } else { 2 };
-        let mut notes = step_notes(doc, step, max_names);
+        let mut notes = step_notes(doc, step, wide);
         if !wide && step.verdict != Verdict::Unknown {
             notes.splice(0..0, describe_outages(step));
         }
@@ -394,10 +326,13 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
                     .tinted(Some(Tint::for_verdict(step.verdict, step.accepted))),
                 Cell::new(step.evictions.to_string()),
                 Cell::new(step.pending_pods.to_string()),
-                Cell::new(step.leaders.len().to_string()),
+                Cell::new(if wide { step.leaders.len().to_string() } else { "-".to_owned() }),
                 Cell::new(step_duration(step)),
                 Cell::new(match each::list_outages(&step.down, wide) {
                     none if none.is_empty() || step.verdict == Verdict::Unknown => "-".to_owned(),
+                    names if step.verdict == Verdict::Safe && !step.accepted => {
+                        format!("{names}, harmless")
+                    }
                     names => names,
                 }),
             ],
@@ -408,8 +343,9 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
     table
 }
 
-/// Returns the notes shown below a step. Each note lists at most `max_names` names.
-fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String> {
+/// Returns the notes shown below a step. The usual waits are only for `wide`.
+fn step_notes(doc: &DrainPlan, step: &PlanStep, wide: bool) -> Vec<String> {
+    let max_names = if wide { step.wait_for.len().max(MAX_LISTED_NAMES) } else { 2 };
     let cordoned = step_nodes_where(doc, step, |baseline| baseline.cordoned);
     let unresponsive = step_nodes_where(doc, step, |baseline| baseline.unresponsive);
     let api_note = step
@@ -445,8 +381,8 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String>
             }
         })
     };
-    let waits =
-        if doc.is_automatic { [None, None] } else { [describe_waits(step, max_names), model_note] };
+    let waits = if wide { describe_waits(step, max_names) } else { None };
+    let waits = if doc.is_automatic { [None, None] } else { [waits, model_note] };
     api_note
         .into_iter()
         .chain(etcd_note)

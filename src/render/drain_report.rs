@@ -1,11 +1,13 @@
 //! Renders the result of `drain`.
 
 use crate::document::drain_report::{DrainReport, RealDrainOutcome, RecoveringWorkload};
-use crate::document::finding::Verdict;
+use crate::document::finding::{Severity, Verdict};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize, pluralize, with_period,
 };
-use crate::render::page::{Block, Headline, Page, Prose, Report};
+use crate::document::statement::Statement;
+use crate::render::options::PageOptions;
+use crate::render::page::{Label, Page, Report, RiskBlock, Step};
 
 /// Maximum number of recovering workloads that the headline names.
 const MAX_NAMED_WORKLOADS: usize = 12;
@@ -24,14 +26,13 @@ impl DrainReport {
 }
 
 impl Report for DrainReport {
-    fn page(&self, _wide: bool) -> Page {
+    fn page(&self, _: &PageOptions) -> Page {
         let nodes = self.nodes.join(", ");
-        let mut page = Page::new(format!("Drain of {nodes}"));
+        let title = format!("Drain of {nodes}");
         let because = self.because.clone().unwrap_or_default();
         if self.outcome == RealDrainOutcome::Declined {
-            let text = with_period(&format!("Nothing was changed: {because}"));
-            page.add_section("", [Prose::text(text).into()]);
-            return page;
+            let summary = vec![with_period(&format!("Nothing was changed: {because}"))];
+            return Page { title, summary, ..Page::default() };
         }
         let left = match self.left.as_slice() {
             [] => String::new(),
@@ -66,35 +67,39 @@ impl Report for DrainReport {
             }
             _ => "fix what stopped it, then run the same command again.",
         };
-        page.add_section(
-            "",
-            [Headline::new(verdict, &[], text).with_to_do(to_do.to_owned()).into()],
-        );
-        let moves = self.leaders.iter().map(|moved| {
-            let text = match moved.to.as_str() {
-                "" => "no replica holds it yet".to_owned(),
-                to => format!("{to} holds it after {} s", moved.gap_seconds),
-            };
-            Block::from(Prose::labelled(format!("lease {}", moved.lease), text))
-        });
-        page.add_section("Leaders", moves);
-        let not_undone = self.not_undone.iter().map(|clause| with_period(&capitalize(clause)));
-        page.add_section("Not undone", not_undone.map(|sentence| Prose::text(sentence).into()));
+        let risk = RiskBlock::new(Severity::AtRisk, &Statement::new(text)).with_to_do(to_do);
+
+        let mut steps = Vec::new();
         let cordoned = self.cordoned.iter().filter(|cordon| cordon.after);
         let cordoned: Vec<&str> = cordoned.map(|cordon| cordon.node.as_str()).collect();
         // If no command has run, the cordon is that of somebody else.
         if !self.commands.is_empty() && !cordoned.is_empty() {
-            let label = match drained {
-                true => "After the work".to_owned(),
-                false => format!("Still cordoned: {}. To give up", cordoned.join(", ")),
+            let heading = if drained {
+                "After the work".to_owned()
+            } else {
+                format!("Still cordoned: {}. To give up", cordoned.join(", "))
             };
-            page.add_section("", [Block::Command { label, command: self.undo_command.clone() }]);
+            steps.push(Step::new(heading, [self.undo_command.clone()]));
         }
-        let restore = self.restore_commands.iter().cloned();
-        let restore = restore.map(|command| Block::Command { label: String::new(), command });
-        let conflict = self.helm_conflict.iter().map(|text| Prose::text(with_period(text)).into());
-        page.add_section("", restore.chain(conflict));
-        page
+        if !self.restore_commands.is_empty() {
+            let step =
+                Step::new("To restore what the drain has changed", self.restore_commands.clone());
+            steps.push(step.with_notes(self.helm_conflict.clone()));
+        }
+
+        let moves = self.leaders.iter().map(|moved| match moved.to.as_str() {
+            "" => format!("No replica holds lease {} yet.", moved.lease),
+            to => format!("{to} holds lease {} after {} s.", moved.lease, moved.gap_seconds),
+        });
+        let not_undone = self.not_undone.iter().map(|clause| RiskBlock::note(capitalize(clause)));
+        Page {
+            title,
+            label: Some(Label::new(verdict, false)),
+            risks: std::iter::once(risk).chain(not_undone).collect(),
+            steps,
+            footer: moves.collect(),
+            ..Page::default()
+        }
     }
 
     fn names(&self) -> Vec<String> {
@@ -106,9 +111,9 @@ impl Report for DrainReport {
 mod tests {
     use super::*;
     use crate::document::finding::ObjectRef;
-    use crate::render::documents;
+    use crate::render::options::detail;
     use crate::render::style::Style;
-    use crate::render::terminal;
+    use crate::render::{documents, terminal};
 
     #[test]
     fn a_drain_is_not_safe_while_a_workload_is_down() {
@@ -139,7 +144,7 @@ mod tests {
         };
         let style = Style { color: false, width: 200, ascii: false, headers: true };
         let mut page = Vec::new();
-        terminal::write(&report.page(false), &style, &mut page).unwrap();
+        terminal::write(&report.page(&detail(false)), &style, &mut page).unwrap();
         let page = String::from_utf8(page).unwrap();
         assert!(
             page.starts_with("AT-RISK") && page.contains("postgresql (0 of 1 Ready)"),

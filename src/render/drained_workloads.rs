@@ -3,20 +3,21 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::page::{Block, Prose};
 use super::style::Tint;
 use super::table::{Cell, Table};
-use super::terminal::severity_tint;
 use super::{evictions, risks};
+use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, OutageLength};
 use crate::document::finding::{Certainty, Severity, Verdict};
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_sentence_list, join_sentences, pluralize, singular_or_plural,
+    MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, pluralize, singular_or_plural,
 };
-use crate::document::preflight::WorkloadKey;
 use crate::document::preflight::{
-    DrainPreflight, EvictionRow, PodAction, ReadyCounts, ReplacementOutcome, WorkloadLoss,
+    DrainPreflight, EvictionRow, PodAction, ReadyCounts, ReplacementOutcome, WorkloadKey,
+    WorkloadLoss,
 };
+use crate::document::risk::Cause;
+use crate::render::page::Listing;
 
 #[derive(Default)]
 struct Row<'a> {
@@ -28,16 +29,18 @@ struct Row<'a> {
     risk: Option<(Reverse<usize>, Severity)>,
 }
 
-pub(super) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
+pub(super) fn listing(doc: &DrainPreflight, wide: bool) -> Listing {
     let rows = sorted_rows(doc);
     let mut counts: BTreeMap<_, usize> = BTreeMap::new();
     for (key, _) in &rows {
         *counts.entry((&key.namespace, &key.name)).or_default() += 1;
     }
 
+    let shared_namespace = shared_namespace(doc);
     let is_known = doc.findings.verdict() != Verdict::Unknown;
-    let mut table =
-        Table::new(&["WORKLOAD", "READY", "DOWN FOR", "REPLACEMENT"], 2).limited("workload", wide);
+    let mut table = Table::new(&["WORKLOAD", "READY", "DOWN FOR", "REPLACEMENT"], 2)
+        .optional(if wide { &[] } else { &["REPLACEMENT"] })
+        .limited("workload", wide);
     for (key, row) in &rows {
         let mut name = key.name.clone();
         if counts[&(&key.namespace, &key.name)] > 1 {
@@ -57,41 +60,82 @@ pub(super) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
 
         let outage = row.loss.filter(|loss| loss.is_down() && doc.header.provided.is_none());
         let severity = row.risk.map(|(_, severity)| severity);
+        let name = match shared_namespace {
+            Some(_) => Cell::new(name),
+            None => Cell::namespaced(&key.namespace, &name, wide),
+        };
+        let mut length = outage.map_or_else(|| "-".to_owned(), describe_length);
+        if let (Some(loss), None, true) = (outage, severity, is_known) {
+            let mut own = doc.findings.iter().filter(|finding| loss.matches_finding(finding));
+            let is_accepted = own.any(|finding| finding.accepted);
+            length.push_str(if is_accepted { " (accepted)" } else { " (harmless)" });
+        }
         let cells = vec![
-            Cell::namespaced(&key.namespace, &name, wide).tinted(severity.map(severity_tint)),
+            name.tinted(severity.map(Tint::for_severity)),
             Cell::new(ready.map_or_else(
                 || "-".to_owned(),
                 |ready| format!("{} -> {}", ready.before, ready.lowest),
             )),
-            Cell::new(outage.map_or_else(|| "-".to_owned(), describe_length)),
+            Cell::new(length),
             replacement_cell(row),
         ];
-        let reasons = row
-            .pod
-            .filter(|_| doc.risks.is_empty() && !wide)
-            .and_then(|pod| evictions::replacement_reasons(doc, &pod.replacement, false));
-        table.push_with_shared_notes(cells, reasons.into_iter().collect());
+        table.push(cells, Vec::new());
         table.grade_last(
             severity.map(Severity::verdict).or(is_known.then_some(Verdict::Safe)),
             false,
         );
     }
 
-    let mut totals = Vec::new();
-    // Without a risk, the opening has this number.
-    if let evicted @ 1.. = doc.removed_pods().count()
-        && !doc.risks.is_empty()
-    {
-        let finishes = doc.drain.certainly_finishes() && doc.header.provided.is_none();
-        let verb = if finishes { "finishes, and evicts" } else { "evicts" };
-        totals.push(format!("The drain {verb} {}", pluralize(evicted, "pod")));
+    let mut legend = Vec::new();
+    if wide {
+        legend.extend(evictions::describe_skipped_pods(&doc.evictions));
+        legend.extend(explain_harmless_outages(doc, &rows));
     }
-    totals.extend(evictions::describe_skipped_pods(&doc.evictions));
-    if is_known {
-        totals.extend(explain_harmless_outages(doc, &rows));
+    Listing::new("Workloads", table).with_caption(caption(doc)).with_legend(legend)
+}
+
+/// Returns the namespace of all workloads that lose a pod, if they share one.
+fn shared_namespace(doc: &DrainPreflight) -> Option<&String> {
+    let pods = doc.evictions.iter().filter(|pod| pod.action != PodAction::Keep);
+    let mut all =
+        pods.map(|pod| &pod.namespace).chain(doc.losses.iter().map(|loss| &loss.namespace));
+    let first = all.next()?;
+    all.all(|namespace| namespace == first).then_some(first)
+}
+
+/// Counts the evicted pods, in words that follow "the drain".
+pub(super) fn describe_evictions(doc: &DrainPreflight) -> String {
+    let place = shared_namespace(doc).map(|namespace| format!(" of namespace {namespace}"));
+    let is_deleted = doc.removed_pods().any(|row| row.action == PodAction::Delete);
+    let verb = if is_deleted { "deletes" } else { "evicts" };
+    format!("{verb} {}{}", pluralize(doc.removed_pods().count(), "pod"), place.unwrap_or_default())
+}
+
+fn caption(doc: &DrainPreflight) -> Vec<String> {
+    let mut lines = Vec::new();
+    // Without a risk, the summary has these.
+    if !doc.risks.is_empty() {
+        if doc.removed_pods().count() > 0 {
+            let finishes = doc.drain.certainly_finishes() && doc.header.provided.is_none();
+            let start = if finishes { "The drain finishes, and" } else { "The drain" };
+            lines.push(format!("{start} {}", describe_evictions(doc)));
+        }
+        lines.extend_from_slice(&doc.avoided_traps);
     }
-    let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
-    std::iter::once(table.into()).chain(totals).collect()
+
+    // The final uncordon could disrupt somebody else's maintenance.
+    if !doc.cordoned.is_empty() {
+        let is = singular_or_plural(doc.cordoned.len(), "is", "are");
+        let names = describe_nodes(&doc.cordoned);
+        lines.push(format!(
+            "{names} {is} cordoned already. If you did not do that, find out who did"
+        ));
+    }
+    if doc.risks.iter().any(|risk| risk.cause == Cause::NoRoom) {
+        let other = doc.findings.iter().find(|finding| finding.code == Code::AnotherNodeCordoned);
+        lines.extend(other.map(|finding| finding.message.clone()));
+    }
+    lines
 }
 
 fn sorted_rows(doc: &DrainPreflight) -> Vec<(WorkloadKey, Row<'_>)> {
@@ -184,13 +228,8 @@ fn explain_harmless_outages(doc: &DrainPreflight, rows: &[(WorkloadKey, Row<'_>)
         .filter_map(|(_, row)| row.loss)
         .filter(|loss| loss.is_down())
     {
-        let own = || doc.findings.iter().filter(|finding| loss.matches_finding(finding));
-        let reason = if own().any(|finding| finding.accepted) {
-            Some("you accepted that")
-        } else {
-            own().find_map(|finding| finding.why_harmless)
-        };
-        if let Some(reason) = reason {
+        let mut own = doc.findings.iter().filter(|finding| loss.matches_finding(finding));
+        if let Some(reason) = own.find_map(|finding| finding.why_harmless) {
             by_reason.entry(reason).or_default().push(loss.title());
         }
     }

@@ -1,56 +1,72 @@
 //! Renders the result of `drain-preflight --by`.
 
 use crate::document::codes::Code;
-use crate::document::drainer_run::{DrainerRun, OtherDrainer, RunStep};
-use crate::document::finding::Verdict;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::drainer_run::{DrainerRun, OtherDrainer};
+use crate::document::finding::{Certainty, Finding};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, format_minutes, pluralize,
-    with_period,
+    MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, format_minutes, pluralize,
 };
+use crate::document::plan::Plan;
 use crate::document::preflight::CountRange;
-use crate::render::accepted::accepted_reminder;
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::{Block, CURE_HEADING, Headline, Page, Prose, RESULT_LABEL, Report};
-use crate::render::plans::{self, command_block};
+use crate::document::risk::{Cure, Risk};
+use crate::render::answer::Answer;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, Step};
+use crate::render::plans::{self};
+use crate::render::steps::Fixes;
 use crate::render::style::Tint;
-use crate::render::table::MIN_ROWS;
-use crate::render::table::{Cell, Table};
+use crate::render::table::{Cell, MIN_ROWS, Table};
 
 impl Report for DrainerRun {
-    fn page(&self, wide: bool) -> Page {
-        let headline = headline(self, wide);
-        let mut page = Page::new(format!(
-            "{}: {}",
-            self.by.subject.clone(),
-            crate::document::phrasing::describe_nodes(&self.nodes)
-        ));
-        page.add_section("", [headline.into()]);
-        page.add_section("Nodes", [step_table(self, wide).into()]);
-        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
-            &mut page,
-            Commands::InPlan,
-            wide,
-        );
-        if !wide && self.findings.verdict() == Verdict::Safe {
-            page.add_findings(&self.findings, wide);
-        }
-        if !wide && let Some(remedy) = remedy_without_plan(self) {
-            page.add_fix(remedy);
-        }
-        let result = self.ways.first().map(plans::describe_result);
-        let result = result.map(|it| Prose::labelled(plans::WITH_PLAN_LABEL, it).into());
-        page.add_section(CURE_HEADING, result);
-        page.add_section(CURE_HEADING, plan_blocks(self, wide));
-        page.add_section("Settings", setting_blocks(self));
-        page.add_section("Afterwards", note_blocks(self));
+    fn page(&self, options: &PageOptions) -> Page {
+        let answer =
+            Answer::new(&self.header, &self.findings, &self.risks, &self.not_assessed, options);
+        let outcome = if self.drains_every_node() && answer.first_risk().is_some() {
+            format!("{} {}", self.by.subject, self.finishes())
+        } else {
+            self.describe_stop()
+        };
+        let (summary, caption) = match self.blocking_risk() {
+            Some(0) => (None, None),
+            _ => answer.place_outcome(outcome, !self.drains_every_node()),
+        };
 
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_section("", [Prose::text(describe_drainer(self)).into()]);
-        page.add_wide_hint();
-        page
+        let mut steps = match self.ways.first() {
+            Some(plan) => {
+                let heading = format!("Before it begins, {}", describe_preparation(plan));
+                plans::steps_with_result(heading, plan, None)
+            }
+            None => remedy_steps(self, options),
+        };
+        let start = if self.ways.is_empty() { "You can" } else { "Or" };
+        steps.extend(self.settings.iter().map(|setting| {
+            Step::new(format!("{start} {}", setting.text), setting.command.clone())
+        }));
+
+        let table = Listing::new("Nodes", step_table(self, options.wide));
+        let mut hints =
+            plans::explain_no_plan(&self.no_way_out, !self.ways.is_empty(), options.wide);
+        hints.push(describe_drainer(self));
+        hints.extend(self.whole_pool.iter().map(|(all, selector)| {
+            format!(
+                "It replaces {all} nodes, and each can stop or delay it. To check them all, use -l {selector} instead of node names"
+            )
+        }));
+        Page {
+            title: format!("{}: {}", self.by.subject, describe_nodes(&self.nodes)),
+            label: answer.label(),
+            summary: answer.summary(summary),
+            risks: answer.blocks(|finding| finding.code == Code::JobInterrupted),
+            tables: vec![table.with_caption(caption).with_legend(describe_run(self))],
+            steps,
+            footer: answer.footer(hints),
+            next: self
+                .ways
+                .first()
+                .map(|plan| format!("With the plan, {}", plans::describe_result(plan))),
+            ..Page::default()
+        }
     }
 
     fn names(&self) -> Vec<String> {
@@ -62,59 +78,25 @@ impl Report for DrainerRun {
     }
 }
 
-fn headline(doc: &DrainerRun, wide: bool) -> Headline {
-    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
-    let blocking = doc.blocking_risk().map(|position| &doc.risks[position]);
-    let headline = match (answer.first_risk(), blocking) {
-        (Some(risk), _) if doc.drains_every_node() => answer.open_with_summary(
-            &format!("{} {}", doc.by.subject, doc.finishes()),
-            Some(risk),
-            wide,
-        ),
-        (_, Some(risk)) => answer.open_with_risk(risk, wide),
-        _ => answer.open_with(doc.describe_stop(), wide),
+/// Returns the commands that the first risk's check advises for this run.
+fn remedy_steps(doc: &DrainerRun, options: &PageOptions) -> Vec<Step> {
+    let key = doc.risks.first().and_then(Risk::lead).map(Finding::key);
+    let Some(finding) = doc.findings.iter().find(|finding| Some(finding.key()) == key) else {
+        return Vec::new();
     };
-    let mut notes = Vec::new();
+    let cure = Cure::from_remedy(finding, &finding.remedy);
+    let mut steps = Fixes::new(options).of_cure(&cure, "it");
+    if let Some(first) = steps.first_mut().filter(|step| step.values.is_empty()) {
+        first.heading = format!("Before it begins, {}", cure.text);
+    }
+    steps
+}
 
-    if data_loss_finding(doc)
-        .is_some_and(|lost| doc.lost_data.len() > 1 || !headline.stated.contains(&lost.key()))
-    {
-        let claims = pluralize(doc.lost_data.len(), "claim");
-        notes.push(Prose::text(format!(
-            "In all, the old disks hold the data of {claims}, which is lost."
-        )));
+fn describe_preparation(plan: &Plan) -> String {
+    match plan.steps.as_slice() {
+        [] => "prepare the cluster".to_owned(),
+        steps => abbreviated_sentence_list(steps, 2),
     }
-    let plan = doc.ways.first().filter(|_| accepted_reminder(&doc.findings).is_none());
-    let to_do = match plan {
-        Some(plan) => {
-            let commands = pluralize(plan.before.len(), "command");
-            let steps = match plan.steps.as_slice() {
-                [] => "prepare the cluster".to_owned(),
-                steps => abbreviated_sentence_list(steps, 2),
-            };
-            let first = plans::repair_prefix(&doc.findings);
-            let first = first.as_deref().unwrap_or("before it begins, ");
-            Some(format!("{first}{steps} ({commands} below)."))
-        }
-        None => accepted_reminder(&doc.findings).or_else(|| {
-            remedy_without_plan(doc)
-                .filter(|remedy| !remedy.text.is_empty())
-                .map(Remedy::sentence_above_command)
-        }),
-    };
-    if let Some((all, selector)) = &doc.whole_pool {
-        let text = format!(
-            "It replaces {all} nodes, and each can stop or delay it. To check them all, use -l \
-                {selector} instead of node names."
-        );
-        notes.push(Prose::text(text));
-    }
-    Headline {
-        plan: plan.map(|it| format!("{RESULT_LABEL}: {}", plans::describe_result(it))),
-        ..headline
-    }
-    .with_notes(notes)
-    .with_to_do(to_do)
 }
 
 fn describe_drainer(doc: &DrainerRun) -> String {
@@ -122,43 +104,6 @@ fn describe_drainer(doc: &DrainerRun) -> String {
     let batch =
         batch.map(|nodes| format!(", {} at a time", pluralize(nodes, "node"))).unwrap_or_default();
     format!("Predicted for {}{batch}. For your own drain, use --by kubectl.", doc.by.title)
-}
-
-/// Returns the remedy for lost data, or else for the first risk, if there is no plan.
-fn remedy_without_plan(doc: &DrainerRun) -> Option<&Remedy> {
-    if !doc.ways.is_empty() {
-        return None;
-    }
-    let first = || doc.risks.first()?.advised_finding(&doc.findings);
-    Some(&data_loss_finding(doc).or_else(first)?.remedy)
-}
-
-/// Returns the finding about data loss, which takes priority over all other advice.
-fn data_loss_finding(doc: &DrainerRun) -> Option<&Finding> {
-    let mut findings = doc.findings.iter().filter(|finding| !finding.accepted);
-    findings.find(|finding| finding.code == Code::LocalData && finding.severity == Severity::Unsafe)
-}
-
-fn plan_blocks(doc: &DrainerRun, wide: bool) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    if let Some(plan) = doc.ways.first() {
-        blocks.extend(plans::describe_remaining_downtime(plan, wide));
-        blocks.extend(plans::chain_commands(&plan.before, None));
-        blocks.extend(plans::cleanup_blocks(&plan.after));
-    }
-    blocks.extend(plans::explain_no_plan(&doc.no_way_out, doc.ways.is_empty(), wide));
-    blocks
-}
-
-fn setting_blocks(doc: &DrainerRun) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    for setting in &doc.settings {
-        let start = if doc.ways.is_empty() { "You can" } else { "Or" };
-        let end = if setting.command.is_some() { ":" } else { "." };
-        blocks.push(Prose::text(format!("{start} {}{end}", setting.text)).into());
-        blocks.extend(setting.command.iter().map(command_block));
-    }
-    blocks
 }
 
 fn step_table(doc: &DrainerRun, wide: bool) -> Table {
@@ -192,70 +137,54 @@ fn step_table(doc: &DrainerRun, wide: bool) -> Table {
     table
 }
 
-fn note_blocks(doc: &DrainerRun) -> Vec<Block> {
-    let mut notes: Vec<(&str, String)> = Vec::new();
-    let bad = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
-    let troubled_steps = doc.steps.iter().filter(bad).count();
-    if troubled_steps > MIN_ROWS {
-        notes.push((
-            "In all",
-            format!("{troubled_steps} of {} nodes; -o wide lists each", doc.nodes.len()),
-        ));
-    }
-    let bad = doc.drain.outcome != DrainOutcome::Finishes || !doc.forced.is_empty();
-    if bad && !doc.by.timeout_message.is_empty() {
-        notes.push(("You see", doc.by.timeout_message.to_owned()));
+/// Describes the run as a whole.
+fn describe_run(doc: &DrainerRun) -> Vec<String> {
+    let mut lines = Vec::new();
+    let is_troubled = doc.drain.outcome != DrainOutcome::Finishes || !doc.forced.is_empty();
+    if is_troubled && !doc.by.timeout_message.is_empty() {
+        lines.push(format!("You see {}", doc.by.timeout_message));
     }
     if !doc.forced.is_empty() && doc.waits_minutes.most > 0 {
-        let time = |time: i64| format_minutes(u64::try_from(time).unwrap_or(0));
-        notes.push((
-            "It waits",
-            match doc.waits_minutes {
-                CountRange { least, most } if least == most => format!("{} in all", time(most)),
-                CountRange { least, most } => format!(
-                    "{} to {}, as the pod may move to a node that is drained later",
-                    time(least),
-                    time(most)
-                ),
-            },
-        ));
+        let time = |minutes: i64| format_minutes(u64::try_from(minutes).unwrap_or(0));
+        let CountRange { least, most } = doc.waits_minutes;
+        lines.push(if least == most {
+            format!("It waits {} in all", time(most))
+        } else {
+            let (least, most) = (time(least), time(most));
+            format!(
+                "It waits {least} to {most}, as the pod may move to a node that is drained later"
+            )
+        });
     }
+
     let kind =
         doc.node_type.as_ref().map_or_else(|| "node".to_owned(), |kind| format!("{kind} node"));
+    let list = |names: &[String]| abbreviated_sentence_list(names, MAX_LISTED_NAMES);
     if doc.extra_nodes > 0 {
-        notes.push(("Added during the run", pluralize(doc.extra_nodes, &kind)));
+        lines.push(format!("The run adds {}", pluralize(doc.extra_nodes, &kind)));
     }
     if !doc.pending.is_empty() {
         let help = match doc.more_nodes {
             Some(more) => format!("{} more would take them", pluralize(more, &kind)),
-            None => "no new node takes them".to_owned(),
+            None => "No new node takes them".to_owned(),
         };
-        notes.push((
-            "Pending in the end",
-            format!("{}; {help}", abbreviated_list(&doc.pending, MAX_LISTED_NAMES)),
-        ));
+        lines.push(format!("In the end, pods of {} are Pending. {help}", list(&doc.pending)));
     }
     if !doc.lost_data.is_empty() {
-        notes.push(("Lost with the old disks", abbreviated_list(&doc.lost_data, MAX_LISTED_NAMES)));
+        lines.push(format!("The data of {} is lost with the old disks", list(&doc.lost_data)));
     }
     if !doc.daemon_sets.is_empty() {
-        notes.push((
-            "DaemonSets that are evicted, too",
-            abbreviated_list(&doc.daemon_sets, MAX_LISTED_NAMES),
-        ));
+        lines.push(format!("It also evicts the DaemonSets {}", list(&doc.daemon_sets)));
     }
     if doc.moved_again > 0 {
-        notes.push(("Evicted more than once", pluralize(doc.moved_again, "pod")));
+        lines.push(format!("It evicts {} more than once", pluralize(doc.moved_again, "pod")));
     }
-    notes
-        .into_iter()
-        .map(|(label, text)| Prose::labelled(label, with_period(&text)).into())
-        .collect()
+    lines
 }
 
 impl OtherDrainer {
-    /// Returns one note per other drainer, to show below another command's headline.
-    pub fn notes(all: &[Self]) -> impl Iterator<Item = Prose> {
-        all.iter().map(|other| Prose::text(format!("{}. More: --by {}", other.text, other.name)))
+    /// Returns its outcome, for the footer of another answer.
+    pub(super) fn describe(&self) -> String {
+        format!("{}. For more, use --by {}", self.text, self.name)
     }
 }

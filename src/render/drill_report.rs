@@ -1,9 +1,11 @@
 //! Renders the result of `failover-drill`.
 
 use crate::document::drill_report::{DrillOutcome, DrillReport};
-use crate::document::finding::Verdict;
+use crate::document::finding::{Severity, Verdict};
 use crate::document::phrasing::{pluralize, with_period};
-use crate::render::page::{Block, Headline, Page, Prose, Report};
+use crate::document::statement::Statement;
+use crate::render::options::PageOptions;
+use crate::render::page::{Label, Listing, Page, Report, RiskBlock, Step};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
@@ -11,10 +13,10 @@ use crate::render::table::{Cell, Table};
 const TOLERANCE_SECONDS: f64 = 2.0;
 
 impl DrillReport {
-    /// Returns the notes shown below the headline.
-    fn notes(&self) -> Vec<Prose> {
+    /// Describes the change of leader, and compares it with the prediction.
+    fn legend(&self) -> Vec<String> {
         let to = self.to.as_deref().unwrap_or("no other replica");
-        let mut notes = vec![Prose::text(format!("lease {}: {} -> {to}", self.lease, self.from))];
+        let mut notes = vec![format!("Lease {} moved from {} to {to}", self.lease, self.from)];
         if let Some([least, most]) = self.foretold_seconds {
             let predicted = format!("{least} to {most} s without a leader");
             let late = self
@@ -28,13 +30,10 @@ impl DrillReport {
                         the lease"
                 ),
             };
-            notes.push(Prose::labelled("Predicted", with_period(&text)));
+            notes.push(format!("The prediction was {text}"));
         }
         if !self.not_probed.is_empty() {
-            notes.push(Prose::labelled(
-                "Webhooks not tested",
-                with_period(&self.not_probed.join(", ")),
-            ));
+            notes.push(format!("The webhooks {} were not tested", self.not_probed.join(", ")));
         }
         notes
     }
@@ -46,14 +45,13 @@ impl DrillReport {
 }
 
 impl Report for DrillReport {
-    fn page(&self, _wide: bool) -> Page {
-        let mut page = Page::new("Failover drill");
+    fn page(&self, _: &PageOptions) -> Page {
+        let title = "Failover drill".to_owned();
         let because = self.because.as_deref().unwrap_or("no new leader was seen");
         let (verdict, text) = match (self.outcome, self.without_leader_seconds) {
             (DrillOutcome::Declined, _) => {
-                let text = with_period(&format!("Nothing was changed: {because}"));
-                page.add_section("", [Prose::text(text).into()]);
-                return page;
+                let summary = vec![with_period(&format!("Nothing was changed: {because}"))];
+                return Page { title, summary, ..Page::default() };
             }
             (DrillOutcome::Passed, Some(gap)) => {
                 let request_count: usize = self.probes.iter().map(|probe| probe.requests).sum();
@@ -67,18 +65,13 @@ impl Report for DrillReport {
             }
             _ => (Verdict::Unsafe, with_period(&format!("NOT PASSED: {because}"))),
         };
-        let to_do = self
-            .next_step
-            .as_ref()
-            .map(|(instruction, _)| format!("{instruction} (command below)."));
-        let headline = Headline { notes: self.notes(), ..Headline::new(verdict, &[], text) };
-        page.add_section("", [headline.with_to_do(to_do).into()]);
-        let command = |label: &str, command: &String| {
-            [Block::Command { label: label.to_owned(), command: command.clone() }]
-        };
-        if let Some((_, next_command)) = &self.next_step {
-            page.add_section("", command("", next_command));
+        let (mut risk, mut steps) =
+            (RiskBlock::new(Severity::AtRisk, &Statement::new(text)), Vec::new());
+        if let Some((instruction, command)) = &self.next_step {
+            risk = risk.with_to_do(instruction);
+            steps.push(Step::new("To do that", [command.clone()]));
         }
+
         let mut table =
             Table::new(&["ASKED", "CONNECTION", "REQUESTS", "FAILED", "LONGEST GAP"], 4);
         for probe in &self.probes {
@@ -98,12 +91,18 @@ impl Report for DrillReport {
                 vec![],
             );
         }
-        page.add_section("Probes", [table.into()]);
         if self.left_node_cordoned() {
-            let label = format!("{} is still cordoned. To uncordon it", self.node);
-            page.add_section("", command(&label, &self.undo_command));
+            let heading = format!("{} is still cordoned. To uncordon it", self.node);
+            steps.push(Step::new(heading, [self.undo_command.clone()]));
         }
-        page
+        Page {
+            title,
+            label: Some(Label::new(verdict, false)),
+            risks: vec![risk],
+            tables: vec![Listing::new("Probes", table).with_legend(self.legend())],
+            steps,
+            ..Page::default()
+        }
     }
 
     fn names(&self) -> Vec<String> {

@@ -2,57 +2,63 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::audit::Problem;
-use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
 use crate::document::downtime::{Downtime, OutageKind, OutageLength, sorted_by_harm};
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::each::{NodePreflight, PerNodePreflights};
 use crate::document::finding::{Certainty, Finding, Verdict};
 use crate::document::harm::HarmClass;
-use crate::document::outcome::BLOCKING_CODES;
 use crate::document::outcome::DrainOutcome;
-use crate::document::phrasing::join_sentences;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, pluralize, singular_or_plural,
-    with_period,
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_sentences, pluralize,
+    singular_or_plural,
 };
 use crate::document::seconds::DurationRange;
-use crate::render::accepted::{accepted_reminder, verdict_label};
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::{Block, Headline, Page, Prose, Report};
+use crate::render::accepted::verdict_label;
+use crate::render::answer::Answer;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, Step};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::risks;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
 impl Report for PerNodePreflights {
-    fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new("Drain of each node");
-        page.picture = wide.then(|| super::pictures::tiles::picture(self)).flatten();
-        page.add_section("", [headline(self, wide).into()]);
-        page.add_section("Nodes", node_blocks(self, wide));
-        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
-            &mut page,
-            Commands::InPlan,
-            wide,
-        );
-        match (unread_data_finding(self), worst_node(self)) {
-            (Some(unread), _) if !wide => page.add_fix(&unread.remedy),
-            (None, Some(worst)) => {
-                let by = self.by.iter().flat_map(|it| ["--by", it.name]);
-                page.add_follow_up(
-                    &format!("To get the commands for {}", worst.node),
-                    ["drain-preflight", &worst.node].into_iter().chain(by),
-                );
-            }
-            _ => {}
+    fn page(&self, options: &PageOptions) -> Page {
+        let answer =
+            Answer::new(&self.header, &self.findings, &self.risks, &self.not_assessed, options);
+        let answer = Answer { verdict: self.verdict, ..answer };
+        let mut outcome = count_outcomes(self);
+        let worst = worst_node(self);
+        let is_blocked = worst.is_some_and(is_not_certain_to_finish);
+
+        let mut steps = Vec::new();
+        if self.verdict == Verdict::Unknown {
+            steps = answer.fix_steps(|index, _| index == 0).0;
+        } else if let Some(worst) = worst {
+            let by = self.by.iter().flat_map(|by| ["--by", by.name]);
+            let command = options.follow_up(["drain-preflight", &worst.node].into_iter().chain(by));
+            steps.push(Step::new(format!("To get the commands for {}", worst.node), [command]));
+            outcome.extend(suggest_first_node(self));
         }
 
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
+        let (summary, caption) = answer.place_outcome(join_sentences(&outcome), is_blocked);
+        let table = Listing::new("Nodes", node_table(self, options.wide));
+        Page {
+            title: "Drain of each node".to_owned(),
+            label: answer.label(),
+            summary: answer.summary(summary),
+            risks: answer.blocks(|_| false),
+            tables: vec![table.with_caption(caption).with_legend(legend(self))],
+            steps,
+            footer: answer.footer(self.other_drainers.iter().map(OtherDrainer::describe)),
+            picture: if options.wide { super::pictures::tiles::picture(self) } else { None },
+            next: self
+                .risks
+                .is_empty()
+                .then(|| "drain one node at a time. `drain-plan` finds the best order".to_owned()),
+            ..Page::default()
+        }
     }
 
     /// Returns the nodes, worst first.
@@ -69,51 +75,24 @@ impl Report for PerNodePreflights {
     }
 }
 
-fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
-    let mut notes = Vec::new();
+fn legend(doc: &PerNodePreflights) -> Vec<String> {
+    let mut lines = Vec::new();
     let provided = doc.nodes.iter().filter_map(|row| row.provided.as_ref());
     if let Some(provided) = ConditionalResult::combine(provided) {
-        notes.push(Prose::text(with_period(&format!(
+        lines.push(format!(
             "A verdict with `?` holds provided that {}",
             provided.describe_conditions()
-        ))));
+        ));
     }
-    if let Some(by) = &doc.by {
-        notes.push(Prose::text(format!("Each node as if {} drained it alone.", by.title)));
+    match &doc.by {
+        Some(by) => lines.push(format!("Each row assumes that {} drains only this node", by.title)),
+        None if doc.nodes.len() > 1 => lines.push(
+            "Each row assumes that you drain only this node, in the cluster as it is now"
+                .to_owned(),
+        ),
+        None => {}
     }
-    notes.extend(OtherDrainer::notes(&doc.other_drainers));
-    let worst = worst_node(doc).filter(|_| doc.nodes.len() > 1 || doc.verdict != Verdict::Unknown);
-    let mut clauses = count_outcomes(doc);
-    let risk = match worst {
-        Some(row) if row.verdict == Verdict::Unknown => None,
-        Some(row) if is_not_certain_to_finish(row) => {
-            let blocks = |problem: &Problem| {
-                BLOCKING_CODES.contains(&problem.code) && problem.node.as_ref() == Some(&row.node)
-            };
-            let risk = doc.risks.iter().find(|risk| risk.problems.iter().any(blocks));
-            clauses.extend(risk.is_none().then(|| format!("On {}, {}", row.node, row.why)));
-            risk
-        }
-        Some(_) => risks::predicted(&doc.risks).next(),
-        None => None,
-    };
-    let to_do = match risk {
-        Some(risk) => {
-            notes.extend(suggest_first_node(doc).map(Prose::text));
-            Some(with_period(&risk.cure.text))
-        }
-        None => accepted_reminder(&doc.findings).or_else(|| to_do_text(doc)),
-    };
-    let answer = Answer {
-        header: &doc.header,
-        verdict: doc.verdict,
-        findings: &doc.findings,
-        risks: &doc.risks,
-    };
-    let accepted = doc.nodes.iter().any(|row| row.accepted);
-    Headline { accepted, ..answer.open_with_summary(&join_sentences(&clauses), risk, wide) }
-        .with_notes(notes)
-        .with_to_do(to_do)
+    lines
 }
 
 /// Returns the node to fix first: one whose drain does not finish, or else that of the worst risk.
@@ -198,24 +177,6 @@ fn outcome_of(row: &NodePreflight) -> RowOutcome {
     }
 }
 
-/// Returns the finding about unread data, if it decides the verdict.
-fn unread_data_finding(doc: &PerNodePreflights) -> Option<&Finding> {
-    Finding::most_severe(&doc.findings).filter(|finding| finding.code == Code::NotAssessed)
-}
-
-/// Returns the "To do" text, which points to the worst node and suggests a safe one to start with.
-fn to_do_text(doc: &PerNodePreflights) -> Option<String> {
-    if let Some(unread) = unread_data_finding(doc) {
-        return Some(unread.remedy.sentence_above_command());
-    }
-    let Some(worst) = worst_node(doc) else {
-        let text = "drain one node at a time. `drain-plan` finds the best order.";
-        return doc.nodes.first().map(|_| text.to_owned());
-    };
-    let safe = suggest_first_node(doc).map(|text| format!(" {text}")).unwrap_or_default();
-    Some(format!("get the fix for {} (command below).{safe}", worst.node))
-}
-
 fn suggest_first_node(doc: &PerNodePreflights) -> Option<String> {
     // Nodes are sorted worst first, so the least disruptive one is last.
     let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe)?;
@@ -229,7 +190,7 @@ fn is_not_certain_to_finish(row: &NodePreflight) -> bool {
 /// Maximum number of distinct causes shown below the rows without `-o wide`.
 const MAX_SHOWN_CAUSES: usize = 8;
 
-fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
+fn node_table(doc: &PerNodePreflights, wide: bool) -> Table {
     let headers =
         ["NODE", "VERDICT", "DRAIN", "EVICTED", "PENDING", "DOWN", "LEADERS", "FINDINGS", "WORST"];
     let optional: &[&str] = if wide { &[] } else { &["EVICTED", "PENDING"] };
@@ -275,9 +236,7 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         table.grade_last(row.verdict, worst == Some(&row.node));
     }
 
-    let caveat = "Each row assumes that you drain only this node, in the cluster as it is now.";
-    let caveat = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(caveat));
-    std::iter::once(table.into()).chain(caveat.map(Block::from)).collect()
+    table
 }
 
 /// Returns why a node's verdict is not `safe`.

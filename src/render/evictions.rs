@@ -3,8 +3,7 @@
 use crate::document::finding::Certainty;
 use crate::document::phrasing::{MAX_LISTED_NAMES, join_counts, pluralize};
 use crate::document::preflight::{
-    CountRange, DrainPreflight, EvictionRow, NodeReason, PodAction, ReplacementInfo,
-    ReplacementOutcome,
+    DrainPreflight, EvictionRow, NodeReason, PodAction, ReplacementInfo, ReplacementOutcome,
 };
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
@@ -49,22 +48,10 @@ pub(crate) fn table(doc: &DrainPreflight) -> Table {
         ];
         table.push_with_shared_notes(
             cells,
-            replacement_reasons(doc, &row.replacement, true).into_iter().collect(),
+            replacement_reasons(&row.replacement).into_iter().collect(),
         );
     }
     table
-}
-
-/// Summarizes the Pending pods, such as `1 to 4 pods stay Pending`. Returns `None` if there are
-/// none.
-pub(crate) fn describe_pending(doc: &DrainPreflight) -> Option<String> {
-    Some(match doc.after.pending_pods {
-        CountRange { most: 0, .. } => return None,
-        CountRange { least: 0, most: 1 } => "1 pod may stay Pending".to_owned(),
-        CountRange { least: 0, most } => format!("up to {most} pods may stay Pending"),
-        CountRange { most: 1, .. } => "1 pod stays Pending".to_owned(),
-        span => format!("{span} pods stay Pending"),
-    })
 }
 
 pub(super) fn tinted_replacement(replacement: &ReplacementInfo, wide: bool) -> Cell {
@@ -118,30 +105,16 @@ fn replacement_cell(replacement: &ReplacementInfo, wide: bool) -> String {
     }
 }
 
-/// Explains why nodes reject a replacement pod. Without `wide`, includes only reasons that are not
-/// obvious.
-pub(super) fn replacement_reasons(
-    doc: &DrainPreflight,
-    replacement: &ReplacementInfo,
-    wide: bool,
-) -> Option<String> {
-    // Other outcomes are explained by the findings and the "Not checked" section.
-    let waits =
-        matches!(replacement.outcome, ReplacementOutcome::Pending | ReplacementOutcome::NotCreated);
-    let drained = |reason: &NodeReason| {
-        reason.count > 0 && reason.nodes.iter().all(|node| doc.nodes.contains(node))
-    };
-    let is_informative = |reason: &&NodeReason| wide || waits && !drained(reason);
-    let reasons = Vec::from_iter(
-        replacement.reasons.iter().filter(is_informative).map(|reason| node_reason(reason, wide)),
-    );
+/// Returns the scheduler's reasons against a replacement pod.
+fn replacement_reasons(replacement: &ReplacementInfo) -> Option<String> {
+    let reasons: Vec<String> = replacement.reasons.iter().map(node_reason).collect();
     (!reasons.is_empty()).then(|| reasons.join("; "))
 }
 
-fn node_reason(reason: &NodeReason, wide: bool) -> String {
+fn node_reason(reason: &NodeReason) -> String {
     match reason.nodes.len() {
         0 if reason.count == 0 => reason.reason.clone(),
-        named if named == reason.count && (wide || named <= MAX_LISTED_NAMES) => {
+        named if named == reason.count => {
             format!("{}: {}", reason.nodes.join(", "), reason.reason)
         }
         _ => format!("{}: {}", pluralize(reason.count, "node"), reason.reason),

@@ -8,95 +8,71 @@ use std::io::{self, Write};
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::outcome::BLOCKING_CODES;
-use crate::render::findings::FindingItem;
-use crate::render::helm_values;
-use crate::render::page::TO_DO_LABEL;
-use crate::render::page::{Block, Gate, Page};
-use crate::render::risk_block::RiskBlock;
+use crate::render::options::Gate;
+use crate::render::page::{Evidence, Page, RiskBlock, Step};
 use crate::text::escape;
 
 /// Writes an annotation for each unaccepted finding that is more severe than `info`.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
-pub(crate) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(page: &Page, gate: Gate, out: &mut dyn Write) -> io::Result<()> {
     // Without it, a job that passes despite its verdict would show nothing.
-    if let Some(headline) = page.headline().filter(|headline| headline.is_passed) {
-        writeln!(out, "::notice title=passed::{}", escape_data(&headline.text()))?;
+    if gate == Gate::Passed {
+        writeln!(out, "::notice title=passed::{}", escape_data(&page.headline()))?;
     }
-    if let Some(outage) = page.headline().and_then(|headline| headline.outage.as_ref()) {
-        writeln!(out, "::notice title=broken now::{}", escape_data(&outage.text))?;
+    if let Some(outage) = page.label.as_ref().and_then(|label| label.outage.as_ref()) {
+        writeln!(out, "::notice title=broken now::{}", escape_data(outage))?;
     }
-    for section in &page.sections {
-        // A block describes the first finding below it.
-        let mut risk = None;
-        for block in &section.blocks {
-            match block {
-                Block::Risk(block) => risk = Some(block),
-                Block::Findings(items) => {
-                    for item in
-                        items.iter().filter(|item| item.severity > Severity::Info && !item.accepted)
-                    {
-                        write_annotation(item, risk.take(), page.gate, out)?;
-                    }
-                }
-                _ => {}
-            }
+    for risk in &page.risks {
+        let counted = risk.findings.iter().filter(|finding| finding.severity > Severity::Info);
+        for (index, finding) in counted.enumerate() {
+            let lines = if index == 0 { describe_risk(risk) } else { describe_more(finding, risk) };
+            write_annotation(finding, lines, gate, out)?;
         }
     }
     Ok(())
 }
 
+/// Returns the text for the first finding of a risk, which has the whole fix.
+fn describe_risk(risk: &RiskBlock) -> Vec<String> {
+    let mut lines = vec![risk.effect.clone()];
+    lines.extend(risk.lines().iter().map(|(label, text)| format!("{label}: {text}")));
+    lines.extend(risk.fix.iter().flat_map(Step::plain_lines));
+    lines
+}
+
+fn describe_more(finding: &Evidence, risk: &RiskBlock) -> Vec<String> {
+    let to_do = risk.to_do.iter().map(|text| format!("To do: {text}"));
+    std::iter::once(finding.message.clone()).chain(to_do).collect()
+}
+
 fn write_annotation(
-    item: &FindingItem,
-    risk: Option<&RiskBlock>,
+    finding: &Evidence,
+    mut lines: Vec<String>,
     gate: Gate,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let blocks = BLOCKING_CODES.contains(&item.code)
-        || matches!(item.code, Code::RolloutStalls | Code::RolloutRejected);
-    let level = match (gate, item.severity) {
+    let blocks = BLOCKING_CODES.contains(&finding.code)
+        || matches!(finding.code, Code::RolloutStalls | Code::RolloutRejected);
+    let level = match (gate, finding.severity) {
         (Gate::Severity, Severity::Unsafe) => "error",
         (Gate::Blocked, _) if blocks => "error",
-        (Gate::Passed, Severity::AtRisk) => "notice",
+        (Gate::Passed | Gate::Off, Severity::AtRisk) => "notice",
         _ => "warning",
     };
     write!(out, "::{level} ")?;
-    if let Some(location) = &item.location {
-        write!(
-            out,
-            "file={},line={},col={},",
-            escape_property(&location.file),
-            location.line,
-            location.column
-        )?;
-    }
-    let remedy = &item.remedy;
-    let settings = remedy.releases().into_iter().flat_map(|values| {
-        let (label, lines) = helm_values::label_and_lines(&values, false);
-        [format!("{label}:")].into_iter().chain(lines)
-    });
-    // An annotation with a location does not need to repeat the subject.
-    let effect = risk.map_or(&item.sentence, |risk| &risk.effect);
-    let message = match &item.location {
-        Some(_) => effect.clone(),
-        None => format!("{}: {effect}", item.subject),
-    };
-    let reasons = match risk {
-        Some(risk) => {
-            risk.reasons.iter().map(|line| format!("{}: {}", line.label, line.text)).collect()
+    match &finding.location {
+        Some(place) => {
+            let file = escape_property(&place.file);
+            write!(out, "file={file},line={},col={},", place.line, place.column)?;
         }
-        None => vec![item.why.clone()],
-    };
-    let to_do = (!remedy.text.is_empty())
-        .then(|| format!("{TO_DO_LABEL}: {}", remedy.text_before_command()));
-    let command = remedy.command.as_deref().map(str::to_owned);
-    let undo = remedy.undo.as_ref().map(|undo| format!("Afterwards: {undo}"));
-    let lines = std::iter::once(message).chain(reasons).chain(to_do);
-    let lines = lines.chain(settings).chain(command).chain(undo);
-    let lines: Vec<String> =
-        lines.filter(|line| !line.is_empty()).map(|line| escape_data(&line)).collect();
-    writeln!(out, "title={}::{}", item.code.as_str(), lines.join("%0A"))
+        None => lines[0].insert_str(0, &format!("{}: ", finding.subject)),
+    }
+
+    lines.retain(|line| !line.is_empty());
+    let lines: Vec<String> = lines.iter().map(|line| escape_data(line)).collect();
+    writeln!(out, "title={}::{}", finding.code.as_str(), lines.join("%0A"))
 }
 
 /// Escapes text so that it cannot end the annotation or its line (`actions/toolkit`,
@@ -114,19 +90,20 @@ fn escape_property(text: &str) -> String {
 mod tests {
     use super::*;
     use crate::render::documents;
+    use crate::render::options::detail;
     use crate::render::page::Report;
 
     #[test]
     fn writes_one_annotation_per_finding() {
         for (name, doc) in documents::all() {
             let mut out = Vec::new();
-            write(&doc.page(true), &mut out).unwrap();
+            write(&doc.page(&detail(true)), Gate::Severity, &mut out).unwrap();
             let text = String::from_utf8(out).unwrap();
             let counted = doc.findings.iter().filter(|finding| finding.affects_verdict());
             assert_eq!(text.lines().count(), counted.count(), "{name}: {text}");
             for finding in doc.findings.iter().filter(|finding| finding.affects_verdict()) {
-                let message = escape_data(finding.message.trim_end_matches('.')).to_lowercase();
-                assert!(text.to_lowercase().contains(&message), "{name}: {message} in {text}");
+                let title = format!("title={}::", finding.code.as_str());
+                assert!(text.contains(&title), "{name}: {title} in {text}");
             }
             for line in text.lines() {
                 assert!(

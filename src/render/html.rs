@@ -3,20 +3,11 @@
 
 use std::io::{self, Write};
 
-use super::page::UNDO_LABEL;
-use crate::document::finding::{RemedyTiming, Severity};
-use crate::document::helm_values::ReleaseValues;
 use crate::document::phrasing::pluralize;
-use crate::render::audit;
-use crate::render::findings::FindingItem;
-use crate::render::helm_values;
 use crate::render::markup::{Markup, css_class};
-use crate::render::page::{self, Block, Headline, Page, Prose, Section};
-use crate::render::pictures::Picture;
-use crate::render::risk_block::RiskBlock;
-use crate::render::style::Style;
+use crate::render::page::{Evidence, Label, Listing, Page, RiskBlock, Step, label_and_lines};
+use crate::render::style::{Style, Tint};
 use crate::render::table::{EMPTY_CELL, Table};
-use crate::render::terminal::{headline_tint, severity_tint};
 use crate::text::markdown::{MarkdownBlock, parse_blocks};
 use crate::text::{shell, wrap_command};
 
@@ -27,8 +18,6 @@ const CSS: &str = concat!(include_str!("page.css"), include_str!("pictures/pictu
 const COMMAND_WIDTH: usize = 120;
 /// Maximum number of rows in a table that starts expanded.
 const MAX_OPEN_ROWS: usize = 25;
-/// Number of findings with the same code that are shown before the rest are collapsed.
-const MAX_OPEN_FINDINGS: usize = 3;
 
 /// Writes the page as an HTML document.
 ///
@@ -45,64 +34,8 @@ pub(crate) fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Resu
             'unsafe-inline'\">\n<meta name=\"viewport\" content=\"width=device-width, \
             initial-scale=1\">\n<title>{title}</title>\n<style>\n{CSS}</style>\n</head>\n<body>\n<h1>{title}</h1>\n"
     )?;
-    let has_risks = page.sections.iter().any(|section| section.heading == page::RISKS_HEADING);
-    let mut sections =
-        if has_risks { risks_first(&page.sections) } else { findings_first(&page.sections) };
-    // The audit's picture replaces that table.
-    if matches!(page.picture, Some(Picture::Audit(_))) {
-        sections.retain(|section| section.heading != audit::WORKLOADS_HEADING);
-    }
-    let ordered = Page { sections, ..Page::default() };
-    for (index, (section, heading)) in ordered.sections_with_headings().enumerate() {
-        writeln!(html.out, "<section>")?;
-        if let Some(heading) = heading {
-            writeln!(html.out, "<h2>{heading}</h2>")?;
-        }
-        match section.blocks.as_slice() {
-            [Block::Risk(risk), rest @ ..] => html.write_risk(risk, rest)?,
-            blocks => html.write_blocks(blocks)?,
-        }
-        writeln!(html.out, "</section>")?;
-
-        if index == 0
-            && let Some(picture) = &page.picture
-        {
-            writeln!(html.out, "<section class=\"picture\">\n{}</section>", picture.html(markup))?;
-        }
-    }
+    html.write_page(page)?;
     writeln!(html.out, "</body>\n</html>")
-}
-
-fn has_commands(section: &Section) -> bool {
-    [page::CURE_HEADING, page::EMERGENCY_HEADING].contains(&section.heading)
-}
-
-/// Orders a page that lists its risks: the headline, the risks, the commands, and then the rest.
-fn risks_first(sections: &[Section]) -> Vec<Section> {
-    let mut sections = sections.to_vec();
-    if let Some(rest) = sections.get_mut(1..) {
-        rest.sort_by_key(|section| {
-            (section.heading != page::RISKS_HEADING, !has_commands(section))
-        });
-    }
-    sections
-}
-
-/// Puts problems first: findings move above the tables, and checklists to the end.
-fn findings_first(sections: &[Section]) -> Vec<Section> {
-    let mut sections = sections.to_vec();
-    let first_with = |predicate: fn(&Block) -> bool| {
-        sections.iter().position(|section| section.blocks.iter().any(predicate))
-    };
-    let table = first_with(|block| matches!(block, Block::Table(_)));
-    let findings = first_with(|block| matches!(block, Block::Findings(_)));
-    if let (Some(table), Some(findings)) = (table, findings)
-        && table < findings
-    {
-        sections[table..=findings].rotate_right(1);
-    }
-    sections.sort_by_key(|section| matches!(section.blocks.as_slice(), [Block::TicketOnly(_)]));
-    sections
 }
 
 struct HtmlWriter<'a> {
@@ -115,35 +48,6 @@ struct HtmlWriter<'a> {
 impl HtmlWriter<'_> {
     fn escape(&self, text: &str) -> String {
         self.markup.escape(text)
-    }
-
-    fn write_blocks(&mut self, blocks: &[Block]) -> io::Result<()> {
-        page::paragraphs(blocks).try_for_each(|paragraph| self.write_paragraph(paragraph))
-    }
-
-    fn write_paragraph(&mut self, paragraph: &[Block]) -> io::Result<()> {
-        let Some(block) = paragraph.first() else { return Ok(()) };
-        match block {
-            Block::Headline(headline) => self.write_headline(headline),
-            Block::Risk(risk) => self.write_risk(risk, &[]),
-            Block::Findings(items) => self.write_findings(items),
-            Block::Table(table) => self.write_table(table),
-            Block::Prose(prose) => self.write_prose(prose),
-            Block::Command { label, .. } => {
-                if !label.is_empty() {
-                    writeln!(self.out, "<p class=\"label\">{}:</p>", self.markup.prose(label))?;
-                }
-                self.write_commands(page::command_lines(paragraph))
-            }
-            Block::Values(values) => self.write_values(values),
-            Block::Markdown(text) => self.write_markdown(text),
-            Block::Task(text) => {
-                writeln!(self.out, "<p class=\"task\">{}</p>", self.markup.prose(text))
-            }
-            Block::TicketOnly(blocks) | Block::Grid { list: blocks, .. } => {
-                self.write_blocks(blocks)
-            }
-        }
     }
 
     fn write_markdown(&mut self, text: &str) -> io::Result<()> {
@@ -166,55 +70,132 @@ impl HtmlWriter<'_> {
         Ok(())
     }
 
-    fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
+    fn write_page(&mut self, page: &Page) -> io::Result<()> {
+        match &page.label {
+            Some(label) => self.write_verdict(label, page)?,
+            None => self.write_lines("", &page.summary)?,
+        }
+        if let Some(picture) = &page.picture {
+            writeln!(
+                self.out,
+                "<section class=\"picture\">\n{}</section>",
+                picture.html(self.markup)
+            )?;
+        }
+        page.article.iter().try_for_each(|article| self.write_markdown(article))?;
+
+        self.write_heading("Risks", !page.risks.is_empty())?;
+        page.risks.iter().try_for_each(|risk| self.write_risk(risk))?;
+        page.listings().try_for_each(|listing| self.write_listing(listing))?;
+        self.write_heading("What to do", !page.steps.is_empty())?;
+        page.steps.iter().try_for_each(|step| self.write_step(step, "label"))?;
+        self.write_heading("Checklist", !page.checklist.is_empty())?;
+        for step in &page.checklist {
+            self.write_step(step, if step.is_undo { "label" } else { "task" })?;
+        }
+
+        writeln!(self.out, "<footer>")?;
+        self.write_lines(" class=\"faint\"", &page.footer_lines())?;
+        writeln!(self.out, "</footer>")
+    }
+
+    fn write_heading(&mut self, heading: &str, has_content: bool) -> io::Result<()> {
+        if has_content { writeln!(self.out, "<h2>{heading}</h2>") } else { Ok(()) }
+    }
+
+    fn write_lines(&mut self, attributes: &str, lines: &[String]) -> io::Result<()> {
+        lines.iter().try_for_each(|line| {
+            writeln!(self.out, "<p{attributes}>{}</p>", self.markup.prose(line))
+        })
+    }
+
+    fn write_labelled(&mut self, label: &str, text: &str) -> io::Result<()> {
+        writeln!(
+            self.out,
+            "<p><span class=\"label\">{label}:</span> {}</p>",
+            self.markup.prose(text)
+        )
+    }
+
+    fn write_verdict(&mut self, label: &Label, page: &Page) -> io::Result<()> {
         writeln!(
             self.out,
             "<div class=\"headline {}\">\n<span class=\"verdict\">{}</span>\n<div>",
-            css_class(headline_tint(headline)),
-            headline.label()
+            css_class(label.tint),
+            label.text
         )?;
-        for block in headline.blocks() {
-            writeln!(self.out, "<p class=\"reason\">{}</p>", self.markup.prose(&block.effect))?;
-            block.lines().try_for_each(|line| self.write_prose(line))?;
-        }
-        headline.notes.iter().try_for_each(|note| self.write_prose(note))?;
+        let first_risk = page.risks.first().map(|risk| std::slice::from_ref(&risk.effect));
+        let lines = if page.summary.is_empty() { first_risk } else { Some(&page.summary[..]) };
+        let (reason, rest) = lines.and_then(|lines| lines.split_at_checked(1)).unwrap_or_default();
+        self.write_lines(" class=\"reason\"", reason)?;
+        self.write_lines("", rest)?;
         writeln!(self.out, "</div>\n</div>")
     }
 
-    /// Writes a risk. Its commands and its evidence start collapsed.
-    fn write_risk(&mut self, risk: &RiskBlock, details: &[Block]) -> io::Result<()> {
+    /// Writes a risk. A note starts collapsed, and so do the commands and the evidence of a risk.
+    fn write_risk(&mut self, risk: &RiskBlock) -> io::Result<()> {
+        let is_note = risk.tint == Tint::Faint && risk.excerpt.is_none();
         writeln!(
             self.out,
-            "<details class=\"finding {}\" open>\n<summary>{} <span>{}</span> <code>{}</code></summary>",
+            "<details class=\"finding {}\"{}>\n<summary>{} <span>{}</span> <code>{}</code></summary>",
             css_class(risk.tint),
-            self.markup.status(&risk.label, Some(risk.tint)),
+            if is_note { "" } else { " open" },
+            self.markup.status(risk.label, Some(risk.tint)),
             self.markup.prose(&risk.effect),
             risk.code.map_or("", |code| code.as_str())
         )?;
-        risk.lines().try_for_each(|line| self.write_prose(line))?;
-        if !details.is_empty() {
-            writeln!(self.out, "<details class=\"more\"><summary>Commands and evidence</summary>")?;
-            self.write_blocks(details)?;
+        if let Some(location) = &risk.excerpt {
+            let [line, mark] = location.excerpt.render(Style::MAX_PROSE_WIDTH, self.markup.ascii);
+            writeln!(self.out, "<pre>{}\n{}</pre>", self.escape(&line), self.escape(&mark))?;
+        }
+        risk.lines().into_iter().try_for_each(|(label, text)| self.write_labelled(label, text))?;
+
+        if !risk.findings.is_empty() || !risk.fix.is_empty() {
+            let open = if is_note { " open" } else { "" };
+            writeln!(
+                self.out,
+                "<details class=\"more\"{open}><summary>Commands and evidence</summary>"
+            )?;
+            risk.findings.iter().try_for_each(|finding| self.write_evidence(finding, risk))?;
+            let mut steps = risk.fix.iter().chain(&risk.acceptance);
+            steps.try_for_each(|step| self.write_step(step, "label"))?;
             writeln!(self.out, "</details>")?;
         }
         writeln!(self.out, "</details>")
     }
 
-    fn write_prose(&mut self, prose: &Prose) -> io::Result<()> {
-        let class = match prose.depth {
-            0 => "",
-            1 => " class=\"deep\"",
-            _ => " class=\"deeper\"",
-        };
-        writeln!(self.out, "<p{class}>{}</p>", self.format_labelled(&prose.label, &prose.text))
+    fn write_evidence(&mut self, finding: &Evidence, risk: &RiskBlock) -> io::Result<()> {
+        self.write_lines("", &[finding.title(risk)])?;
+        if finding.facts.is_empty() {
+            return Ok(());
+        }
+        let facts =
+            finding.facts.iter().map(|fact| format!("<li>{}</li>\n", self.markup.prose(fact)));
+        writeln!(self.out, "<ul>\n{}</ul>", facts.collect::<String>())
     }
 
-    fn format_labelled(&self, label: &str, text: &str) -> String {
-        let text = self.markup.prose(text);
-        match label {
-            "" => text,
-            label => format!("<span class=\"label\">{}:</span> {text}", self.escape(label)),
+    fn write_listing(&mut self, listing: &Listing) -> io::Result<()> {
+        self.write_heading(listing.heading, true)?;
+        self.write_lines("", &listing.caption)?;
+        if !listing.table.is_empty() {
+            self.write_table(&listing.table)?;
         }
+        let legend = listing.table.legend.map(str::to_owned);
+        self.write_lines("", &[legend.as_slice(), &listing.legend].concat())
+    }
+
+    fn write_step(&mut self, step: &Step, class: &str) -> io::Result<()> {
+        if !step.heading.is_empty() {
+            self.write_lines(&format!(" class=\"{class}\""), &[step.introduction()])?;
+        }
+        for values in &step.values {
+            let (label, lines) = label_and_lines(values, self.markup.ascii);
+            let lines: Vec<String> = lines.iter().map(|line| self.escape(line)).collect();
+            self.write_lines("", &[label])?;
+            writeln!(self.out, "<pre class=\"commands\"><code>{}</code></pre>", lines.join("\n"))?;
+        }
+        self.write_commands(step.commands.iter())?;
+        step.notes.iter().try_for_each(|note| self.write_labelled("Note", note))
     }
 
     /// Writes commands as one block, which a click selects as a whole.
@@ -227,93 +208,6 @@ impl HtmlWriter<'_> {
             return Ok(());
         }
         writeln!(self.out, "<pre class=\"commands\"><code>{}</code></pre>", lines.join("\n"))
-    }
-
-    fn write_values(&mut self, values: &ReleaseValues) -> io::Result<()> {
-        let (label, lines) = helm_values::label_and_lines(values, self.markup.ascii);
-        let lines: Vec<String> = lines.iter().map(|line| self.escape(line)).collect();
-        writeln!(self.out, "<p class=\"label\">{}:</p>", self.escape(&label))?;
-        writeln!(self.out, "<pre class=\"commands\"><code>{}</code></pre>", lines.join("\n"))
-    }
-
-    fn write_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
-        let key = |item: &FindingItem| (item.code, item.severity, item.accepted);
-        for group in items.chunk_by(|one, next| key(one) == key(next)) {
-            // Each finding with a file location needs its own edit.
-            let has_locations = group.iter().any(|item| item.location.is_some());
-            let few = has_locations || group.len() <= MAX_OPEN_FINDINGS + 1;
-            let (open, rest) = group.split_at(if few { group.len() } else { MAX_OPEN_FINDINGS });
-            open.iter().try_for_each(|item| self.write_item(item))?;
-            if let Some(first) = rest.first() {
-                writeln!(
-                    self.out,
-                    "<details class=\"more\"><summary>{} of <code>{}</code></summary>",
-                    pluralize(rest.len(), "more finding"),
-                    first.code.as_str()
-                )?;
-                rest.iter().try_for_each(|item| self.write_item(item))?;
-                writeln!(self.out, "</details>")?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Writes a finding. An `info` finding without a location starts collapsed.
-    fn write_item(&mut self, item: &FindingItem) -> io::Result<()> {
-        let is_info = item.severity == Severity::Info;
-        let tint = severity_tint(item.severity);
-        let accepted = if item.accepted { " accepted" } else { "" };
-        let open = if is_info && item.location.is_none() { "" } else { " open" };
-        writeln!(
-            self.out,
-            "<details class=\"finding {}{accepted}\"{open}>\n<summary>{} <span>{}</span> \
-                <code>{}</code></summary>",
-            css_class(tint),
-            self.markup.status(item.severity.as_str(), Some(tint)),
-            self.markup.prose(&item.subject),
-            item.code.as_str(),
-        )?;
-        if let Some(location) = &item.location {
-            let [line, mark] = location.excerpt.render(Style::MAX_PROSE_WIDTH, self.markup.ascii);
-            writeln!(self.out, "<pre>{}\n{}</pre>", self.escape(&line), self.escape(&mark))?;
-        }
-        self.write_labelled_paragraph("", &item.message)?;
-        if !(item.repeats_fix || is_info && item.remedy.timing == RemedyTiming::Never) {
-            self.write_remedy(item)?;
-        }
-        self.write_labelled_paragraph("Impact", &item.why)?;
-        if !item.facts.is_empty() {
-            writeln!(self.out, "<ul>")?;
-            for fact in &item.facts {
-                writeln!(self.out, "<li>{}</li>", self.markup.prose(fact))?;
-            }
-            writeln!(self.out, "</ul>")?;
-        }
-        let meaning = item.meaning.map(|meaning| self.markup.prose(meaning));
-        let explain =
-            item.explain.iter().map(|it| format!("More: <code>{}</code>", self.escape(it)));
-        let footer = Vec::from_iter(meaning.into_iter().chain(explain)).join(" ");
-        if !footer.is_empty() {
-            writeln!(self.out, "<p class=\"faint\">{footer}</p>")?;
-        }
-        writeln!(self.out, "</details>")
-    }
-
-    fn write_labelled_paragraph(&mut self, label: &str, text: &str) -> io::Result<()> {
-        match text {
-            "" => Ok(()),
-            text => writeln!(self.out, "<p>{}</p>", self.format_labelled(label, text)),
-        }
-    }
-
-    fn write_remedy(&mut self, item: &FindingItem) -> io::Result<()> {
-        self.write_labelled_paragraph("Fix", &item.remedy.text_before_command())?;
-        item.remedy.releases().iter().try_for_each(|values| self.write_values(values))?;
-        self.write_labelled_paragraph("", &item.command_introduction().unwrap_or_default())?;
-        self.write_commands(item.command_lines().iter())?;
-        let Some(undo) = &item.remedy.undo else { return Ok(()) };
-        writeln!(self.out, "<p>{UNDO_LABEL}:</p>")?;
-        self.write_commands([undo.to_string()].iter())
     }
 
     /// Writes a table. In a narrow window, the stylesheet shows each row as a block of labelled
@@ -361,6 +255,7 @@ mod tests {
     use super::super::documents;
     use super::super::page::Report;
     use super::*;
+    use crate::render::options::detail;
 
     fn render(page: &Page, ascii: bool, headers: bool) -> String {
         let style = Style { color: false, width: usize::MAX, ascii, headers };
@@ -376,7 +271,7 @@ mod tests {
 
     #[test]
     fn markup_and_control_characters_are_escaped() {
-        let page = documents::hostile_drain().page(true);
+        let page = documents::hostile_drain().page(&detail(true));
         insta::assert_snapshot!("hostile", body(&render(&page, false, true)));
     }
 
@@ -406,12 +301,13 @@ mod tests {
             "summary",
             "figure",
             "figcaption",
+            "footer",
             "i",
             "b",
             "small",
         ];
         for (name, doc) in documents::all() {
-            let text = render(&doc.page(true), false, true);
+            let text = render(&doc.page(&detail(true)), false, true);
             for tag in body(&text).split('<').skip(1) {
                 let tag = tag.trim_start_matches('/');
                 let end = tag.find(|character: char| !character.is_ascii_alphanumeric()).unwrap();
@@ -426,9 +322,9 @@ mod tests {
         let mut findings = doc.findings.take();
         findings[0].message = "größer".to_owned();
         doc.findings.extend(findings);
-        assert!(!render(&doc.page(true), false, true).is_ascii());
-        assert!(render(&doc.page(true), true, true).is_ascii());
-        let bare = render(&doc.page(true), false, false);
+        assert!(!render(&doc.page(&detail(true)), false, true).is_ascii());
+        assert!(render(&doc.page(&detail(true)), true, true).is_ascii());
+        let bare = render(&doc.page(&detail(true)), false, false);
         assert!(!body(&bare).contains("<th>") && !body(&bare).contains("data-label"));
     }
 }

@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 
 use crate::document::leases::{LeaseRow, LeaseRows, LeaseStatus};
-use crate::document::phrasing::pluralize;
-use crate::document::phrasing::singular_or_plural;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, format_duration};
-use crate::render::page::{Block, Page, Prose};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, format_duration, pluralize,
+    singular_or_plural,
+};
+use crate::render::page::Listing;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
 
 impl view::ViewContent for LeaseRows {
     const TITLE: &str = "Leases";
-    const IS_BRIEF: bool = true;
 
     fn healthy_headline(doc: &LeaseStatus) -> String {
         let (alone, leaders) = count_leaders(doc);
@@ -52,19 +52,17 @@ impl view::ViewContent for LeaseRows {
             .then(|| "no leader election was found".to_owned())
     }
 
-    fn add_tables(doc: &LeaseStatus, page: &mut Page, wide: bool) {
-        page.add_section(
-            "Leases",
-            [if wide {
-                lease_table(doc)
-            } else {
-                holder_table(doc, false).or_if_narrow(holder_table(doc, true))
-            }
-            .into()],
-        );
-        let scope =
-            doc.is_gpustack_only.then(|| Prose::text("GPUStack only. -A shows all leases.").into());
-        page.add_section("", disabled_election_notes(doc).into_iter().chain(scope));
+    fn tables(doc: &LeaseStatus, wide: bool) -> Vec<Listing> {
+        let table = if wide {
+            lease_table(doc)
+        } else {
+            holder_table(doc, false).or_if_narrow(holder_table(doc, true))
+        };
+        vec![Listing::new("Leases", table).with_legend(describe_disabled_elections(doc))]
+    }
+
+    fn hints(doc: &LeaseStatus) -> Vec<String> {
+        if doc.is_gpustack_only { vec!["-A shows all leases".to_owned()] } else { Vec::new() }
     }
 
     fn names(&self) -> Vec<String> {
@@ -92,10 +90,11 @@ fn describe_standbys(alone: usize, leaders: usize) -> String {
 }
 
 /// Lists the components that have leader election turned off, which the table omits.
-fn disabled_election_notes(doc: &LeaseStatus) -> Option<Block> {
-    let all = abbreviated_list(&doc.without_election, doc.without_election.len());
-    (!doc.without_election.is_empty())
-        .then(|| Prose::text(format!("Leader election is off in: {all}.")).into())
+fn describe_disabled_elections(doc: &LeaseStatus) -> Option<String> {
+    let all = &doc.without_election;
+    let has = singular_or_plural(all.len(), "has", "have");
+    let names = abbreviated_sentence_list(all, all.len());
+    (!all.is_empty()).then(|| format!("{names} {has} leader election turned off"))
 }
 
 fn age_cell(lease: &LeaseRow) -> Cell {

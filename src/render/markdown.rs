@@ -2,13 +2,8 @@
 
 use std::io::{self, Write};
 
-use super::page::UNDO_LABEL;
-use crate::document::helm_values::ReleaseValues;
-use crate::render::findings::FindingItem;
-use crate::render::helm_values;
-use crate::render::page::{self, Block, Headline, Page, Prose};
+use crate::render::page::{Listing, Page, RiskBlock, Step, label_and_lines};
 use crate::render::pictures::grid::{Grid, TextGrid};
-use crate::render::risk_block::RiskBlock;
 use crate::render::spans::{TextSpan, split_spans};
 use crate::render::table::{Cell, Table};
 use crate::text::{escape, shell};
@@ -20,12 +15,8 @@ use crate::text::{escape, shell};
 pub(crate) fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
     let mut markdown = MarkdownWriter { ascii, blocks: Vec::new() };
     markdown.push_block(format!("## {}", markdown.escape(&page.title)));
-    for (section, heading) in page.sections_with_headings() {
-        if let Some(heading) = heading {
-            markdown.push_block(format!("### {heading}"));
-        }
-        markdown.push_all(&section.blocks);
-    }
+    markdown.push_page(page);
+
     let mut previous: Option<&str> = None;
     for block in &markdown.blocks {
         match previous {
@@ -49,34 +40,6 @@ impl MarkdownWriter {
         self.blocks.push(text);
     }
 
-    fn push_all(&mut self, blocks: &[Block]) {
-        for paragraph in page::paragraphs(blocks) {
-            let Some(block) = paragraph.first() else { continue };
-            match block {
-                Block::Headline(headline) => self.push_headline(headline),
-                Block::Risk(risk) => self.push_risk(risk),
-                Block::Findings(items) => items.iter().for_each(|item| self.push_item(item)),
-                Block::Table(table) => self.push_table(table),
-                Block::Grid { grid, list } => match grid.for_markdown(self.ascii) {
-                    Some(cells) => self.push_grid(grid, &cells),
-                    None => self.push_all(list),
-                },
-                Block::Prose(prose) => self.push_prose(prose),
-                // Demote the headings so that they nest under the page title.
-                Block::Markdown(text) => self.push_block(text.replace("\n## ", "\n### ")),
-                Block::Values(values) => self.blocks.extend(self.format_values(values)),
-                Block::Task(text) => self.push_block(format!("- [ ] {}", self.escape(text))),
-                Block::TicketOnly(blocks) => self.push_all(blocks),
-                Block::Command { label, .. } => {
-                    if !label.is_empty() {
-                        self.push_block(format!("**{}:**", self.escape(label)));
-                    }
-                    self.blocks.extend(fenced_block(page::command_lines(paragraph), self.ascii));
-                }
-            }
-        }
-    }
-
     /// Escapes a sentence, but keeps its code spans.
     fn escape(&self, text: &str) -> String {
         let mut shown = String::new();
@@ -97,87 +60,73 @@ impl MarkdownWriter {
         shown
     }
 
-    fn format_labelled(&self, label: &str, text: &str) -> String {
-        if label.is_empty() {
-            self.escape(text)
-        } else {
-            format!("**{}:** {}", self.escape(label), self.escape(text))
+    fn push_page(&mut self, page: &Page) {
+        let mut label = page.label.as_ref().map(|label| format!("**{}** ", label.text));
+        for line in &page.summary {
+            self.push_block(format!("{}{}", label.take().unwrap_or_default(), self.escape(line)));
         }
+        page.shown_risks().for_each(|(label, _, risk)| self.push_risk(label, risk));
+        // Demote the headings so that they nest under the page title.
+        self.blocks.extend(page.article.map(|text| text.replace("\n## ", "\n### ")));
+        page.listings().for_each(|listing| self.push_listing(listing));
+
+        if !page.steps.is_empty() {
+            self.push_block("### What to do".to_owned());
+        }
+        page.steps.iter().for_each(|step| self.push_step(step, false));
+        if !page.checklist.is_empty() {
+            self.push_block("### Checklist".to_owned());
+        }
+        page.checklist.iter().for_each(|step| self.push_step(step, !step.is_undo));
+        self.push_lines(&page.footer_lines());
     }
 
-    fn format_values(&self, values: &ReleaseValues) -> [String; 2] {
-        let (label, lines) = helm_values::label_and_lines(values, self.ascii);
-        [format!("**{}:**", self.escape(&label)), fence("yaml", &lines.join("\n"))]
+    fn push_lines(&mut self, lines: &[String]) {
+        lines.iter().for_each(|line| self.push_block(self.escape(line)));
     }
 
-    fn push_headline(&mut self, headline: &Headline) {
-        headline.blocks().iter().for_each(|block| self.push_risk(block));
-        headline.notes.iter().for_each(|note| self.push_prose(note));
-    }
-
-    fn push_risk(&mut self, risk: &RiskBlock) {
+    fn push_risk(&mut self, label: &str, risk: &RiskBlock) {
         let code = risk.code.map(|code| format!(" `{}`", code.as_str())).unwrap_or_default();
-        self.push_block(format!("**{}** {}{code}", risk.label, self.escape(&risk.effect)));
-        for line in risk.lines() {
-            self.push_block(format!("- {}", self.format_labelled(&line.label, &line.text)));
+        self.push_block(format!("**{label}** {}{code}", self.escape(&risk.effect)));
+        if let Some(location) = &risk.excerpt {
+            self.push_block(code_span(&location.excerpt.text, self.ascii));
         }
+        for (label, text) in risk.lines() {
+            self.push_block(format!("- **{label}:** {}", self.escape(text)));
+        }
+        for fact in risk.findings.iter().flat_map(|finding| &finding.facts) {
+            self.push_block(format!("- {}", self.escape(fact)));
+        }
+        risk.fix.iter().for_each(|step| self.push_step(step, false));
     }
 
-    fn push_prose(&mut self, prose: &Prose) {
-        let text = self.format_labelled(&prose.label, &prose.text);
-        self.push_block(match prose.depth.checked_sub(1) {
-            None => text,
-            Some(steps) => format!("{}- {text}", "  ".repeat(steps)),
-        });
+    fn push_listing(&mut self, listing: &Listing) {
+        self.push_block(format!("### {}", listing.heading));
+        self.push_lines(&listing.caption);
+        match listing.grid.as_ref().and_then(|grid| Some((grid, grid.for_markdown(self.ascii)?))) {
+            Some((grid, cells)) => self.push_grid(grid, &cells),
+            None if listing.table.is_empty() => {}
+            None => self.push_table(&listing.table),
+        }
+        self.push_lines(&listing.legend);
     }
 
-    /// Adds a finding: a list item if it has only a title, otherwise a title followed by
-    /// paragraphs.
-    fn push_item(&mut self, item: &FindingItem) {
-        let details = self.item_details(item);
-        let title = format!(
-            "**{}** `{}` {}",
-            item.severity.as_str(),
-            item.code.as_str(),
-            self.escape(&item.subject)
-        );
-        self.push_block(if details.is_empty() { format!("- {title}") } else { title });
-        self.blocks.extend(details);
-    }
-
-    fn item_details(&self, item: &FindingItem) -> Vec<String> {
-        let mut blocks = Vec::new();
-        if let Some(place) = &item.location {
-            blocks.push(code_span(&place.excerpt.text, self.ascii));
+    fn push_step(&mut self, step: &Step, is_task: bool) {
+        let heading = self.escape(&step.introduction());
+        if is_task {
+            self.push_block(format!("- [ ] {heading}"));
+        } else if !heading.is_empty() {
+            self.push_block(format!("**{heading}**"));
         }
-        if !item.message.is_empty() {
-            blocks.push(self.escape(&item.message));
+        for values in &step.values {
+            let (label, lines) = label_and_lines(values, self.ascii);
+            self.push_block(self.escape(&label));
+            self.push_block(fence("yaml", &lines.join("\n")));
         }
-        let remedy = &item.remedy;
-        if !remedy.text.is_empty() {
-            blocks.push(self.format_labelled("Fix", &remedy.text_before_command()));
+        self.blocks.extend(fenced_block(step.commands.iter(), self.ascii));
+        for note in &step.notes {
+            self.push_block(format!("**Note:** {}", self.escape(note)));
         }
-        blocks.extend(remedy.releases().iter().flat_map(|values| self.format_values(values)));
-        blocks.extend(item.command_introduction());
-        blocks.extend(fenced_block(item.command_lines().iter(), self.ascii));
-        if let Some(undo) = &remedy.undo {
-            blocks.push(format!("{UNDO_LABEL}:"));
-            blocks.extend(fenced_block([undo.to_string()].iter(), self.ascii));
-        }
-        if !item.why.is_empty() {
-            blocks.push(self.format_labelled("Impact", &item.why));
-        }
-        blocks.extend(item.facts.iter().map(|fact| format!("- {}", self.escape(fact))));
-        if let Some(meaning) = item.meaning {
-            blocks.push(format!("`{}`: {}", item.code.as_str(), self.escape(meaning)));
-        }
-        if let Some(command) = &item.explain {
-            blocks.push(format!(
-                "More: {}",
-                code_span(&shell::escape_command(command, self.ascii), self.ascii)
-            ));
-        }
-        blocks
     }
 
     /// Adds the grid as a table. Markdown has one header row, so a node's zone follows its name.
@@ -214,7 +163,8 @@ impl MarkdownWriter {
             lines.push(line(&cells));
         }
         self.push_block(lines.join("\n"));
-        self.blocks.extend(omitted.map(|it| format!("{it}.")));
+        self.blocks.extend(omitted.map(|count| format!("{count}.")));
+        self.blocks.extend(table.legend.map(|legend| self.escape(legend)));
     }
 }
 
@@ -305,6 +255,7 @@ mod tests {
     use super::super::documents;
     use super::super::page::Report;
     use super::*;
+    use crate::render::options::detail;
 
     fn render(page: &Page, ascii: bool) -> String {
         let mut out = Vec::new();
@@ -314,7 +265,10 @@ mod tests {
 
     #[test]
     fn markup_and_control_characters_are_escaped() {
-        insta::assert_snapshot!("hostile", render(&documents::hostile_drain().page(false), false));
+        insta::assert_snapshot!(
+            "hostile",
+            render(&documents::hostile_drain().page(&detail(false)), false)
+        );
     }
 
     #[test]
@@ -355,14 +309,14 @@ mod tests {
     }
 
     #[test]
-    fn consecutive_commands_share_a_block() {
-        let command = |line: &str| Block::Command { label: String::new(), command: line.into() };
-        let mut page = Page::new("Plan");
-        let then = Prose::text("Then run `c`, not `a|b`:").into();
-        page.add_section("", [command("a &&"), command("b"), then, command("c")]);
+    fn the_commands_of_a_step_share_a_block() {
+        let first = Step::new("Now", ["a &&", "b"].map(str::to_owned));
+        let then = Step::new("Then run `c`, not `a|b`", ["c".to_owned()]);
+        let page = Page { title: "Plan".to_owned(), steps: vec![first, then], ..Page::default() };
         assert_eq!(
             render(&page, false),
-            "## Plan\n\n```sh\na &&\nb\n```\n\nThen run `c`, not a\\|b:\n\n```sh\nc\n```\n"
+            "## Plan\n\n### What to do\n\n**Now:**\n\n```sh\na &&\nb\n```\n\n\
+             **Then run `c`, not a\\|b:**\n\n```sh\nc\n```\n"
         );
     }
 
@@ -370,7 +324,7 @@ mod tests {
     fn honors_ascii() {
         let mut doc = documents::at_risk_drain();
         doc.nodes = vec!["größer".to_owned()];
-        assert!(!render(&doc.page(false), false).is_ascii());
-        assert!(render(&doc.page(false), true).is_ascii());
+        assert!(!render(&doc.page(&detail(false)), false).is_ascii());
+        assert!(render(&doc.page(&detail(false)), true).is_ascii());
     }
 }

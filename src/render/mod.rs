@@ -1,11 +1,9 @@
 //! Turns the result types in `document` into output for people and programs.
 //!
-//! Rendering has two stages. First, each result type implements `page::Report`, which builds a
-//! format-independent `Page` of headlines, tables, findings and commands. These implementations are
-//! in modules named after the result, such as `preflight`, `drain_plan` and `stuck`. `view` is the
-//! shared implementation for the status commands, and `risks` has what the pages of all predictions
-//! share. `headline`, `drained_workloads`, `evictions`, `models`, `next_node` and `plans` build parts of the
-//! preflight page.
+//! Rendering has two stages. First, each result type implements `page::Report`, which fills the five
+//! parts of a `Page`. These implementations are in modules named after the result, such as
+//! `preflight`, `drain_plan` and `stuck`. `view` is the shared one for the status commands. `answer`,
+//! `blocks`, `steps` and `limits` build what all answers share, and `plans` the steps of a drain.
 //!
 //! Second, one module per format lays the page out: `terminal`, `markdown`, `html`, `github` and
 //! `brief`. Text from the cluster is untrusted, so each of them escapes it. `yaml`, `names`,
@@ -16,32 +14,33 @@ pub(crate) mod accelerators;
 pub(crate) mod accepted;
 mod answer;
 mod audit;
+mod blocks;
 pub(crate) mod brief;
 pub(crate) mod budgets;
 pub(crate) mod by_namespace;
 pub(crate) mod changes;
 pub(crate) mod control_plane;
-mod cures;
 pub(crate) mod drain_plan;
 pub(crate) mod drain_report;
+mod drain_steps;
 mod drained_workloads;
 pub(crate) mod drainer_run;
 pub(crate) mod drill_report;
 pub(crate) mod each;
 pub(crate) mod evictions;
 pub(crate) mod explanation;
-pub mod findings;
 pub(crate) mod github;
-mod headline;
-pub(crate) mod helm_values;
 pub(crate) mod html;
 pub(crate) mod leases;
+mod limits;
 pub(crate) mod markdown;
 mod markup;
 pub(crate) mod models;
 pub(crate) mod names;
 mod next_node;
 pub(crate) mod node_failure;
+pub mod options;
+mod steps;
 
 pub mod page;
 pub(crate) mod pictures;
@@ -51,8 +50,6 @@ pub(crate) mod plans;
 pub(crate) mod preflight;
 mod preflight_script;
 pub(crate) mod prometheus;
-mod requests;
-pub mod risk_block;
 mod risks;
 mod rollout;
 mod script;

@@ -1,12 +1,11 @@
 //! Renders the models that GPUStack serves from the drained nodes.
 
 use crate::document::models::{MigrationStep, ModelFate, ServedModel};
-use crate::render::page::{Block, Prose};
+use crate::render::page::Step;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
-/// Builds the model table. With `wide`, adds the steps that move the models without interruption.
-pub(crate) fn blocks(models: &[ServedModel], moving: &[MigrationStep], wide: bool) -> Vec<Block> {
+pub(super) fn table(models: &[ServedModel]) -> Table {
     let mut table = Table::new(&["MODEL", "NODE", "OTHER REPLICAS", "DRAIN"], 3);
     for row in models {
         let replicas = match row.replicas_on.as_deref() {
@@ -27,20 +26,17 @@ pub(crate) fn blocks(models: &[ServedModel], moving: &[MigrationStep], wide: boo
             vec![],
         );
     }
-    let mut blocks = vec![table.into()];
-    if !wide {
-        return blocks;
-    }
+    table
+}
+
+/// Returns the steps that move the models without an interruption.
+pub(super) fn moving_steps(moving: &[MigrationStep]) -> Vec<Step> {
+    let mut steps = Vec::new();
     if !moving.is_empty() {
-        blocks.push(Prose::text("To interrupt no model, use GPUStack's API:").into());
+        steps.push(Step::new("To interrupt no model, use GPUStack's API", []));
     }
     for (index, step) in moving.iter().enumerate() {
-        blocks.push(Prose::text(format!("{}. {}:", index + 1, step.text)).into());
-        blocks.extend(
-            step.commands
-                .iter()
-                .map(|command| Block::Command { label: String::new(), command: command.clone() }),
-        );
+        steps.push(Step::new(format!("{}. {}", index + 1, step.text), step.commands.clone()));
     }
-    blocks
+    steps
 }

@@ -1,46 +1,42 @@
 //! Explains when the next node can be drained, based on the state after this drain.
 
 use crate::document::codes::Code;
-use crate::document::phrasing::{self, with_period};
+use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::{self};
+use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
-use crate::render::page::{Block, Prose};
 
 /// Describes the state after the drain: Pending pods, exhausted PDBs, and what to wait for.
-pub(super) fn blocks(doc: &DrainPreflight) -> Vec<Block> {
+pub(super) fn describe_aftermath(doc: &DrainPreflight) -> Vec<String> {
     let after = &doc.after;
-    let certain = after.pending.len() <= after.pending_pods.least.try_into().unwrap_or(0);
-    let pending =
-        if certain { "Pending after the drain" } else { "May be Pending after the drain" };
-    let blocks = [
-        Prose::labelled(pending, list_or_nothing(doc, &after.pending)),
-        Prose::labelled(
-            "PDBs that allow no eviction",
-            list_or_nothing(doc, &after.exhausted_budgets),
-        ),
-        Prose::labelled("Before the next node", with_period(&after.why)),
-    ];
-    blocks.map(Block::from).to_vec()
-}
-
-/// Joins the items. For an empty list, the wording depends on whether all data was read.
-fn list_or_nothing(doc: &DrainPreflight, items: &[String]) -> String {
-    match items {
-        [] if doc.not_assessed.is_empty() => "nothing".to_owned(),
-        [] => "nothing that was read".to_owned(),
-        _ => items.join(", "),
+    let mut lines = Vec::new();
+    if !after.pending.is_empty() {
+        let is_certain = after.pending.len() <= after.pending_pods.least.try_into().unwrap_or(0);
+        let are = if is_certain { "are" } else { "may be" };
+        lines.push(format!("after the drain, pods of {} {are} Pending", after.pending.join(", ")));
     }
+    if !after.exhausted_budgets.is_empty() {
+        lines
+            .push(format!("no eviction is then allowed by {}", after.exhausted_budgets.join(", ")));
+    }
+    lines.push(format!("For the next node, {}", after.why));
+    lines
 }
 
-/// Returns the "Next node" note for a drain that finishes.
-pub(super) fn next_node_note(doc: &DrainPreflight) -> Option<Prose> {
-    let nodes = phrasing::describe_nodes(&doc.nodes);
-    let when = match (partial_recovery_target(doc), next_drain_condition(doc)) {
-        _ if doc.after.next_node_may_follow => wait_without_uncordon(doc)?,
-        (Some(whole), _) => format!("when {whole} again"),
-        (None, Some(condition)) => format!("after you uncordon {nodes}, once {condition}"),
-        (None, None) => format!("after you uncordon {nodes}"),
+/// Says what to wait for after the uncordon.
+pub(super) fn note(doc: &DrainPreflight, plan: &Plan) -> Option<String> {
+    if plan.outcome != DrainOutcome::Finishes {
+        return None;
+    }
+    // The document has only the state after the unchanged drain.
+    let condition = if !plan.is_unchanged_drain {
+        (doc.after.pending_pods.most > 0).then(|| "no pod is Pending".to_owned())?
+    } else if doc.after.next_node_may_follow {
+        wait_without_uncordon(doc)?
+    } else {
+        partial_recovery_target(doc).or_else(|| next_drain_condition(doc))?
     };
-    Some(Prose::labelled("Next node", format!("run its preflight {when}.")))
+    Some(format!("wait until {condition} before you drain the next node"))
 }
 
 /// Returns the readiness to wait for if a workload does not recover even after the uncordon.
@@ -84,12 +80,11 @@ fn wait_without_uncordon(doc: &DrainPreflight) -> Option<String> {
         .filter(|row| row.replacement.outcome == ReplacementOutcome::Lands)
         .count()
     {
-        _ if member => Some(format!(
-            "when the etcd member of {} is up again",
-            phrasing::describe_nodes(&doc.nodes)
-        )),
+        _ if member => {
+            Some(format!("the etcd member of {} is up again", phrasing::describe_nodes(&doc.nodes)))
+        }
         0 => None,
-        1 => Some("when the replacement is Ready".to_owned()),
-        _ => Some("when the replacements are Ready".to_owned()),
+        1 => Some("the replacement is Ready".to_owned()),
+        _ => Some("the replacements are Ready".to_owned()),
     }
 }

@@ -1,88 +1,77 @@
 //! Renders the results of `node-failure`.
 
 use super::risks::{self};
-use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
 use crate::document::node_failure::{
     FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause, WorkloadRecovery,
 };
 use crate::document::phrasing::{
-    self, MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
+    self, MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural,
 };
-use crate::document::risk::{Cause, Risk};
+use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::{Block, EMERGENCY_HEADING, Headline, Page, Prose, Report};
-use crate::render::plans;
+use crate::render::answer::Answer;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, Step};
 use crate::render::prometheus::{self, Gauge};
+use crate::render::steps::emergency_steps;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
-use std::collections::BTreeMap;
-
-/// Codes whose findings say the same as a row of the table.
-const CODES_SHOWN_IN_TABLE: [Code; 5] = [
-    Code::FailureStaysDown,
-    Code::FailureOutage,
-    Code::FailureFewerReplicas,
-    Code::JobInterrupted,
-    Code::UnmanagedPod,
-];
 
 impl Report for NodeFailure {
-    fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)));
-        page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
-        page.add_section("", [headline(self, wide).into()]);
-        page.add_section(
-            "Workloads",
-            std::iter::once(workload_table(self, wide).into()).chain(
-                usual_delay(self).filter(|_| !wide).map(|why| {
-                    Prose::labelled("Where no reason is given", with_period(why)).into()
-                }),
-            ),
-        );
-        let answer = Answer::new(&self.header, &self.findings, &self.risks);
-        answer.add_risks(&mut page, Commands::PerRisk, wide);
-        let is_about_requests =
-            |it: &&Finding| it.code == Code::FailureCallsTimeOut && it.object.kind == "Node";
-        let notes = self.findings.iter().filter(|it| !is_about_requests(it));
-        let notes = notes.filter(|it| it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code));
-        if !wide && answer.first_risk().is_none() {
-            page.add_findings(notes, wide);
-        }
-        let requests = self.findings.iter().find(is_about_requests).filter(|_| !wide);
-        let requests =
-            requests.map(|it| Prose::labelled("Requests", with_period(&it.message)).into());
-        page.add_section("", requests);
-        if let Some(first) = self.risks.first()
-            && !wide
-            && !is_emergency_step(first)
-        {
-            answer.add_fixes(&mut page);
-        }
-        page.add_section(
-            EMERGENCY_HEADING,
-            emergency_blocks(
-                &format!("If you lose {}", phrasing::describe_nodes(&self.nodes)),
-                &self.emergency_steps,
-                &self.after_repair,
-            ),
-        );
+    fn page(&self, options: &PageOptions) -> Page {
+        let (wide, nodes) = (options.wide, phrasing::describe_nodes(&self.nodes));
+        let start =
+            format!("If {nodes} {}, ", singular_or_plural(self.nodes.len(), "fails", "fail"));
+        let unknown =
+            self.header.provided.as_ref().filter(|provided| provided.verdict == Verdict::Safe);
+        let unknown = unknown.map(|provided| {
+            format!(
+                "{start}no workload goes down, provided that {}",
+                provided.describe_conditions()
+            )
+        });
+        let answer =
+            Answer::new(&self.header, &self.findings, &self.risks, &self.not_assessed, options);
+        let answer = Answer { unknown: unknown.as_deref(), ..answer };
 
-        if self.findings.iter().any(|finding| finding.waits_by_design) {
-            let text = "replace a node that will not return. Each replica of GPUStack's components needs its own, and drains may wait until then.";
-            page.add_section(EMERGENCY_HEADING, [Prose::note(text).into()]);
+        let failed = self.findings.iter().find(|finding| finding.code == Code::NodeNotResponding);
+        let requests = self.findings.iter().find(|finding| {
+            finding.code == Code::FailureCallsTimeOut && finding.object.kind == "Node"
+        });
+        let mut summary: Vec<String> = failed.iter().map(|failed| failed.message.clone()).collect();
+        if answer.first_risk().is_none() && failed.is_none() {
+            summary.push(format!("{start}{}", phrasing::join_sentences(&describe_effects(self))));
+        }
+        let (mut legend, requests) = (Vec::new(), requests.map(|finding| finding.message.clone()));
+        if answer.first_risk().is_none() { &mut summary } else { &mut legend }.extend(requests);
+
+        let (mut steps, hint) = answer.first_fixes();
+        let mut hints: Vec<String> = hint.into_iter().collect();
+        if wide || failed.is_some() || answer.verdict != Verdict::Safe {
+            steps.extend(recovery_steps(self));
+        } else if self.findings.iter().any(|finding| finding.waits_by_design) {
+            hints.push("Replace a node that will not return. -o wide has the steps".to_owned());
+        } else if !self.emergency_steps.is_empty() {
+            hints.push("-o wide has the steps for a node that does not return".to_owned());
         }
 
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_section(
-            "Assumed",
-            [Prose::labelled("Assumed", describe_assumptions(self)).into()],
-        );
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
+        Page {
+            title: format!("Failure of {nodes}"),
+            label: answer.label(),
+            summary: answer.summary(summary),
+            risks: answer.blocks(|finding| {
+                matches!(finding.code, Code::ApiAddressMoves | Code::EtcdQuorumAtEdge)
+            }),
+            tables: vec![Listing::new("Workloads", workload_table(self, wide)).with_legend(legend)],
+            steps,
+            footer: std::iter::once(describe_assumptions(self))
+                .chain(answer.footer(hints))
+                .collect(),
+            picture: if wide { super::pictures::timeline::failure(self) } else { None },
+            ..Page::default()
+        }
     }
 
     /// Returns the workloads that lose their last Ready pod.
@@ -96,39 +85,19 @@ impl Report for NodeFailure {
     }
 }
 
-fn headline(doc: &NodeFailure, wide: bool) -> Headline {
-    let fails = singular_or_plural(doc.nodes.len(), "fails", "fail");
-    let start = format!("If {} {fails}, ", phrasing::describe_nodes(&doc.nodes));
-    let already = doc.findings.iter().find(|finding| finding.code == Code::NodeNotResponding);
-    let worst = risks::predicted(&doc.risks).find(|it| it.severity != Severity::Unknown);
-    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
-    let mut headline = match (already, &doc.header.provided, worst) {
-        (Some(finding), ..) => {
-            Headline { stated: vec![finding.key()], ..answer.open_with(&finding.message, wide) }
-        }
-        (_, Some(provided), None) => answer.open_with(
-            format!(
-                "{start}no workload goes down, provided that {}",
-                provided.describe_conditions()
-            ),
-            wide,
-        ),
-        _ if let Some(gap) = answer.first_risk()
-            && gap.severity == Severity::Unknown =>
-        {
-            answer.open_with_risk(gap, wide)
-        }
-        (.., Some(risk)) => answer.open_with_risk(risk, wide),
-        _ => answer.open_with(
-            format!("{start}{}", phrasing::join_sentences(&describe_effects(doc))),
-            wide,
-        ),
-    };
+/// Returns the steps for when the nodes have failed.
+fn recovery_steps(doc: &NodeFailure) -> Vec<Step> {
+    let when = format!("If you lose {}", phrasing::describe_nodes(&doc.nodes));
+    let mut steps = emergency_steps(&when, &doc.emergency_steps, &doc.after_repair);
     if doc.risks.iter().any(|risk| risk.cause == Cause::WebhookDeadlock) {
-        let text = "set the failurePolicy of those webhooks to Ignore, which lets new pods bypass them. Restore it once the webhooks are Ready.";
-        headline.notes.insert(0, Prose::labelled("To end a deadlock", text));
+        let text = "To end a deadlock, set the failurePolicy of those webhooks to Ignore, which lets new pods bypass them. Restore it once the webhooks are Ready";
+        steps.insert(0, Step::new(text, []));
     }
-    headline
+    if doc.findings.iter().any(|finding| finding.waits_by_design) {
+        let text = "Replace a node that will not return. Each replica of GPUStack's components needs its own, and drains may wait until then";
+        steps.push(Step::new(text, []));
+    }
+    steps
 }
 
 /// Summarizes a failure that has no risk, in clauses.
@@ -210,7 +179,6 @@ fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
     let affected = risks::affected(&doc.risks);
     let headers = ["WORKLOAD", "READY", "BACK AFTER", "WHY"];
     let mut table = Table::new(&headers, 3).limited("workload", wide);
-    let usual = usual_delay(doc);
     let mut rows: Vec<_> = doc.workloads.iter().filter(|row| wide || is_listed(row)).collect();
     rows.sort_by_cached_key(|row| {
         affected.iter().position(|own| is_row_of(row, own.subject)).unwrap_or(usize::MAX)
@@ -219,12 +187,14 @@ fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
         let own = affected.iter().find(|it| is_row_of(row, it.subject));
         let tint =
             if row.stays_down() { Some(Tint::Bad) } else { row.goes_down().then_some(Tint::Risk) };
+        // The block of its risk has the other causes.
+        let is_usual = row.cause == RecoveryCause::Toleration || row.stays_down();
         let role = row.role.as_ref().map(|role| format!(" ({role})")).unwrap_or_default();
         let cells = vec![
             Cell::namespaced(&row.namespace, &format!("{}{role}", row.name), wide),
             Cell::new(format!("{} -> {}", row.before, row.lowest)).tinted(tint),
             Cell::new(describe_recovery(row, &doc.nodes)),
-            Cell::new(if wide || Some(&row.why) != usual { &row.why } else { "-" }),
+            Cell::new(if wide || row.goes_down() && !is_usual { &row.why } else { "-" }),
         ];
         table.push(cells, Vec::new());
         let verdict = own
@@ -246,7 +216,7 @@ pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> Str
             format!("{} (all pods: {})", first.format_short(), all.format_short())
         }
         (Some(seconds), ..) => seconds.format_short(),
-        (None, Recovery::Manual, _) => "a manual step".to_owned(),
+        (None, Recovery::Manual, _) => "its node returns, or you act".to_owned(),
         _ if row.cause.is_permanent() => "never".to_owned(),
         _ if row.new_node.is_some() => "a new node".to_owned(),
         _ if row.cause == RecoveryCause::Operator => return "unknown".to_owned(),
@@ -260,37 +230,10 @@ pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> Str
     }
 }
 
-/// Lists the emergency steps after the words `when`, and then the steps for after the repair.
-pub(crate) fn emergency_blocks(
-    when: &str,
-    steps: &[PlanCommand],
-    after_repair: &[PlanCommand],
-) -> Vec<Block> {
-    // The first step is printed as prose, so that it cannot be overlooked among the commands.
-    let [first, commands @ ..] = steps else { return Vec::new() };
-    let PlanAction::Manual(check) = &first.action else { return Vec::new() };
-    let mut blocks = vec![Prose::text(format!("{when}, {check}. Then:")).into()];
-    // The deletion comes with the wait for the node's volumes.
-    let deletes = |step: &PlanCommand| {
-        matches!(step.action, PlanAction::DeleteNodes(_) | PlanAction::WaitDetached(_))
-    };
-    let (release, deletion) =
-        commands.split_at(commands.iter().position(deletes).unwrap_or(commands.len()));
-    blocks.extend(plans::chain_commands(release, None));
-    if !deletion.is_empty() {
-        let reason = "Some replacements stay Pending while the scheduler counts the failed node. If it will not return, delete it:";
-        blocks.push(Prose::text(reason).into());
-        blocks.extend(plans::chain_commands(deletion, None));
-    }
-    blocks.push(Prose::text("After the repair:").into());
-    blocks.extend(after_repair.iter().map(|step| plans::command_block(step.to_string())));
-    blocks
-}
-
 fn describe_assumptions(doc: &NodeFailure) -> String {
     let mut text = match doc.timers.read {
-        true => "the timers in the control plane's flags",
-        false => "Kubernetes' default timers",
+        true => "This assumes the timers in the control plane's flags",
+        false => "This assumes Kubernetes' default timers",
     }
     .to_owned();
     match doc.timers.node_deleted_by {
@@ -312,49 +255,40 @@ fn describe_assumptions(doc: &NodeFailure) -> String {
 }
 
 impl Report for NodeFailures {
-    fn page(&self, wide: bool) -> Page {
+    fn page(&self, options: &PageOptions) -> Page {
         let by_zone = self.failures.iter().any(|row| row.zone.is_some());
         let noun = if by_zone { "zone" } else { "node" };
-        let mut page = Page::new(format!("Failure of each {noun}"));
-        page.picture = wide.then(|| super::pictures::tiles::failures(self)).flatten();
-        page.add_section("", [each_headline(self, noun, wide).into()]);
+        let answer =
+            Answer::new(&self.header, &self.findings, &self.risks, &self.not_assessed, options);
+        let answer = Answer { verdict: self.verdict, ..answer };
+
         let headers =
             [if by_zone { "ZONE" } else { "NODE" }, "VERDICT", "STAY DOWN", "RECOVER", "WORST"];
-        let optional: &[&str] = if wide { &[] } else { &["RECOVER"] };
-        let mut table = Table::new(&headers, 3).optional(optional).limited(noun, wide);
+        let optional: &[&str] = if options.wide { &[] } else { &["RECOVER"] };
+        let mut table = Table::new(&headers, 3).optional(optional).limited(noun, options.wide);
         let (problems, worst) = (risks::by_node(&self.risks), worst_failure(self));
-        let mut rows = Vec::from_iter(&self.failures);
+        let mut rows: Vec<&FailureSummary> = self.failures.iter().collect();
         rows.sort_by_key(|row| worst.is_none_or(|worst| worst.nodes != row.nodes));
         for row in rows {
-            let own = row.nodes.first().and_then(|it| problems.get(it.as_str())).filter(|_| !wide);
-            let harm = own.and_then(|it| risks::describe_worst(it)).or_else(|| row.worst.clone());
-            table.push(summary_cells(row, harm), Vec::new());
-            table.grade_last(row.verdict, worst.is_some_and(|it| it.nodes == row.nodes));
-        }
-        page.add_section("Failures", [table.into()]);
-        Answer::new(&self.header, &self.findings, &self.risks).add_risks(
-            &mut page,
-            Commands::InPlan,
-            wide,
-        );
-        match worst {
-            Some(FailureSummary { zone: Some(zone), nodes, .. })
-                if nodes.len() > MAX_LISTED_NAMES && !zone.contains('/') =>
-            {
-                let selector = format!("topology.kubernetes.io/zone={zone}");
-                page.add_follow_up("Details", ["node-failure", "-l", &selector]);
-            }
-            Some(worst) => {
-                let nodes = worst.nodes.iter().map(String::as_str);
-                page.add_follow_up("Details", std::iter::once("node-failure").chain(nodes));
-            }
-            None => {}
+            let own = row.nodes.first().and_then(|node| problems.get(node.as_str()));
+            let harm =
+                if options.wide { None } else { own.and_then(|own| risks::describe_worst(own)) };
+            table.push(summary_cells(row, harm.or_else(|| row.worst.clone())), Vec::new());
+            table.grade_last(row.verdict, worst.is_some_and(|worst| worst.nodes == row.nodes));
         }
 
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
+        let (summary, caption) = answer.place_outcome(describe_failures(self, noun), false);
+        Page {
+            title: format!("Failure of each {noun}"),
+            label: answer.label(),
+            summary: answer.summary(summary),
+            risks: answer.blocks(|_| false),
+            tables: vec![Listing::new("Failures", table).with_caption(caption)],
+            steps: worst.map(|worst| details_step(worst, options)).into_iter().collect(),
+            footer: answer.footer([]),
+            picture: if options.wide { super::pictures::tiles::failures(self) } else { None },
+            ..Page::default()
+        }
     }
 
     /// Returns the nodes whose failure is not safe.
@@ -384,46 +318,39 @@ fn worst_failure(doc: &NodeFailures) -> Option<&FailureSummary> {
     node.and_then(|node| failure_of(doc, node)).or(Some(first))
 }
 
-fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
+fn describe_failures(doc: &NodeFailures, noun: &str) -> String {
     let worst = doc.failures.iter().filter(|row| row.verdict == doc.verdict);
-    let names = Vec::from_iter(worst.map(|row| row.name().to_owned()));
-    let all = pluralize(doc.failures.len(), noun);
-    let which = format!("{} of {all}", names.len());
-    let risk = risks::predicted(&doc.risks).next().filter(|_| doc.verdict != Verdict::Unknown);
+    let names: Vec<String> = worst.map(|row| row.name().to_owned()).collect();
+    let (all, list) =
+        (pluralize(doc.failures.len(), noun), abbreviated_list(&names, MAX_LISTED_NAMES));
     let any = match names.as_slice() {
         [one] => format!("{noun} {one}"),
-        _ => format!("any one of these {noun}s: {}", abbreviated_list(&names, MAX_LISTED_NAMES)),
+        _ => format!("any one of these {noun}s: {list}"),
     };
-    let mut clauses = vec![match risk {
-        Some(_) if doc.verdict == Verdict::Unsafe => {
-            format!("it is unsafe to lose {any}")
+    let mut clauses = vec![match doc.verdict {
+        Verdict::Unsafe => format!("it is unsafe to lose {any}"),
+        Verdict::AtRisk => format!("it is risky to lose {any}"),
+        Verdict::Safe => format!("the cluster survives the failure of any one of {all}"),
+        Verdict::Unknown => {
+            format!("the effect of a failure is unknown for {} of {all}: {list}", names.len())
         }
-        Some(_) => format!("it is risky to lose {any}"),
-        None if doc.verdict == Verdict::Safe => {
-            format!("the cluster survives the failure of any one of {all}")
-        }
-        None => format!(
-            "the effect of a failure is unknown for {which}: {}",
-            abbreviated_list(&names, MAX_LISTED_NAMES)
-        ),
     }];
-    clauses.extend(
-        doc.header
-            .provided
-            .iter()
-            .map(|provided| format!("it depends on whether {}", provided.describe_conditions())),
-    );
-    let to_do = worst_failure(doc).map(|worst| match risk {
-        Some(risk) => with_period(&risk.cure.text),
-        None => format!("see the details for {} (command below).", worst.name()),
-    });
-    let answer = Answer {
-        header: &doc.header,
-        verdict: doc.verdict,
-        findings: &doc.findings,
-        risks: &doc.risks,
+    if let Some(provided) = &doc.header.provided {
+        clauses.push(format!("it depends on whether {}", provided.describe_conditions()));
+    }
+    phrasing::join_sentences(&clauses)
+}
+
+fn details_step(worst: &FailureSummary, options: &PageOptions) -> Step {
+    let command = match &worst.zone {
+        Some(zone) if worst.nodes.len() > MAX_LISTED_NAMES && !zone.contains('/') => options
+            .follow_up(["node-failure", "-l", &format!("topology.kubernetes.io/zone={zone}")]),
+        _ => {
+            let nodes = worst.nodes.iter().map(String::as_str);
+            options.follow_up(std::iter::once("node-failure").chain(nodes))
+        }
     };
-    answer.open_with_summary(&phrasing::join_sentences(&clauses), risk, wide).with_to_do(to_do)
+    Step::new(format!("To see the details for {}", worst.name()), [command])
 }
 
 fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {
@@ -446,20 +373,4 @@ fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {
         Cell::new(temporary.as_deref().unwrap_or(EMPTY_CELL)),
         Cell::new(worst.as_deref().unwrap_or(EMPTY_CELL)),
     ]
-}
-
-/// Returns whether the cure of a risk is only what the emergency steps say.
-fn is_emergency_step(risk: &Risk) -> bool {
-    risk.cause == Cause::NeedsFencing && risk.cure.is_inevitable
-}
-
-/// Returns the reason that most rows share, which then stands once below the table.
-fn usual_delay(doc: &NodeFailure) -> Option<&String> {
-    let mut counts: BTreeMap<&String, usize> = BTreeMap::new();
-    for row in
-        doc.workloads.iter().filter(|row| is_listed(row) && row.cause == RecoveryCause::Toleration)
-    {
-        *counts.entry(&row.why).or_default() += 1;
-    }
-    counts.into_iter().max_by_key(|(_, count)| *count).map(|(why, _)| why)
 }

@@ -1,52 +1,29 @@
-//! The format-independent model of human-readable output: a page of sections.
+//! The page that people read, before a format lays it out.
 //!
-//! A document implements [`Report`] to build its page, and a renderer lays it out. A page holds
-//! plain, untrusted text, which each renderer escapes for its own format. This module does not deal
-//! with widths, colors or markup.
-//!
-//! An answer has five parts: the first risk, a table, the other risks, the commands, and what was not
-//! checked. Evidence is for `-o wide`.
+//! Every answer has the same five parts, in this order: a summary, risks, tables, steps and a footer.
+//! A document implements [`Report`] to fill them. Its text is plain and untrusted, so each format
+//! escapes it.
 
-use super::helm_values::GeneratedFix;
-use super::risk_block::RiskBlock;
-use super::terminal::headline_tint;
 use serde::Serialize;
 
-use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
-use crate::document::finding::Severity;
-use crate::document::finding::describe_absent_kinds;
-use crate::document::finding::{
-    Finding, FindingKey, MissingPermission, NotAssessed, Remedy, Verdict,
-};
-use crate::document::header::AssumptionBasis;
-use crate::document::header::{Assumption, Header};
+use crate::document::finding::{Finding, Location, ObjectRef, Severity, Verdict};
 use crate::document::helm_values::ReleaseValues;
-use crate::document::phrasing::capitalize;
-use crate::document::phrasing::pluralize;
-use crate::document::phrasing::with_period;
+use crate::document::phrasing::{
+    abbreviated_sentence_list, capitalize_clause, pluralize, uncapitalize_clause, with_period,
+};
 use crate::document::statement::Statement;
-use crate::render::accepted;
-use crate::render::findings::{self, FindingItem};
-use crate::render::pictures::Picture;
-use crate::render::pictures::grid::Grid;
-use crate::render::prometheus::Gauge;
-use crate::render::table::Table;
-use crate::text::shell::shell_quote;
 
-/// Label of the recommended action.
-pub(crate) const TO_DO_LABEL: &str = "To do";
-
-/// Label of a cost or a limit.
-pub(crate) const NOTE_LABEL: &str = "Note";
-
-/// Label of the recommended action's outcome.
-pub(crate) const RESULT_LABEL: &str = "Then";
+use super::options::PageOptions;
+use super::pictures::Picture;
+use super::pictures::grid::Grid;
+use super::prometheus::Gauge;
+use super::style::Tint;
+use super::table::Table;
 
 /// A command's result that can be rendered in the supported output formats.
 pub trait Report: Serialize {
-    /// Builds the page. `wide` includes every column, row, finding and piece of evidence.
-    fn page(&self, wide: bool) -> Page;
+    fn page(&self, options: &PageOptions) -> Page;
 
     /// Returns the lines for `-o name`, usually `kind/name` references to pass to kubectl.
     fn names(&self) -> Vec<String>;
@@ -67,672 +44,305 @@ pub trait Report: Serialize {
     }
 }
 
-/// Heading of the sections with the commands of the to-do.
-pub(crate) const CURE_HEADING: &str = "What to do";
-
-/// Heading of the sections that each have one risk.
-pub(crate) const RISKS_HEADING: &str = "Risks";
-
-/// Heading of the section with the steps for when a node has failed.
-pub(crate) const EMERGENCY_HEADING: &str = "If it happens";
-
-/// Label of the command that reverts a fix.
-pub(crate) const UNDO_LABEL: &str = "Afterwards";
-
-/// A command's human-readable output, before layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Page {
-    /// The title, such as `Drain of cp-1`.
+    /// The title in Markdown and HTML, such as `Drain of cp-1`.
     pub title: String,
-    /// The picture that follows the headline, in formats that can draw it.
+    /// It opens the summary, or else the first risk.
+    pub label: Option<Label>,
+    pub summary: Vec<String>,
+    pub risks: Vec<RiskBlock>,
+    pub tables: Vec<Listing>,
+    pub steps: Vec<Step>,
+    pub footer: Vec<String>,
+    /// The picture that follows the verdict in HTML.
     pub picture: Option<Picture>,
-    /// The sections, none of which is empty.
-    pub sections: Vec<Section>,
-    /// The position of a section that moves to the end if it would scroll out of a terminal.
-    pub(crate) essential_section: Option<usize>,
-    /// The gate of `--fail-on`.
-    pub gate: Gate,
+    /// The steps to tick off, which only Markdown and HTML have.
+    pub checklist: Vec<Step>,
+    /// The page of `explain`, in the syntax that [`crate::text::markdown`] parses.
+    pub article: Option<&'static str>,
+    /// The steps in a sentence, for the `headline` of JSON.
+    pub next: Option<String>,
 }
 
-/// Which findings fail a job.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Gate {
-    /// Those that are unsafe, if any.
-    #[default]
-    Severity,
-    /// Those that block the operation.
-    Blocked,
-    /// None.
-    Passed,
-}
-
-/// A group of related blocks.
+/// The verdict of a page.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Section {
-    /// The heading, for formats that show headings. May be empty.
-    pub heading: &'static str,
-    pub blocks: Vec<Block>,
-    /// Whether its commands ask about the same cluster, and so need the user's flags.
-    pub takes_source_args: bool,
-    /// The pointer to `values generate` that replaces the blocks, if that writes their values.
-    pub(crate) generated: Option<GeneratedFix>,
-}
-
-/// An element of a section.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Block {
-    /// The verdict and its summary.
-    Headline(Box<Headline>),
-    Risk(RiskBlock),
-    /// Findings in display order.
-    Findings(Vec<FindingItem>),
-    Table(Table),
-    /// A paragraph.
-    Prose(Prose),
-    /// A checklist item, in formats that support checkboxes.
-    Task(String),
-    /// Blocks that are meant for tickets and are omitted in the terminal.
-    TicketOnly(Vec<Block>),
-    /// Workloads by node and zone.
-    Grid {
-        grid: Grid,
-        /// The same facts as a list, for where the grid does not fit.
-        list: Vec<Block>,
-    },
-    /// A shell command that the user can paste.
-    Command {
-        /// A label such as `Predicted for`. May be empty.
-        label: String,
-        /// The command line, quoted for a shell.
-        command: String,
-    },
-    /// Helm values that the user can paste into a file.
-    Values(ReleaseValues),
-    /// Built-in Markdown, limited to the syntax that [`crate::text::markdown`] parses.
-    Markdown(&'static str),
-}
-
-impl Block {
-    /// Returns the contents of a `TicketOnly`, or the block itself for any other variant.
-    pub(crate) fn contents(&self) -> &[Self] {
-        match self {
-            Self::TicketOnly(blocks) => blocks,
-            block => std::slice::from_ref(block),
-        }
-    }
-}
-
-/// Splits blocks into the units that a format sets apart. Consecutive commands form one unit, so
-/// that they can be copied together. A label starts a new one.
-pub fn paragraphs(blocks: &[Block]) -> impl Iterator<Item = &[Block]> {
-    blocks.chunk_by(|one, next| {
-        matches!(one, Block::Command { .. })
-            && matches!(next, Block::Command { label, .. } if label.is_empty())
-    })
-}
-
-/// Returns the command lines among the blocks.
-pub(crate) fn command_lines(blocks: &[Block]) -> impl Iterator<Item = &String> {
-    blocks.iter().filter_map(|block| match block {
-        Block::Command { command, .. } => Some(command),
-        _ => None,
-    })
-}
-
-/// The summary at the top of a page: the verdict, its reason, and what to do.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Headline {
-    pub verdict: Verdict,
-    /// Whether accepted findings were excluded from the verdict.
-    pub accepted: bool,
-    /// Whether there was nothing to check. A `safe` verdict is then not called safe.
-    pub is_skipped: bool,
-    /// Whether a gate passes, although the verdict is not `safe`.
-    pub is_passed: bool,
-    /// The first risk, or else what was checked.
-    pub statement: Statement,
-    /// The position of that risk in its document.
-    pub risk: Option<usize>,
-    pub code: Option<Code>,
-    /// The severity of that risk.
-    pub severity: Severity,
-    /// A sentence about the whole answer, which stands above the risk.
-    pub summary: Option<String>,
-    /// The number of risks, which stands there if the first one is milder than the verdict.
-    pub counts: Option<String>,
-    /// The findings whose messages it states, so that the page does not repeat them.
-    pub stated: Vec<FindingKey>,
-    /// The cure of the worst risk.
-    pub to_do: Option<Prose>,
-    /// Names broken applications that have a later block.
-    pub broken: Option<Prose>,
-    /// A present outage that the verdict does not grade.
-    pub outage: Option<Prose>,
-    /// The steps and the result of a plan, for formats that have the headline but not the page.
-    pub plan: Option<String>,
-    /// Warnings and context, which follow the to-do.
-    pub notes: Vec<Prose>,
-}
-
-/// The start of a headline if there was nothing to check.
-pub(crate) const NOTHING_CHECKED: &str = "nothing was checked";
-
-impl Headline {
-    /// Creates a headline without a to-do and without notes.
-    pub(crate) fn new(verdict: Verdict, findings: &[Finding], text: String) -> Self {
-        let accepted = accepted_findings(findings).next().is_some();
-        let (is_skipped, is_passed, stated, to_do, plan, notes) = Default::default();
-        Self {
-            verdict,
-            accepted,
-            is_skipped,
-            is_passed,
-            statement: Statement::new(text),
-            risk: None,
-            code: None,
-            severity: Severity::Info,
-            summary: None,
-            counts: None,
-            broken: None,
-            stated,
-            to_do,
-            outage: None,
-            plan,
-            notes,
-        }
-    }
-
-    pub(crate) fn with_to_do(self, text: impl Into<Option<String>>) -> Self {
-        Self { to_do: text.into().map(|it| Prose::labelled(TO_DO_LABEL, it)), ..self }
-    }
-
-    /// Adds notes above those that it has.
-    pub(crate) fn with_notes(mut self, notes: impl IntoIterator<Item = Prose>) -> Self {
-        self.notes.splice(0..0, notes);
-        self
-    }
-
-    /// Adds the line that says where the cluster state came from.
-    pub(crate) fn with_source(mut self, header: &Header, wide: bool) -> Self {
-        self.notes.extend(describe_source(header, wide).map(Prose::text));
-        self
-    }
-
-    /// Returns the summary and the first risk as one text.
-    pub fn text(&self) -> String {
-        let own = with_period(&self.statement.to_string());
-        match &self.summary {
-            Some(summary) => format!("{summary} {own}"),
-            None => own,
-        }
-    }
-
-    /// Returns the block with the verdict, and that of the first risk if a summary comes before it.
-    pub(crate) fn blocks(&self) -> Vec<RiskBlock> {
-        let advice = self.to_do.iter().chain(&self.outage).cloned().collect();
-        let mut blocks = vec![RiskBlock {
-            code: self.code,
-            advice,
-            ..RiskBlock::new(self.severity, &self.statement)
-        }];
-        let above: Vec<&str> =
-            self.summary.iter().chain(&self.counts).map(String::as_str).collect();
-        if !above.is_empty() {
-            blocks.insert(0, RiskBlock::new(self.severity, &Statement::new(above.join(" "))));
-        }
-        (blocks[0].label, blocks[0].tint) = (self.label(), headline_tint(self));
-        blocks[0].reasons.splice(0..0, self.broken.clone());
-        blocks
-    }
-
-    /// Returns whether the verdict is `safe` only because there was nothing to check.
-    pub(crate) fn is_empty_pass(&self) -> bool {
-        self.is_skipped && self.verdict == Verdict::Safe && !self.accepted
-    }
-
-    /// Returns the uppercase verdict label that starts the headline.
-    pub fn label(&self) -> String {
-        if self.is_passed {
-            "PASSED".to_owned()
-        } else if self.is_empty_pass() {
-            "SKIPPED".to_owned()
-        } else {
-            accepted::verdict_label(self.verdict, self.accepted).to_uppercase()
-        }
-    }
-}
-
-/// A paragraph with an optional label.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Prose {
-    /// The indentation level.
-    pub depth: usize,
-    /// The label, without its colon. May be empty.
-    pub label: String,
+pub struct Label {
     pub text: String,
+    pub tint: Tint,
+    /// A present outage that the verdict does not grade.
+    pub outage: Option<String>,
 }
 
-impl Prose {
-    /// Creates a paragraph with a label.
-    pub(crate) fn labelled(label: impl Into<String>, text: impl Into<String>) -> Self {
-        Self { depth: 0, label: label.into(), text: text.into() }
-    }
-
-    /// Creates a paragraph with a cost or a limit of the command above it.
-    pub(crate) fn note(text: impl Into<String>) -> Self {
-        Self::labelled(NOTE_LABEL, text)
-    }
-
-    /// Creates a paragraph without a label.
-    pub fn text(text: impl Into<String>) -> Self {
-        Self::labelled("", text)
-    }
-
-    /// Indents the paragraph by `steps` more levels.
-    pub fn indented(self, steps: usize) -> Self {
-        Self { depth: self.depth + steps, ..self }
+impl Label {
+    pub(crate) fn new(verdict: Verdict, has_accepted: bool) -> Self {
+        let text = super::accepted::verdict_label(verdict, has_accepted).to_uppercase();
+        Self { text, tint: Tint::for_verdict(verdict, has_accepted), outage: None }
     }
 }
 
-impl From<Prose> for Block {
-    fn from(prose: Prose) -> Self {
-        Self::Prose(prose)
+/// A risk: what happens, why, and what to do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RiskBlock {
+    /// Its severity, or a word such as `note`.
+    pub label: &'static str,
+    pub tint: Tint,
+    pub size: Size,
+    pub effect: String,
+    /// The code to give to `explain`.
+    pub code: Option<Code>,
+    pub why: Option<String>,
+    pub to_do: Option<String>,
+    /// The line of a file that it is about.
+    pub excerpt: Option<Location>,
+    /// Its findings, with `-o wide`.
+    pub findings: Vec<Evidence>,
+    /// Its commands and values, with `-o wide`.
+    pub fix: Vec<Step>,
+    /// The `--accept` flags for it, with `-o wide`.
+    pub acceptance: Option<Step>,
+}
+
+/// The space that a risk gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Size {
+    Block,
+    /// Only its effect.
+    Line,
+    /// The footer counts it.
+    Counted,
+}
+
+/// The label of a block that does not count against the verdict.
+const NOTE: &str = "note";
+
+impl RiskBlock {
+    pub(crate) fn new(severity: Severity, statement: &Statement) -> Self {
+        Self {
+            label: if severity == Severity::Info { NOTE } else { severity.as_str() },
+            tint: Tint::for_severity(severity),
+            size: Size::Block,
+            effect: with_period(&capitalize_clause(&statement.effect)),
+            code: None,
+            why: statement.why.as_deref().map(with_period),
+            to_do: None,
+            excerpt: None,
+            findings: Vec::new(),
+            fix: Vec::new(),
+            acceptance: None,
+        }
+    }
+
+    pub(crate) fn note(effect: impl Into<String>) -> Self {
+        Self::new(Severity::Info, &Statement::new(effect))
+    }
+
+    pub(crate) fn with_to_do(self, text: &str) -> Self {
+        Self { to_do: (!text.is_empty()).then(|| with_period(text)), ..self }
+    }
+
+    /// Returns the lines below the effect, each with its label.
+    pub(super) fn lines(&self) -> Vec<(&'static str, &str)> {
+        if self.size != Size::Block {
+            return Vec::new();
+        }
+        let lines = [("Why", &self.why), ("To do", &self.to_do)];
+        lines.into_iter().filter_map(|(label, text)| Some((label, text.as_deref()?))).collect()
     }
 }
 
-impl From<Table> for Block {
-    fn from(table: Table) -> Self {
-        Self::Table(table)
+/// A finding below its risk.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Evidence {
+    pub code: Code,
+    /// It is `Info` for an accepted finding.
+    pub severity: Severity,
+    pub object: ObjectRef,
+    /// Its object and its node, or its place in a file.
+    pub subject: String,
+    pub message: String,
+    /// Its consequence, and the facts that support it.
+    pub facts: Vec<String>,
+    pub location: Option<Location>,
+}
+
+impl Evidence {
+    /// Returns its subject, with its message and its code unless its block has those.
+    pub(super) fn title(&self, risk: &RiskBlock) -> String {
+        let mut title = self.subject.clone();
+        if !risk.effect.ends_with(self.message.get(1..).unwrap_or_default()) {
+            title.push_str(&format!(": {}", self.message));
+        }
+        if risk.code != Some(self.code) {
+            title.push_str(&format!(" ({})", self.code.as_str()));
+        }
+        title
     }
 }
 
-impl From<Headline> for Block {
-    fn from(headline: Headline) -> Self {
-        Self::Headline(Box::new(headline))
+/// A table, with the lines above and below it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Listing {
+    /// The heading in Markdown and HTML.
+    pub heading: &'static str,
+    pub caption: Vec<String>,
+    pub table: Table,
+    /// The same rows by node, for where that fits.
+    pub grid: Option<Grid>,
+    pub legend: Vec<String>,
+}
+
+impl Listing {
+    pub(crate) fn new(heading: &'static str, mut table: Table) -> Self {
+        table.drop_empty_columns();
+        Self { heading, caption: Vec::new(), table, grid: None, legend: Vec::new() }
     }
+
+    pub(crate) fn with_caption(self, lines: impl IntoIterator<Item = String>) -> Self {
+        Self { caption: lines.into_iter().map(|line| sentence(&line)).collect(), ..self }
+    }
+
+    pub(crate) fn with_legend(self, lines: impl IntoIterator<Item = String>) -> Self {
+        Self { legend: lines.into_iter().map(|line| sentence(&line)).collect(), ..self }
+    }
+
+    fn is_empty(&self) -> bool {
+        self.table.is_empty() && self.caption.is_empty() && self.legend.is_empty()
+    }
+}
+
+pub(super) fn sentence(clause: &str) -> String {
+    with_period(&capitalize_clause(clause))
+}
+
+/// Commands or Helm values to paste, with their costs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Step {
+    /// It says when to take the step, and has no final colon.
+    pub heading: String,
+    pub values: Vec<ReleaseValues>,
+    /// The command lines, quoted for a shell.
+    pub commands: Vec<String>,
+    pub notes: Vec<String>,
+    /// Whether it undoes the step before it, and so must not run if both are pasted together.
+    pub is_undo: bool,
+}
+
+impl Step {
+    pub(crate) fn new(
+        heading: impl Into<String>,
+        commands: impl IntoIterator<Item = String>,
+    ) -> Self {
+        Self {
+            heading: heading.into(),
+            commands: commands.into_iter().collect(),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn with_notes(mut self, notes: impl IntoIterator<Item = String>) -> Self {
+        self.notes.extend(notes.into_iter().map(|note| with_period(&uncapitalize_clause(&note))));
+        self
+    }
+
+    /// Returns the step as lines of text without a layout.
+    pub(super) fn plain_lines(&self) -> Vec<String> {
+        let mut lines = vec![self.introduction()];
+        for (label, values) in self.values.iter().map(|values| label_and_lines(values, false)) {
+            lines.push(label);
+            lines.extend(values);
+        }
+        lines.extend_from_slice(&self.commands);
+        lines.extend(self.notes.iter().map(|note| format!("Note: {note}")));
+        lines
+    }
+
+    /// Returns the heading with the mark that leads to what follows it.
+    pub(super) fn introduction(&self) -> String {
+        if self.values.is_empty() && !self.commands.is_empty() {
+            format!("{}:", self.heading)
+        } else {
+            with_period(&self.heading)
+        }
+    }
+}
+
+/// Returns the label of some values, and their lines, which every format prints as they are.
+pub(super) fn label_and_lines(values: &ReleaseValues, ascii: bool) -> (String, Vec<String>) {
+    let label = match &values.release {
+        Some(release) => format!("Values for release {}:", release.name),
+        None => "Helm values:".to_owned(),
+    };
+    let yaml = values.to_yaml();
+    (label, yaml.lines().map(|line| crate::text::escape(line, ascii).into_owned()).collect())
 }
 
 impl Page {
-    /// Creates an empty page.
-    pub fn new(title: impl Into<String>) -> Self {
-        Self { title: title.into(), ..Self::default() }
-    }
-
-    /// Adds a command of this plugin that asks a further question about the same cluster.
-    pub(crate) fn add_follow_up(
-        &mut self,
-        label: &str,
-        arguments: impl IntoIterator<Item = impl AsRef<str>>,
-    ) {
-        let arguments = arguments.into_iter().map(|it| format!(" {}", shell_quote(it.as_ref())));
-        let command = format!("kubectl gpustack-ha{}", String::from_iter(arguments));
-        let blocks = vec![Block::Command { label: label.to_owned(), command }];
-        self.sections.push(Section {
-            heading: "Next",
-            blocks,
-            takes_source_args: true,
-            generated: None,
-        });
-    }
-
-    /// Appends flags to the commands of [`Self::add_follow_up`].
-    pub(crate) fn add_source_args(&mut self, args: &[String]) {
-        let sections = self.sections.iter_mut().filter(|it| it.takes_source_args);
-        for block in sections.flat_map(|section| &mut section.blocks) {
-            if let Block::Command { command, .. } = block {
-                command.extend(args.iter().map(|it| format!(" {it}")));
+    /// Returns the risks that are printed, each with its label and its tint.
+    pub(super) fn shown_risks(&self) -> impl Iterator<Item = (&str, Tint, &RiskBlock)> {
+        let shown = self.risks.iter().filter(|risk| risk.size != Size::Counted);
+        shown.enumerate().map(|(index, risk)| match &self.label {
+            Some(label) if index == 0 && self.summary.is_empty() => {
+                (label.text.as_str(), label.tint, risk)
             }
-        }
+            _ => (risk.label, risk.tint, risk),
+        })
     }
 
-    /// Raises the limit of the first table that omits rows. Returns false if there is none.
-    pub(crate) fn show_another_row(&mut self) -> bool {
-        let mut blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
-        blocks.any(|it| if let Block::Table(table) = it { table.show_another_row() } else { false })
-    }
-
-    /// Points to `-o wide` if the page omits rows.
-    pub(crate) fn add_wide_hint(&mut self) {
-        let mut blocks = self.sections.iter().flat_map(|section| &section.blocks);
-        if blocks.any(|block| matches!(block, Block::Table(table) if table.omits_rows())) {
-            self.add_section("", [Prose::text("-o wide has every row.").into()]);
-        }
-    }
-
-    /// Opens the page with `PASSED` instead of its verdict.
-    pub(crate) fn mark_as_passed(&mut self) {
-        let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
-        if let Some(Block::Headline(headline)) =
-            blocks.into_iter().find(|block| matches!(block, Block::Headline(_)))
-        {
-            headline.is_passed = true;
-        }
-    }
-
-    /// Adds a line below the verdict.
-    pub(crate) fn add_note(&mut self, note: Prose) {
-        let mut blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
-        if let Some(Block::Headline(headline)) = blocks.find(|it| matches!(it, Block::Headline(_)))
-        {
-            headline.notes.push(note);
-        }
+    pub(super) fn listings(&self) -> impl Iterator<Item = &Listing> {
+        self.tables.iter().filter(|listing| !listing.is_empty())
     }
 
     /// Returns the table with the objects that the user asked for.
     pub(crate) fn main_table(&self) -> Option<&Table> {
-        let blocks = self.sections.iter().flat_map(|section| &section.blocks);
-        let mut blocks = blocks.flat_map(|block| match block {
-            Block::Grid { list, .. } => list.as_slice(),
-            _ => std::slice::from_ref(block),
-        });
-        blocks.find_map(|block| match block {
-            Block::Table(table) if !table.is_secondary => Some(table),
-            _ => None,
-        })
+        let mut tables = self.tables.iter().map(|listing| &listing.table);
+        tables.find(|table| !table.is_empty() && !table.is_secondary)
     }
 
-    /// Returns the headline, if the page has one.
-    pub fn headline(&self) -> Option<&Headline> {
-        let mut blocks = self.sections.iter().flat_map(|section| &section.blocks);
-        blocks.find_map(|block| match block {
-            Block::Headline(headline) => Some(&**headline),
-            _ => None,
-        })
-    }
-
-    /// Adds a section after dropping empty tables and columns. Adds nothing if no block remains.
-    pub(crate) fn add_section(
-        &mut self,
-        heading: &'static str,
-        blocks: impl IntoIterator<Item = Block>,
-    ) {
-        let mut blocks: Vec<Block> = blocks.into_iter().collect();
-        blocks.retain_mut(|block| match block {
-            Block::Table(table) => {
-                table.drop_empty_columns();
-                !table.is_empty()
-            }
-            Block::TicketOnly(blocks) => !blocks.is_empty(),
-            _ => true,
-        });
-        if !blocks.is_empty() {
-            self.sections.push(Section {
-                heading,
-                blocks,
-                takes_source_args: false,
-                generated: None,
-            });
-        }
-    }
-
-    /// Adds a fix, which gives way to `values generate` if that writes its values.
-    pub(super) fn add_cure(&mut self, blocks: Vec<Block>, generated: Option<GeneratedFix>) {
-        if !blocks.is_empty() {
-            let heading = CURE_HEADING;
-            self.sections.push(Section { heading, blocks, takes_source_args: false, generated });
-        }
-    }
-
-    /// Returns each section with the heading to print, which is `None` if it is empty or repeats
-    /// the previous section's.
-    pub(crate) fn sections_with_headings(
-        &self,
-    ) -> impl Iterator<Item = (&Section, Option<&'static str>)> {
-        let previous =
-            std::iter::once("").chain(self.sections.iter().map(|section| section.heading));
-        self.sections.iter().zip(previous).map(|(section, previous)| {
-            let heading =
-                Some(section.heading).filter(|heading| !heading.is_empty() && *heading != previous);
-            (section, heading)
-        })
-    }
-
-    /// Adds findings with their evidence. Without `wide`, the messages of the headline are omitted.
-    pub(crate) fn add_findings<'a>(
-        &mut self,
-        findings: impl IntoIterator<Item = &'a Finding>,
-        wide: bool,
-    ) {
-        self.add_items(findings::items(findings.into_iter().collect(), self.stated(), wide));
-    }
-
-    /// Returns the findings whose messages the headline states.
-    pub(crate) fn stated(&self) -> &[FindingKey] {
-        self.headline().map_or(&[], |it| &it.stated)
-    }
-
-    /// Adds a "Findings" section, unless `items` is empty.
-    pub(crate) fn add_items(&mut self, items: Vec<FindingItem>) {
-        if !items.is_empty() {
-            self.add_section("Findings", [Block::Findings(items)]);
-        }
-    }
-
-    /// Returns the findings that the page lists so far.
-    pub(crate) fn finding_items_mut(&mut self) -> impl Iterator<Item = &mut FindingItem> {
-        let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
-        blocks.flat_map(|block| match block {
-            Block::Findings(items) => items.as_mut_slice(),
-            _ => &mut [],
-        })
-    }
-
-    /// Hides the remedies of some listed findings, because the page has that advice elsewhere.
-    pub(crate) fn hide_remedies(&mut self, is_hidden: impl Fn(&FindingItem) -> bool) {
-        for item in self.finding_items_mut().filter(|item| is_hidden(item)) {
-            item.remedy = Remedy::default();
-        }
-    }
-
-    /// Adds the commands of the to-do, and removes that fix from the findings above.
-    pub(crate) fn add_fix(&mut self, remedy: &Remedy) {
-        self.hide_remedies(|item| findings::same_fix(&item.remedy, remedy));
-        let label = if remedy.is_read_only() { "Details" } else { "To fix it" }.to_owned();
-
-        let command =
-            remedy.command.as_ref().map(|it| Block::Command { label, command: it.to_string() });
-        let undo = remedy
-            .undo
-            .as_ref()
-            .map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
-        let values = remedy.releases().into_iter().map(Block::Values);
-        let commands: Vec<Block> = command.into_iter().chain(undo).collect();
-        let settings: Vec<_> = remedy.values_key.iter().chain(&remedy.more_values).collect();
-        let generated = GeneratedFix::of_settings(
-            "A Helm upgrade fixes this risk",
-            &settings,
-            commands.clone(),
-        );
-        self.add_cure(commands.into_iter().chain(values).collect(), generated);
-    }
-
-    /// Adds the "Not checked" sections. Gaps that cannot change the verdict are shown only with
-    /// `wide`, or as limits of a `safe` verdict.
-    pub(crate) fn add_not_assessed(&mut self, gaps: &[NotAssessed], wide: bool) {
-        let (matters, mut rest): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
-            gaps.iter().partition(|gap| gap.affects_verdict);
-        if !wide && self.headline().is_some_and(|it| it.verdict != Verdict::Safe) {
-            rest.clear();
-        }
-        for (title, gaps) in [
-            ("Not checked (could change the verdict):", matters),
-            ("Not checked (does not change the verdict):", rest),
-        ] {
-            if gaps.is_empty() {
-                continue;
-            }
-            let mut blocks = vec![Prose::text(title).into()];
-            // Several lists are usually missing together, and one new capture has all of them.
-            let (absent, others): (Vec<_>, Vec<_>) =
-                gaps.iter().partition(|gap| gap.absent_kind.is_some());
-            let gaps = match describe_absent_kinds(&absent) {
-                Some(text) if !wide && absent.len() > 1 => {
-                    blocks.push(
-                        Prose::text(format!(
-                            "{}. -o wide lists the checks that need them.",
-                            capitalize(&text)
-                        ))
-                        .indented(1)
-                        .into(),
-                    );
-                    others
-                }
-                _ => gaps,
-            };
-            for gap in merge_by_reason(gaps, wide) {
-                let text = format!("Could not check {}: {}", gap.what, with_period(&gap.why));
-                blocks.push(Prose::text(text).indented(1).into());
-                if let Some(permission) = &gap.missing_right {
-                    blocks.push(
-                        Prose::labelled(
-                            "missing permission",
-                            describe_missing_permission(permission),
-                        )
-                        .indented(2)
-                        .into(),
-                    );
-                }
-            }
-            self.add_section("Not checked", blocks);
-        }
-    }
-
-    /// Adds the assumptions. The user's own go into the headline, and those about unread data into
-    /// a one-line section. Without `wide`, it omits those that could not change the verdict.
-    pub(crate) fn add_assumptions(&mut self, assumed: &[Assumption], wide: bool) {
-        let is_unsafe = self.headline().is_some_and(|headline| headline.verdict == Verdict::Unsafe);
-        let shown = assumed.iter().filter(|assumed| match assumed.basis {
-            AssumptionBasis::Minor => wide,
-            AssumptionBasis::Unread => wide || !is_unsafe,
-            AssumptionBasis::Unknowable | AssumptionBasis::Given => true,
-        });
-        let (given, unread): (Vec<&Assumption>, Vec<&Assumption>) =
-            shown.partition(|assumed| assumed.is_given());
-        let given = given.iter().flat_map(|assumed| assumed.what.lines());
-        let given = given.map(|line| Prose::labelled("With", line));
-        let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
-        let headline = blocks.into_iter().find_map(|block| match block {
-            Block::Headline(headline) => Some(headline),
-            _ => None,
-        });
-        match headline {
-            Some(headline) => drop(headline.notes.splice(0..0, given)),
-            None => {
-                let blocks = given.map(Block::from).collect();
-                self.sections.insert(
-                    0,
-                    Section { heading: "", blocks, takes_source_args: false, generated: None },
-                );
+    /// Returns the footer, and a line that counts what the page omits.
+    pub(super) fn footer_lines(&self) -> Vec<String> {
+        let counted = self.risks.iter().filter(|risk| risk.size == Size::Counted);
+        let (notes, risks): (Vec<_>, Vec<_>) = counted.partition(|risk| risk.tint == Tint::Faint);
+        let mut omitted = Vec::new();
+        for (count, noun) in [(risks.len(), "more risk"), (notes.len(), NOTE)] {
+            if count > 0 {
+                omitted.push(pluralize(count, noun));
             }
         }
-        let label = if unread.iter().all(|it| it.is_about_unread_objects()) {
-            "Assumed, because some objects were not read"
-        } else {
-            "Assumed"
-        };
-        match unread.as_slice() {
-            [] => {}
-            [only] => self
-                .add_section("Assumed", [Prose::labelled(label, with_period(&only.what)).into()]),
-            all => {
-                let lines = all
-                    .iter()
-                    .map(|assumed| Prose::text(with_period(&assumed.what)).indented(1).into());
-                self.add_section(
-                    "Assumed",
-                    std::iter::once(Prose::text(format!("{label}:")).into()).chain(lines),
-                );
-            }
+        if self.tables.iter().any(|listing| listing.grid.is_none() && listing.table.omits_rows()) {
+            omitted.push("every row".to_owned());
         }
-    }
-}
 
-/// Merges the gaps that have the same reason, unless `wide` is set.
-fn merge_by_reason(gaps: Vec<&NotAssessed>, wide: bool) -> Vec<NotAssessed> {
-    let mut groups: Vec<(&NotAssessed, Vec<String>)> = Vec::new();
-    for gap in gaps {
-        match groups.iter_mut().find(|(first, _)| !wide && first.why == gap.why) {
-            Some((_, subjects)) => subjects.push(gap.what.clone()),
-            None => groups.push((gap, vec![gap.what.clone()])),
+        let mut lines = self.footer.clone();
+        if !omitted.is_empty() {
+            lines.push(format!(
+                "-o wide has {}.",
+                abbreviated_sentence_list(&omitted, omitted.len())
+            ));
         }
+        lines
     }
-    let merge = |(first, subjects): (&NotAssessed, Vec<String>)| NotAssessed {
-        what: match subjects.len() - 1 {
-            0 => first.what.clone(),
-            others => format!("{} (and {})", first.what, pluralize(others, "related check")),
-        },
-        ..first.clone()
-    };
-    groups.into_iter().map(merge).collect()
-}
 
-/// Returns one line that says where the cluster state came from and when it was read.
-fn describe_source(header: &Header, wide: bool) -> Option<String> {
-    let cluster = &header.cluster;
-    if !wide {
-        let read = header.observed_at.as_ref()?;
-        if header.source == "files" {
-            return Some(format!("Cluster state of {read}, from the file."));
+    /// Returns the first risk that counts.
+    fn first_risk(&self) -> Option<&RiskBlock> {
+        self.risks.first().filter(|risk| risk.tint != Tint::Faint || self.summary.is_empty())
+    }
+
+    /// Returns the summary and the first risk as one text.
+    pub(crate) fn headline(&self) -> String {
+        let mut sentences = self.summary.clone();
+        if let Some(risk) = self.first_risk() {
+            sentences.push(risk.effect.clone());
+            sentences.extend(risk.why.as_deref().map(sentence));
         }
-        let place = match (&cluster.context, &cluster.server) {
-            (Some(context), Some(server)) => format!("Context {context} ({server})"),
-            (Some(context), None) => format!("Context {context}"),
-            (None, server) => format!("Cluster {}", server.as_ref()?),
-        };
-        return Some(format!("{place}, read at {}.", time_of_day(read)));
+        sentences.join(" ")
     }
-    let mut facts: Vec<String> = vec![format!("Source: {}", header.source)];
-    facts.extend(cluster.context.iter().map(|context| format!("context {context}")));
-    facts.extend(cluster.server.clone());
-    facts.extend(cluster.server_version.clone());
-    facts.extend(header.observed_at.iter().map(|time| format!("read at {time}")));
-    facts.push(match &header.install {
-        Some(install) => {
-            let chart = install
-                .chart_version
-                .as_deref()
-                .map_or_else(String::new, |version| format!(", chart {version}"));
-            format!("release {} in {}{chart}", install.release, install.namespace)
-        }
-        None => "without GPUStack's operator".to_owned(),
-    });
-    Some(facts.join(", "))
-}
 
-/// Formats `2026-12-24T14:02:33Z` as `14:02 UTC`.
-fn time_of_day(time: &str) -> String {
-    let clock = time.split_once('T').and_then(|(_, clock)| clock.get(..5));
-    clock.map_or_else(|| time.to_owned(), |clock| format!("{clock} UTC"))
-}
-
-fn describe_missing_permission(permission: &MissingPermission) -> String {
-    let resource = if permission.group.is_empty() {
-        permission.resource.clone()
-    } else {
-        format!("{}.{}", permission.resource, permission.group)
-    };
-    match &permission.namespace {
-        Some(namespace) => format!("{} {resource} in namespace {namespace}", permission.verb),
-        None => format!("{} {resource} in the whole cluster", permission.verb),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn gaps_with_one_reason_share_a_line_unless_the_page_is_wide() {
-        let gap = |what: &str, why: &str| NotAssessed {
-            what: what.to_owned(),
-            why: why.to_owned(),
-            affects_verdict: true,
-            missing_right: None,
-            absent_kind: None,
-        };
-        let gaps = [gap("a", "no PDBs"), gap("b", "no nodes"), gap("c", "no PDBs")];
-        let merged = merge_by_reason(gaps.iter().collect(), false);
-        assert_eq!(merged, [gap("a (and 1 related check)", "no PDBs"), gap("b", "no nodes")]);
-        assert_eq!(merge_by_reason(gaps.iter().collect(), true), gaps);
+    /// Returns the to-do of the first risk, and the steps, as one text.
+    pub(super) fn to_do(&self) -> Option<String> {
+        let own = self.first_risk().and_then(|risk| risk.to_do.clone());
+        let sentences: Vec<String> =
+            own.into_iter().chain(self.next.as_deref().map(with_period)).collect();
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 }

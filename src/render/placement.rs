@@ -5,19 +5,20 @@ use std::collections::BTreeMap;
 use std::cmp::Reverse;
 
 use crate::document::finding::Verdict;
-use crate::document::phrasing::abbreviated_sentence_list;
-use crate::document::phrasing::pluralize;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, with_period};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, describe_nodes, pluralize,
+    singular_or_plural,
+};
 use crate::document::placement::{
     ComponentPlacement, Leadership, LossOfNode, PlacementRows, PlacementStatus, Replica,
     ReplicaState,
 };
-use crate::render::page::{Block, Page, Prose};
+use crate::document::risk::Risk;
+use crate::render::page::Listing;
 use crate::render::pictures::Picture;
 use crate::render::pictures::grid::{Grid, GridReplica, GridRow, ReplicaMark};
 use crate::render::style::Tint;
-use crate::render::table::MIN_ROWS;
-use crate::render::table::{Cell, Table};
+use crate::render::table::{Cell, MIN_ROWS, Table};
 use crate::render::view;
 
 impl Leadership {
@@ -37,7 +38,6 @@ impl Leadership {
 
 impl view::ViewContent for PlacementRows {
     const TITLE: &str = "Placement";
-    const IS_BRIEF: bool = true;
 
     fn healthy_headline(doc: &PlacementStatus) -> String {
         let on_one_node: Vec<String> = doc
@@ -70,28 +70,30 @@ impl view::ViewContent for PlacementRows {
         is_empty.then(|| "no workload with a Ready replica was found".to_owned())
     }
 
-    fn add_tables(doc: &PlacementStatus, page: &mut Page, wide: bool) {
+    fn tables(doc: &PlacementStatus, wide: bool) -> Vec<Listing> {
+        let mut main = Listing::new("Components", component_table(doc, wide));
         if wide {
-            page.picture = picture(&doc.components);
-            page.add_section("Components", component_list(doc, wide));
-            page.add_section("Replicas", [replica_table(doc).into()]);
-            page.add_section("Losses", [loss_table(doc).into()]);
-            page.add_section("Leaders", [election_table(doc).into()]);
-        } else if doc.components.len() > MIN_ROWS + 1 {
-            page.add_section("Components", component_list(doc, wide));
-        } else if !doc.components.is_empty() {
-            let grid = grid(&doc.components);
-            page.add_section("Components", [Block::Grid { grid, list: component_list(doc, wide) }]);
+            return vec![
+                main.with_legend(summarize_daemon_sets(doc)),
+                Listing::new("Replicas", replica_table(doc)),
+                Listing::new("Losses", loss_table(doc)),
+                Listing::new("Leaders", election_table(doc)),
+                Listing::new("Nodes", node_table(doc)),
+            ];
         }
-        page.add_section("Nodes", [node_table(doc, wide).into()]);
-        let unmarked = unmarked_leaders(doc).filter(|_| !wide);
-        let scope =
-            format!("GPUStack only. -A adds {}.", pluralize(doc.other_workloads, "workload"));
-        let scope = (doc.other_workloads > 0).then(|| Prose::text(scope).into());
-        page.add_section(
-            "",
-            unmarked.into_iter().chain(summarize_daemon_sets(doc, wide)).chain(scope),
-        );
+        if (1..=MIN_ROWS + 1).contains(&doc.components.len()) {
+            main.grid = Some(grid(&doc.components, &doc.risks));
+        }
+        vec![main.with_legend(unmarked_leaders(doc).into_iter().chain(describe_cordons(doc)))]
+    }
+
+    fn hints(doc: &PlacementStatus) -> Vec<String> {
+        let hint = format!("-A adds {}", pluralize(doc.other_workloads, "workload"));
+        if doc.other_workloads > 0 { vec![hint] } else { Vec::new() }
+    }
+
+    fn picture(doc: &PlacementStatus) -> Option<Picture> {
+        picture(&doc.components)
     }
 
     fn names(&self) -> Vec<String> {
@@ -112,7 +114,7 @@ fn component_namer(components: &[ComponentPlacement]) -> fn(&ComponentPlacement)
     }
 }
 
-fn ready_cell(component: &ComponentPlacement) -> Cell {
+pub(super) fn ready_cell(component: &ComponentPlacement) -> Cell {
     let desired = component.desired.map_or_else(|| "?".to_owned(), |desired| desired.to_string());
     let tint = match component.desired {
         Some(desired) if component.ready < desired => {
@@ -125,10 +127,10 @@ fn ready_cell(component: &ComponentPlacement) -> Cell {
 
 /// Builds the grid for an HTML page, unless there is no component.
 pub(super) fn picture(components: &[ComponentPlacement]) -> Option<Picture> {
-    (!components.is_empty()).then(|| Picture::Grid(grid(components)))
+    (!components.is_empty()).then(|| Picture::Grid(grid(components, &[])))
 }
 
-fn grid(components: &[ComponentPlacement]) -> Grid {
+fn grid(components: &[ComponentPlacement], risks: &[Risk]) -> Grid {
     let name = component_namer(components);
     let rows = components.iter().map(|component| {
         let (effect, tint) = describe_node_loss(component);
@@ -137,7 +139,7 @@ fn grid(components: &[ComponentPlacement]) -> Grid {
             ready: ready_cell(component),
             replicas: grid_replicas(component),
             effect: Cell::new(effect).tinted(tint),
-            notes: unready_reasons(component),
+            notes: unready_reasons(component, risks),
         }
     });
     Grid { rows: rows.collect() }
@@ -165,8 +167,16 @@ fn grid_replicas(component: &ComponentPlacement) -> Vec<GridReplica> {
     replicas
 }
 
-/// Says why replicas are not Ready, and whether such a replica holds a lease.
-fn unready_reasons(component: &ComponentPlacement) -> Vec<String> {
+/// Says why replicas are not Ready, and whether such a replica holds a lease, unless a risk does.
+fn unready_reasons(component: &ComponentPlacement, risks: &[Risk]) -> Vec<String> {
+    let ComponentPlacement { kind, namespace, name, .. } = component;
+    let problems = risks.iter().flat_map(|risk| &risk.problems);
+    let origins = problems.filter_map(|problem| problem.finding.origin.as_ref());
+    let mut explained = origins.flat_map(|origin| &origin.workloads);
+    if explained.any(|workload| workload.is_named(kind, namespace, name)) {
+        return Vec::new();
+    }
+
     let unready = component.replicas.iter().filter(|replica| replica.state != ReplicaState::Ready);
     let reasons = unready.filter_map(|replica| {
         let leads = if replica.leads.is_empty() { "" } else { " holds the lease and" };
@@ -179,15 +189,6 @@ fn unready_reasons(component: &ComponentPlacement) -> Vec<String> {
     reasons.collect()
 }
 
-/// Builds the table of components, with the explanation of its `*`.
-fn component_list(doc: &PlacementStatus, wide: bool) -> Vec<Block> {
-    let mut table = component_table(doc, wide);
-    table.drop_empty_columns();
-    let leads = doc.components.iter().any(|component| !component.leader_nodes.is_empty());
-    let legend = leads.then(|| Prose::text("* holds the lease.").into());
-    std::iter::once(table.into()).chain(legend).collect()
-}
-
 fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
     let zoned = doc.components.iter().any(|component| !component.loss_of_zone.is_empty());
     let headers: &[&'static str] = if zoned {
@@ -198,6 +199,9 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
     let name = component_namer(&doc.components);
     let are_ready = doc.components.iter().all(|component| ready_cell(component).tint.is_none());
     let mut table = Table::new(headers, 2).wrapping();
+    if doc.components.iter().any(|component| !component.leader_nodes.is_empty()) {
+        table.legend = Some("* holds the lease.");
+    }
     if !wide {
         table = table.optional(if are_ready { &["ZONES", "READY"] } else { &["ZONES"] });
     }
@@ -224,7 +228,7 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
             cells.push(Cell::new(list_zones(component)));
         }
         cells.push(Cell::new(words).tinted(tint));
-        table.push(cells, unready_reasons(component));
+        table.push(cells, unready_reasons(component, &doc.risks));
         table.grade_last(grade(component), false);
     }
     table
@@ -317,6 +321,9 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
             (0, None) => "down".to_owned(),
             (left, _) => format!("{left} left, but {services} down"),
         };
+        if component.is_housekeeping {
+            return (format!("{text} (harmless)"), None);
+        }
         let lasts = first.outage.is_some_and(|outage| outage.may_stay_down());
         return (text, Some(if services.is_empty() && !lasts { Tint::Risk } else { Tint::Bad }));
     }
@@ -461,10 +468,8 @@ fn loss_table(doc: &PlacementStatus) -> Table {
     table
 }
 
-/// Builds the node table. Without `wide`, omits nodes that are Ready and not cordoned.
-fn node_table(doc: &PlacementStatus, wide: bool) -> Table {
-    let mut table =
-        Table::new(&["NODE", "STATE", "HAS PODS OF", "ZONE", "TAINTS"], 2).limited("node", wide);
+fn node_table(doc: &PlacementStatus) -> Table {
+    let mut table = Table::new(&["NODE", "STATE", "HAS PODS OF", "ZONE", "TAINTS"], 2);
     for node in &doc.nodes {
         let state = match (node.ready, node.cordoned) {
             (None, _) => "not read",
@@ -473,9 +478,6 @@ fn node_table(doc: &PlacementStatus, wide: bool) -> Table {
             (Some(true), Some(true)) => "Ready, cordoned",
             (Some(true), _) => "Ready",
         };
-        if !wide && state == "Ready" {
-            continue;
-        }
         let tint = (state != "Ready").then_some(Tint::Risk);
         table.push(
             vec![
@@ -492,14 +494,11 @@ fn node_table(doc: &PlacementStatus, wide: bool) -> Table {
 }
 
 /// Explains why components have no marked leader.
-fn unmarked_leaders(doc: &PlacementStatus) -> Option<Block> {
+fn unmarked_leaders(doc: &PlacementStatus) -> Option<String> {
     let name = component_namer(&doc.components);
     // Group the components without a marked leader by reason.
     let mut unmarked: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for component in doc.components.iter().filter(|component| component.desired != Some(0)) {
-        if component.elects == Some(false) {
-            unmarked.entry("leader election is off").or_default().push(name(component));
-        }
         let several = component.elections.len() > 1;
         for election in &component.elections {
             let Some(why) = election.state.why_unmarked() else { continue };
@@ -511,22 +510,21 @@ fn unmarked_leaders(doc: &PlacementStatus) -> Option<Block> {
         .iter()
         .map(|(why, names)| format!("{} ({why})", abbreviated_list(names, MAX_LISTED_NAMES)));
     let reasons: Vec<String> = reasons.collect();
-    (!reasons.is_empty())
-        .then(|| Prose::labelled("No leader shown", with_period(&reasons.join("; "))).into())
+    (!reasons.is_empty()).then(|| format!("No leader is shown for {}", reasons.join(", or for ")))
 }
 
-/// Summarizes the readiness of the DaemonSets that lack a pod, or with `wide` of all.
-fn summarize_daemon_sets(doc: &PlacementStatus, wide: bool) -> Option<Block> {
-    let sets: Vec<String> = doc
-        .daemon_sets
-        .iter()
-        .filter(|set| set.ready < set.desired || wide && set.ready > 0)
-        .map(|set| format!("{} {}/{}", set.name, set.ready, set.desired))
-        .collect();
-    (!sets.is_empty()).then(|| {
-        Prose::labelled("DaemonSets (a drain does not evict them)", with_period(&sets.join(", ")))
-            .into()
-    })
+fn describe_cordons(doc: &PlacementStatus) -> Option<String> {
+    let cordoned = doc.nodes.iter().filter(|node| node.cordoned == Some(true));
+    let names: Vec<String> = cordoned.map(|node| node.name.clone()).collect();
+    let is = singular_or_plural(names.len(), "is", "are");
+    (!names.is_empty()).then(|| format!("{} {is} cordoned", describe_nodes(&names)))
+}
+
+fn summarize_daemon_sets(doc: &PlacementStatus) -> Option<String> {
+    let sets = doc.daemon_sets.iter().filter(|set| set.ready < set.desired || set.ready > 0);
+    let sets: Vec<String> =
+        sets.map(|set| format!("{} {}/{}", set.name, set.ready, set.desired)).collect();
+    (!sets.is_empty()).then(|| format!("A drain does not evict the DaemonSets {}", sets.join(", ")))
 }
 
 impl ReplicaState {

@@ -1,22 +1,25 @@
 //! Renders the result of `drain-preflight`.
 
-use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
-use crate::document::outcome::DrainOutcome;
+use crate::document::codes::Code;
+use crate::document::drainer_run::OtherDrainer;
+use crate::document::finding::{Certainty, Finding};
+use crate::document::models::ServedModel;
+use crate::document::outcome::{DrainOutcome, describe_outcome};
 use crate::document::phrasing;
-use crate::document::plan;
-use crate::document::plan::LastingChange;
+use crate::document::phrasing::MAX_LISTED_NAMES;
 use crate::document::preflight::{
     DrainPreflight, LeaderRow, OutageEnd, ServedKind, UnservedRow, WorkloadLoss,
 };
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::{Block, CURE_HEADING, Page, Report};
+use crate::render::answer::Answer;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, RiskBlock};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::{evictions, headline, models, next_node, plans, risks};
+use crate::render::{drain_steps, drained_workloads, evictions, models, next_node};
 
 impl Report for DrainPreflight {
-    fn page(&self, wide: bool) -> Page {
-        build_page(self, wide)
+    fn page(&self, options: &PageOptions) -> Page {
+        build_page(self, options)
     }
 
     /// Returns the removed pods in eviction order. Like kubectl's `-o name`, omits namespaces.
@@ -37,96 +40,96 @@ impl Report for DrainPreflight {
     }
 }
 
-fn build_page(doc: &DrainPreflight, wide: bool) -> Page {
-    let mut page = Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)));
-    page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
-    page.add_section("", [headline::headline(doc, wide).into()]);
-    page.add_section("Nodes", [node_table(doc, wide).into()]);
-    page.add_section("Workloads", super::drained_workloads::blocks(doc, wide));
+fn build_page(doc: &DrainPreflight, options: &PageOptions) -> Page {
+    let wide = options.wide;
+    let unknown = describe_unknown(doc);
+    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks, &doc.not_assessed, options);
+    let answer = Answer { unknown: unknown.as_deref(), ..answer };
+    let (steps, mut hints) = drain_steps::steps(doc, answer);
 
-    page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
-    let answer = Answer::new(&doc.header, &doc.findings, &doc.risks);
-    if !wide {
-        answer.add_risks(&mut page, Commands::InPlan, wide);
-        page.add_findings(
-            doc.findings
-                .iter()
-                .filter(|finding| doc.risks.is_empty() && is_worth_a_note(doc, finding)),
-            wide,
-        );
-        let is_down = |object: &ObjectRef| {
-            let mut down = doc.losses.iter().filter(|it| it.is_down());
-            down.any(|it| {
-                it.name == object.name && Some(&it.namespace) == object.namespace.as_ref()
-            })
-        };
-        // The result of a plan says which requests fail with it.
-        if doc.ways.first().is_none_or(|plan| plan.is_unchanged_drain) {
-            page.add_section("", super::requests::note(&doc.findings, is_down));
-        }
-    }
-    let go_ahead = doc.deciding_finding().is_none() && doc.header.provided.is_none();
-    if go_ahead {
-        page.add_section(CURE_HEADING, plans::command_blocks(&plan::unchanged_drain_plan(doc)));
-    }
-    page.add_section(CURE_HEADING, plans::introduction(doc).map(Block::from));
-    page.add_section(CURE_HEADING, plans::blocks(doc, wide));
-    let fix = doc.remedy_without_plan();
-    if let Some(fix) = fix.filter(|_| !wide) {
-        page.add_fix(fix);
-    }
-    let is_one_risk = risks::predicted(&doc.risks).nth(1).is_none();
-    if wide || is_one_risk && fix.is_none_or(|fix| fix.command.is_none()) {
-        let reasons = plans::explain_no_plan(&doc.no_way_out, doc.ways.is_empty(), wide);
-        page.add_section(CURE_HEADING, reasons);
-    }
-    add_lasting_values(&mut page, doc);
+    let is_changed = doc.ways.first().is_some_and(|plan| !plan.is_unchanged_drain);
+    let mut risks = answer.blocks(|finding| {
+        // With a plan, its step has them.
+        !is_changed && matches!(finding.code, Code::JobInterrupted | Code::ReplicasShareNode)
+    });
+    let position = risks.iter().take_while(|risk| risk.tint != Tint::Faint).count();
+    risks.splice(position..position, reboot_blocks(doc));
+
+    let mut tables = vec![
+        Listing::new("Nodes", node_table(doc, wide)),
+        drained_workloads::listing(doc, wide),
+        Listing::new("Models", models::table(&doc.models)),
+    ];
     if wide {
-        answer.add_risks(&mut page, Commands::InPlan, wide);
-        page.add_section("Pods", [evictions::table(doc).into()]);
-        page.add_section("No endpoints", [unserved_table(doc).into()]);
-        page.add_section("Leaders", [leader_table(doc).into()]);
-        page.add_section("Afterwards", next_node::blocks(doc));
+        tables.extend([
+            Listing::new("Pods", evictions::table(doc))
+                .with_legend(next_node::describe_aftermath(doc)),
+            Listing::new("No endpoints", unserved_table(doc)),
+            Listing::new("Leaders", leader_table(doc)),
+        ]);
+        hints.push(format!("This predicts `{}`", doc.drain_command));
+    } else if !doc.moving.is_empty() && doc.models.iter().any(ServedModel::is_only_replica) {
+        hints.push("To interrupt no model, move it first with the commands of -o wide".to_owned());
     }
-    page.add_not_assessed(&doc.not_assessed, wide);
-    // If no pod is evicted, none is created, so assumptions about unread data do not matter.
-    let idle = doc.removed_pods().count() == 0 && doc.deciding_finding().is_none();
-    let assumed = doc.header.assumed.iter().filter(|assumed| assumed.is_given() || !idle);
-    page.add_assumptions(&assumed.cloned().collect::<Vec<_>>(), wide);
-    let shown = match doc.ways.first() {
-        Some(plan) => !wide || plan.drain_command == doc.drain_command,
-        None => {
-            go_ahead || fix.is_some_and(|fix| fix.command.as_deref() == Some(&doc.drain_command))
-        }
+    if wide || doc.header.provided.is_none() {
+        hints.extend(doc.other_drainers.iter().map(OtherDrainer::describe));
+    }
+
+    Page {
+        title: format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)),
+        label: answer.label(),
+        summary: answer.summary(summary(doc)),
+        risks,
+        tables,
+        steps,
+        footer: answer.footer(hints),
+        picture: if wide { super::pictures::moves::picture(doc) } else { None },
+        next: drain_steps::describe(doc),
+        ..Page::default()
+    }
+}
+
+/// Says how the drain ends if what was not checked changes nothing.
+fn describe_unknown(doc: &DrainPreflight) -> Option<String> {
+    let Some(provided) = &doc.header.provided else {
+        let start = describe_outcome(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
+        return (doc.drain.outcome == DrainOutcome::Unknown).then_some(start);
     };
-    if !shown {
-        let label = "Predicted for".to_owned();
-        page.add_section("", [Block::Command { label, command: doc.drain_command.clone() }]);
+    let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
+    let start = describe_outcome(&doc.nodes, outcome, provided.certainty);
+    Some(format!("{start}, provided that {}", provided.describe_conditions()))
+}
+
+/// Says how the drain ends, unless its first risk does, or it finishes despite a risk.
+fn summary(doc: &DrainPreflight) -> Vec<String> {
+    let start = describe_outcome(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
+    let finishes = doc.drain.certainly_finishes();
+    if let Some(risk) = doc.risks.first() {
+        let is_stated = doc.drain.reason(&doc.findings).is_some_and(|reason| risk.contains(reason))
+            || risk.code() == Some(Code::NotAssessed) && describe_unknown(doc).is_some();
+        if finishes || is_stated {
+            return Vec::new();
+        }
+        return vec![format!("{start}: {}", doc.drain.why)];
     }
-    page.add_wide_hint();
-    page
+
+    let mut outcome = format!("{start}: {}", doc.drain.why);
+    if finishes && doc.removed_pods().count() > 0 {
+        outcome = format!("{start}, and {}", drained_workloads::describe_evictions(doc));
+        if !doc.losses.iter().any(WorkloadLoss::is_down) {
+            outcome.push_str(". No workload loses its last Ready pod");
+        }
+    }
+    std::iter::once(outcome).chain(doc.avoided_traps.iter().cloned()).collect()
 }
 
-/// Adds the Helm values that remove the risks of the drain permanently.
-fn add_lasting_values(page: &mut Page, doc: &DrainPreflight) {
-    let cures = || doc.risks.iter().map(|risk| &risk.cure);
-    let of_plan = doc.ways.first().map_or(&[][..], |plan| &plan.lasting);
-    // Without a plan, the values of the first risk are on the page already.
-    let shown = doc.remedy_without_plan().is_some_and(|remedy| remedy.values_key.is_some());
-    let own = cures()
-        .skip(usize::from(shown))
-        .flat_map(|cure| &cure.values)
-        .cloned()
-        .map(LastingChange::Setting);
-    let changes: Vec<LastingChange> = of_plan.iter().cloned().chain(own).collect();
-    let (blocks, generated) = plans::permanent_values(&changes);
-    page.add_cure(blocks, generated);
-}
-
-/// Returns whether a drain without a risk shows an accepted finding, because nothing else on its page does.
-fn is_worth_a_note(doc: &DrainPreflight, finding: &Finding) -> bool {
-    let has_outage = |it: &WorkloadLoss| it.is_down() && it.matches_finding(finding);
-    finding.severity > Severity::Info && !doc.losses.iter().any(has_outage)
+/// Returns what a reboot stops, which the verdict of the drain does not grade.
+fn reboot_blocks(doc: &DrainPreflight) -> impl Iterator<Item = RiskBlock> {
+    let counted = doc.reboot.findings.iter().filter(|finding| finding.affects_verdict());
+    counted.take(MAX_LISTED_NAMES).map(|finding| {
+        let note = RiskBlock::note(format!("if you reboot, {}", finding.message));
+        RiskBlock { code: Some(finding.code), ..note }.with_to_do(&finding.remedy.text)
+    })
 }
 
 /// Builds the table of per-node outcomes for a drain of several nodes.
@@ -233,18 +236,18 @@ fn format_leader_gap(row: &LeaderRow) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::super::documents;
     use super::super::style::Style;
-    use super::super::terminal;
+    use super::super::{documents, terminal};
 
     use super::*;
     use crate::document::finding::Severity;
+    use crate::render::options::detail;
     use crate::text::width;
 
     fn render(doc: &DrainPreflight, columns: usize, wide: bool) -> String {
         let style = Style { color: false, width: columns, ascii: false, headers: true };
         let mut out = Vec::new();
-        terminal::write(&doc.page(wide), &style, &mut out).unwrap();
+        terminal::write(&doc.page(&detail(wide)), &style, &mut out).unwrap();
         String::from_utf8(out).unwrap()
     }
 
@@ -265,7 +268,11 @@ mod tests {
                     for line in documents::wrappable_lines(&text) {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
-                        let single_argument = !line.trim().trim_end_matches(" \\").contains(' ')
+                        let single_argument = !line
+                            .trim()
+                            .trim_start_matches("-p ")
+                            .trim_end_matches(" \\")
+                            .contains(' ')
                             && (columns < 60 || line.contains('\'') || line.contains("--accept="));
                         assert!(
                             single_argument || width(line) <= columns,
@@ -297,7 +304,7 @@ mod tests {
             let plain = render(&doc, 100, false);
             let mut out = Vec::new();
             terminal::write(
-                &doc.page(false),
+                &doc.page(&detail(false)),
                 &Style { color: true, width: 100, ascii: false, headers: true },
                 &mut out,
             )
@@ -307,7 +314,7 @@ mod tests {
             assert_eq!(anstream::adapter::strip_str(&colored).to_string(), plain);
             let mut out = Vec::new();
             terminal::write(
-                &doc.page(false),
+                &doc.page(&detail(false)),
                 &Style { color: false, width: 100, ascii: true, headers: true },
                 &mut out,
             )
@@ -320,7 +327,7 @@ mod tests {
     fn skipped_pods_are_counted() {
         let mut doc = documents::safe_drain();
         doc.evictions.retain(|row| row.action == crate::document::preflight::PodAction::Keep);
-        let text = render(&doc, 100, false);
+        let text = render(&doc, usize::MAX, true);
         assert!(text.contains("4 DaemonSet pods and 3 static pods stay."), "{text}");
     }
 
@@ -330,7 +337,7 @@ mod tests {
         assert!(!text.contains("every workload") && !text.contains("recreated"), "{text}");
         assert!(
             text.contains(
-                "missing permission: list poddisruptionbudgets.policy in namespace team-a\n"
+                "the permission to list poddisruptionbudgets.policy in namespace team-a.\n"
             ),
             "{text}"
         );
@@ -351,16 +358,13 @@ mod tests {
             }
         }
         let text = render(&doc, 100, false);
-        assert!(
-            text.contains("The drain evicts 202 pods. 4 DaemonSet pods and 3 static pods stay."),
-            "{text}"
-        );
+        assert!(text.contains("The drain evicts 202 pods."), "{text}");
         assert!(text.contains("blocks the drain") && text.contains(" more workloads"), "{text}");
         assert_eq!(render(&doc, 200, true).matches("web-39-").count(), 10);
     }
 
     #[test]
-    fn each_code_is_explained_once() {
+    fn findings_of_one_risk_share_a_block() {
         let mut doc = documents::at_risk_drain();
         let first = doc.findings[0].clone();
         for severity in [Severity::Unsafe, Severity::AtRisk, Severity::AtRisk, Severity::Info] {
@@ -368,7 +372,7 @@ mod tests {
         }
         assert_eq!(render(&doc, 100, false).matches("[host-port-collision]").count(), 1);
         let text = render(&doc, 100, true);
-        assert_eq!(text.matches("explain host-port-collision").count(), 1, "{text}");
+        assert_eq!(text.matches("gpustack-ha explain").count(), 1, "{text}");
     }
 
     #[test]
@@ -390,6 +394,6 @@ mod tests {
         doc.risks.counted.clear();
 
         doc.nodes = (1..=4).map(|index| format!("cp-{index}")).collect();
-        assert!(first(&doc).starts_with("SAFE     Draining 4 nodes finishes: "));
+        assert!(first(&doc).starts_with("SAFE     Draining 4 nodes finishes, and evicts "));
     }
 }

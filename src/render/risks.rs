@@ -35,7 +35,7 @@ impl Affected<'_> {
     }
 }
 
-/// Returns the risks that were predicted. The others are listed under "Not checked".
+/// Returns the risks that were predicted. The others are about what was not checked.
 pub(super) fn predicted(risks: &[Risk]) -> impl Iterator<Item = &Risk> + Clone {
     let is_gap = |it: &Risk| it.cause == Cause::Other(Code::NotAssessed);
     risks.iter().filter(move |it| it.severity > Severity::Info && !is_gap(it))
@@ -151,4 +151,18 @@ pub(super) fn by_node(risks: &[Risk]) -> BTreeMap<&str, Vec<&Problem>> {
         all.entry(problem.node.as_deref().unwrap_or_default()).or_default().push(problem);
     }
     all
+}
+
+/// Describes a problem and its event for a table cell, such as `down ~6m if its node fails`.
+pub(super) fn describe_case(problem: &Problem) -> String {
+    let harm = match side_effect(problem) {
+        Some(effect) if problem.cause != Cause::NoRoom => effect.to_owned(),
+        _ => effect(&problem.finding),
+    };
+    match problem.event {
+        EventKind::Drain => format!("{harm} in a drain"),
+        EventKind::Rollout => format!("{harm} in a rollout"),
+        EventKind::NodeFailure => format!("{harm} if a node fails"),
+        EventKind::CurrentState => harm,
+    }
 }

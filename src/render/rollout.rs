@@ -1,19 +1,18 @@
 //! Renders the result of `rollout-preflight`.
 
-use super::requests;
 use super::risks::{self, Affected};
-use super::terminal::severity_tint;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
-use crate::document::phrasing::capitalize_clause;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural, with_period,
 };
+use crate::document::requests;
 use crate::document::rollout::{
     ChangeSummary, CountRange, RolloutOutcome, RolloutPreflight, RolloutRow,
 };
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::{Block, Headline, NOTHING_CHECKED, Page, Prose, Report};
+use crate::render::answer::{Answer, NOTHING_CHECKED};
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, RiskBlock};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
@@ -82,63 +81,59 @@ impl RolloutPreflight {
         }
     }
 
-    fn headline(&self, wide: bool) -> Headline {
-        let answer = Answer::new(&self.header, &self.findings, &self.risks);
-        // A change that restarts nothing was checked, but a restart that replaces no pod was not.
-        let is_skipped =
-            self.change.is_none() && self.automatic().is_empty() && self.risks.is_empty();
-        let headline = match answer.first_risk() {
-            Some(risk) => answer.open_with_risk(risk, wide),
-            None if is_skipped => {
-                let why =
-                    self.describe_on_delete().unwrap_or_else(|| "no pod is replaced".to_owned());
-                answer.open_with(format!("{NOTHING_CHECKED}: {why}"), wide)
-            }
-            None => answer.open_with(self.healthy_summary(), wide),
-        };
+    /// Describes the change, and the outcome of the rollouts if a risk opens the answer.
+    fn caption(&self, wide: bool) -> Vec<String> {
+        let mut lines = Vec::new();
+        let has_code = |code| self.findings.iter().any(|finding| finding.code == code);
+        let is_rejected = has_code(Code::RolloutRejected);
+        if let Some(change) = &self.change {
+            lines.extend(describe_change(change, is_rejected, wide));
+        }
+        let is_open = self.risks.iter().all(|risk| risk.severity == Severity::Unknown);
+        if self.risks.is_empty() || self.rollouts.is_empty() {
+            return lines;
+        }
 
-        let mut notes = Vec::new();
-        let has_only_gaps = answer.verdict == Verdict::Unknown
-            && self.risks.iter().all(|risk| risk.severity == Severity::Unknown);
-        if has_only_gaps && !self.rollouts.is_empty() {
-            notes.push(Prose::text(format!("As far as is known, {}.", self.healthy_summary())));
+        if is_open {
+            lines.push(format!("As far as is known, {}", self.healthy_summary()));
+        } else if self.unfinished() > 1 {
+            let (count, all) = (self.unfinished(), self.rollouts.len());
+            lines.push(format!("{count} of {all} rollouts are at risk of not finishing"));
+        } else if self.unfinished() == 0 && !is_rejected && !has_code(Code::ReplacementNotCreated) {
+            // A narrow table drops the outcomes.
+            lines.push(self.describe_all_finished());
         }
-        if self.unfinished() > 1 {
-            let count = format!(
-                "{} of {} rollouts are at risk of not finishing.",
-                self.unfinished(),
-                self.rollouts.len()
-            );
-            notes.push(Prose::text(count));
-        }
-        let on_delete = self.describe_on_delete().filter(|_| !self.automatic().is_empty());
-        notes.extend(on_delete.map(|text| Prose::text(with_period(&text))));
-        let lowered = self
-            .findings
-            .iter()
-            .filter(|it| it.code == Code::ReplicasLowered && it.severity == Severity::Info);
-        notes
-            .extend(lowered.take(MAX_LISTED_NAMES).map(|it| Prose::text(with_period(&it.message))));
-        let is_rejected = self.findings.iter().any(|finding| finding.code == Code::RolloutRejected);
-        notes.extend(
-            self.change
-                .iter()
-                .flat_map(|change| describe_change(change, is_rejected, wide))
-                .map(Prose::text),
-        );
-
-        let dropped = self.change.as_ref().map_or(&[][..], |change| &change.dropped_values);
-        if !dropped.is_empty() {
-            let keys =
-                abbreviated_list(dropped, if wide { dropped.len() } else { MAX_LISTED_NAMES });
-            let drops = format!("The upgrade drops the release's values for {keys}");
-            let keep = "To keep them, add its values file or --reset-then-reuse-values.";
-            notes.insert(0, Prose::text(format!("{drops}. {keep}")));
-        }
-        Headline { is_skipped, ..headline }.with_notes(notes)
+        lines
     }
 
-    fn table(&self, wide: bool) -> Vec<Block> {
+    /// Returns the notes that are no findings of their own.
+    fn notes(&self, wide: bool) -> Vec<RiskBlock> {
+        let mut notes = Vec::new();
+        if let Some(dropped @ [_, ..]) =
+            self.change.as_ref().map(|change| &change.dropped_values[..])
+        {
+            let keys =
+                abbreviated_list(dropped, if wide { dropped.len() } else { MAX_LISTED_NAMES });
+            let note =
+                RiskBlock::note(format!("the upgrade drops the release's values for {keys}"));
+            notes.push(
+                note.with_to_do("to keep them, add its values file or --reset-then-reuse-values"),
+            );
+        }
+        if !self.automatic().is_empty() {
+            notes.extend(self.describe_on_delete().map(RiskBlock::note));
+        }
+        if !wide {
+            let is_down = |object: &ObjectRef| {
+                let mut down = self.rollouts.iter().filter(|row| row.lowest == 0);
+                down.any(|row| object.is_named(&row.kind, &row.namespace, &row.name))
+            };
+            notes.extend(requests::notes(&self.findings, is_down).into_iter().map(RiskBlock::note));
+        }
+        notes
+    }
+
+    fn table(&self, wide: bool) -> Listing {
         let headers =
             ["WORKLOAD", "OUTCOME", "MIN READY", "DOWN FOR", "STRATEGY", "AFTERWARDS", "EFFECT"];
         let optional: &[&str] = match self.unfinished() {
@@ -162,7 +157,7 @@ impl RolloutPreflight {
                 false => Cell::namespaced(&row.namespace, &row.name, wide),
             };
             let cells = vec![
-                name.tinted(own.map(|it| severity_tint(it.severity))),
+                name.tinted(own.map(|own| Tint::for_severity(own.severity))),
                 outcome(row),
                 Cell::new(format!("{}/{}", row.lowest, row.replicas)),
                 Cell::new(downtime_text(row, own)),
@@ -192,8 +187,7 @@ impl RolloutPreflight {
                 pluralize(self.unchanged.len(), "workload")
             ));
         }
-        let rest = (!rest.is_empty()).then(|| Prose::text(rest.join(" ")).into());
-        std::iter::once(table.into()).chain(rest).collect()
+        Listing::new("Rollouts", table).with_caption(self.caption(wide)).with_legend(rest)
     }
 }
 
@@ -289,49 +283,38 @@ fn range(CountRange { least, most }: CountRange) -> String {
 }
 
 impl Report for RolloutPreflight {
-    fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new("Rollout preflight");
-        page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
-        page.add_section("", [self.headline(wide).into()]);
-        page.add_section("Rollouts", self.table(wide));
-        // The opening has a risk instead, and a narrow table drops the outcomes.
-        let has_known_risk =
-            self.risks.first().is_some_and(|risk| risk.severity != Severity::Unknown);
-        let is_rejected = self.findings.iter().any(|finding| {
-            matches!(finding.code, Code::RolloutRejected | Code::ReplacementNotCreated)
+    fn page(&self, options: &PageOptions) -> Page {
+        let answer =
+            Answer::new(&self.header, &self.findings, &self.risks, &self.not_assessed, options);
+        // A change that restarts nothing was checked, but a restart that replaces no pod was not.
+        let is_skipped = self.change.is_none() && self.automatic().is_empty();
+        let summary = self.risks.is_empty().then(|| {
+            if is_skipped {
+                let why = self.describe_on_delete();
+                format!("{NOTHING_CHECKED}: {}", why.as_deref().unwrap_or("no pod is replaced"))
+            } else {
+                self.healthy_summary()
+            }
         });
-        if has_known_risk && !is_rejected && self.unfinished() == 0 {
-            page.add_section(
-                "Rollouts",
-                [Prose::text(with_period(&capitalize_clause(&self.describe_all_finished())))
-                    .into()],
-            );
-        }
-        let answer = Answer::new(&self.header, &self.findings, &self.risks);
-        answer.add_risks(&mut page, Commands::PerRisk, wide);
 
-        // The headline's notes have the lowered replicas.
-        let notes = self.findings.iter().filter(|it| {
-            (it.code != Code::ReplicasLowered || it.accepted) && !requests::covers(it)
+        let is_safe = risks::predicted(&self.risks).next().is_none();
+        let mut risks = answer.blocks(|finding| {
+            finding.code == Code::ReplicasLowered
+                || is_safe && !requests::CODES.contains(&finding.code)
         });
-        if !wide && risks::predicted(&self.risks).next().is_none() {
-            page.add_findings(notes.filter(|finding| finding.code != Code::NotAssessed), wide);
+        risks.extend(self.notes(options.wide));
+        let (steps, hint) = answer.first_fixes();
+        Page {
+            title: "Rollout preflight".to_owned(),
+            label: answer.label_unless_skipped(is_skipped),
+            summary: answer.summary(summary),
+            risks,
+            tables: vec![self.table(options.wide)],
+            steps,
+            footer: answer.footer(hint),
+            picture: if options.wide { super::pictures::timeline::rollouts(self) } else { None },
+            ..Page::default()
         }
-        let is_down = |object: &ObjectRef| {
-            let mut down = self.rollouts.iter().filter(|row| row.lowest == 0);
-            down.any(|row| {
-                row.name == object.name && Some(&row.namespace) == object.namespace.as_ref()
-            })
-        };
-        page.add_section("", requests::note(&self.findings, is_down).filter(|_| !wide));
-        if !wide {
-            answer.add_fixes(&mut page);
-        }
-
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
     }
 
     /// Returns the workloads whose rollout may not finish.

@@ -2,17 +2,19 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
-use crate::document::no_fix_reason::NoFixReason;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, capitalize, format_duration, pluralize, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, capitalize, format_duration, pluralize,
 };
 use crate::document::script::Script;
-use crate::document::stuck::RemainingPod;
-use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
-use crate::render::node_failure::emergency_blocks;
-use crate::render::page::{Block, CURE_HEADING, Page, Prose, RISKS_HEADING, Report};
-use crate::render::plans::{self, command_block};
+use crate::document::stuck::{
+    DrainerTimeout, FailedNode, HeldNode, HeldState, RemainingPod, StuckNodes,
+};
+use crate::render::answer::Answer;
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, Step};
+use crate::render::plans::{self};
 use crate::render::prometheus::{self, Gauge};
+use crate::render::steps::emergency_steps;
 use crate::render::stuck_risks;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
@@ -34,30 +36,37 @@ impl DrainerTimeout {
 }
 
 impl Report for StuckNodes {
-    fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new("Nodes being drained");
-        let (headline, risks) = stuck_risks::describe(self, wide);
-        page.add_section("", [headline.into()]);
-        page.add_section("Nodes", node_blocks(self, wide));
-        for risk in risks {
-            page.add_section(RISKS_HEADING, [risk]);
-        }
-        for node in self.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
-            page.add_section(CURE_HEADING, plan_blocks(node, wide));
-        }
+    fn page(&self, options: &PageOptions) -> Page {
+        // The assumptions are about the drains.
+        let mut header = self.header.clone();
+        header.assumed.retain(|assumed| assumed.is_given() || !self.nodes.is_empty());
+        let answer = Answer::new(&header, &self.findings, &[], &self.not_assessed, options);
+        let (summary, risks) = stuck_risks::describe(self, options);
+
+        let mut tables = vec![node_listing(self, options.wide)];
+        let stuck = self.nodes.iter().filter(|node| node.state == HeldState::Stuck);
+        let mut steps: Vec<Step> =
+            stuck.clone().flat_map(|node| plan_steps(node, options.wide)).collect();
         for node in &self.failed_nodes {
-            page.add_section("Failed nodes", failed_node_blocks(node, wide));
+            tables.push(Listing::new("Failed nodes", waiting_table(node, options.wide)));
+            let when = format!("To release the pods of {}", node.node);
+            steps.extend(emergency_steps(&when, &node.emergency_steps, &node.after_repair));
         }
-        page.add_section("Left by a drain", leftover_blocks(self));
-        page.add_section("Forgotten", fix_blocks(self));
-        if wide {
-            page.add_findings(&self.findings, wide);
+        steps.extend(remedy_steps(self));
+
+        let hints = stuck
+            .filter(|node| node.ways.is_empty())
+            .flat_map(|node| plans::explain_no_plan(&node.no_way_out, false, options.wide));
+        Page {
+            title: "Nodes being drained".to_owned(),
+            label: answer.label(),
+            summary: answer.summary(summary),
+            risks,
+            tables,
+            steps,
+            footer: answer.footer(hints),
+            ..Page::default()
         }
-        page.add_not_assessed(&self.not_assessed, wide);
-        if !self.nodes.is_empty() {
-            page.add_assumptions(&self.header.assumed, wide);
-        }
-        page
     }
 
     /// Returns the nodes, stuck ones first.
@@ -77,7 +86,7 @@ impl Report for StuckNodes {
 /// Number of nodes above which the table shows only those that need attention.
 const MAX_SHOWN_NODES: usize = 10;
 
-fn node_blocks(doc: &StuckNodes, wide: bool) -> Vec<Block> {
+fn node_listing(doc: &StuckNodes, wide: bool) -> Listing {
     let mut table = Table::new(&["NODE", "STATE", "SINCE", "BY", "PODS LEFT"], 3);
     let all = wide || doc.nodes.len() <= MAX_SHOWN_NODES;
     let shown = |node: &&HeldNode| all || node.state <= HeldState::Forgotten;
@@ -129,12 +138,8 @@ fn node_blocks(doc: &StuckNodes, wide: bool) -> Vec<Block> {
         table.push(cells, below.chain(ends).collect());
     }
     let left = doc.nodes.len() - doc.nodes.iter().filter(shown).count();
-    let mut blocks = vec![table.into()];
-    if left > 0 {
-        let text = format!("{} more: -o wide lists each.", pluralize(left, "node"));
-        blocks.push(Prose::text(text).into());
-    }
-    blocks
+    let more = (left > 0).then(|| format!("-o wide has {}", pluralize(left, "more node")));
+    Listing::new("Nodes", table).with_legend(more)
 }
 
 /// Returns how long the node has been held, or the start time if the snapshot has no timestamp.
@@ -146,90 +151,64 @@ fn held_for(node: &HeldNode) -> String {
     }
 }
 
-/// Lists what waits for a failed node, and the commands that release it.
-fn failed_node_blocks(node: &FailedNode, wide: bool) -> Vec<Block> {
-    let shown = if wide { node.waiting.len() } else { node.waiting.len().min(MAX_SHOWN_NODES) };
-    let mut table = Table::new(&["NODE", "POD", "WHY"], 2);
-    for pod in &node.waiting[..shown] {
+/// Lists the pods that wait for a failed node.
+fn waiting_table(node: &FailedNode, wide: bool) -> Table {
+    let mut table = Table::new(&["NODE", "POD", "WHY"], 2).limited("pod", wide);
+    for pod in &node.waiting {
         let name = Cell::new(format!("{}/{}", pod.namespace, pod.pod));
         let name = name.tinted(pod.needs_action.then_some(Tint::Bad));
         table.push(vec![Cell::new(&node.node), name, Cell::new(&pod.why)], Vec::new());
     }
-    let mut blocks = vec![table.into()];
-    if shown < node.waiting.len() {
-        let more = pluralize(node.waiting.len() - shown, "pod");
-        blocks.push(Prose::text(format!("{more} more: -o wide lists each.")).into());
-    }
-    blocks.extend(emergency_blocks("To release them", &node.emergency_steps, &node.after_repair));
-    blocks
+    table
 }
 
-fn plan_blocks(node: &HeldNode, wide: bool) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    let shown = if wide { node.ways.len() } else { 1 };
-    for plan in node.ways.iter().take(shown) {
-        blocks.push(
-            Prose::text(format!(
-                "With these commands for {}, {}",
-                node.node,
-                plans::describe_result(plan)
-            ))
-            .into(),
-        );
-        blocks.extend(plans::chain_commands(&plan.before, None));
-        blocks.extend(plans::restart_note(plan));
+fn plan_steps(node: &HeldNode, wide: bool) -> Vec<Step> {
+    let mut steps = Vec::new();
+    for plan in node.ways.iter().take(if wide { node.ways.len() } else { 1 }) {
+        let heading = format!("To let the drain of {} continue", node.node);
+        let mut own = plans::steps_with_result(heading, plan, None);
         if node.by.is_none_or(|by| by == "kubectl") {
-            blocks.push(Prose::text("If kubectl drain does not run any more:").into());
-            blocks.push(command_block(&plan.drain_command));
+            let heading = "If kubectl drain does not run any more";
+            own.insert(1, Step::new(heading, [plan.drain_command.clone()]));
         }
-        blocks.extend(plans::cleanup_blocks(&plan.after));
+        steps.extend(own);
     }
-    if node.ways.is_empty() && !node.no_way_out.is_empty() {
-        let reasons = Vec::from_iter(node.no_way_out.iter().map(NoFixReason::to_string)).join("; ");
-        blocks.push(
-            Prose::labelled(format!("No plan for {}", node.node), with_period(&reasons)).into(),
-        );
-    }
-    blocks
+    steps
 }
 
-/// Lists what unfinished drains have left, with the commands that undo it.
-fn leftover_blocks(doc: &StuckNodes) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    for finding in doc.findings.iter().filter(|finding| finding.code == Code::ChangesLeft) {
-        let node = &finding.object.name;
-        blocks.push(Prose::text(format!("Left by a drain of {node}:")).into());
-        blocks.extend(finding.evidence.iter().map(|change| Prose::text(change).indented(1).into()));
-        if let Some(command) = &finding.remedy.command {
-            blocks.push(Prose::text(format!("{}:", capitalize(&finding.remedy.text))).into());
-            blocks.push(command_block(command.to_string()));
+/// Returns the remedies that no plan has. All forgotten nodes share one command.
+fn remedy_steps(doc: &StuckNodes) -> Vec<Step> {
+    let has_plan =
+        |node: &String| doc.nodes.iter().any(|own| own.node == *node && !own.ways.is_empty());
+    let (mut steps, mut uncordons) = (Vec::new(), Vec::new());
+    for finding in &doc.findings {
+        let remedy = &finding.remedy;
+        if finding.code == Code::ChangesLeft {
+            let heading = format!(
+                "Changes were left by a drain of {}. {}",
+                finding.object.name,
+                capitalize(&remedy.text)
+            );
+            let step = Step::new(heading, remedy.command.iter().map(Script::to_string));
+            steps.push(step.with_notes(finding.evidence.clone()));
+            continue;
+        }
+        let Some(command) = &remedy.command else { continue };
+        match (finding.code, &finding.node) {
+            _ if finding.accepted || finding.node.as_ref().is_some_and(has_plan) => {}
+            (Code::NodeForgotten, _) => uncordons.push(command),
+            (_, Some(node)) => {
+                steps
+                    .push(Step::new(format!("For {node}, {}", remedy.text), [command.to_string()]));
+            }
+            (_, None) => {}
         }
     }
-    blocks
-}
-
-/// Returns the remedies for nodes without a plan. All forgotten nodes share one command.
-fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
-    let has_no_plan = |finding: &&Finding| {
-        let mut nodes = doc.nodes.iter().filter(|node| !node.ways.is_empty());
-        !nodes.any(|node| Some(&node.node) == finding.node.as_ref())
-    };
-    let open = doc
-        .findings
-        .iter()
-        .filter(|finding| !finding.accepted && finding.code != Code::ChangesLeft);
-    let (forgotten, others): (Vec<&Finding>, Vec<&Finding>) =
-        open.filter(has_no_plan).partition(|finding| finding.code == Code::NodeForgotten);
-    let mut blocks = Vec::new();
-    for finding in others {
-        let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };
-        blocks.push(Prose::text(format!("{node}: {}:", finding.remedy.text)).into());
-        blocks.push(command_block(line.to_string()));
+    if !uncordons.is_empty() {
+        steps.push(Step::new(
+            "If the work is over",
+            Script::merge(uncordons).iter().map(Script::to_string),
+        ));
     }
-    if !forgotten.is_empty() {
-        blocks.push(Prose::text("If the work is over:").into());
-        let uncordons = Script::merge(forgotten.iter().flat_map(|finding| &finding.remedy.command));
-        blocks.extend(uncordons.iter().map(|script| command_block(script.to_string())));
-    }
-    blocks
+    steps
 }

@@ -2,19 +2,21 @@
 
 use std::cmp::Reverse;
 
+use super::blocks;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, capitalize, pluralize, singular_or_plural, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, capitalize, pluralize,
+    singular_or_plural,
 };
+use crate::document::plan;
 use crate::document::statement::Statement;
 use crate::document::stuck::{HeldNode, HeldState, StuckNodes};
-use crate::render::accepted::accepted_reminder;
-use crate::render::answer::Answer;
-use crate::render::page::{Block, Headline, Prose, TO_DO_LABEL};
+use crate::render::options::PageOptions;
+use crate::render::page::{RiskBlock, Size};
 use crate::render::plans;
-use crate::render::risk_block::RiskBlock;
+use crate::render::steps::Fixes;
 
 struct NodeRisk<'a> {
     statement: Statement,
@@ -25,7 +27,7 @@ struct NodeRisk<'a> {
 
 impl<'a> NodeRisk<'a> {
     fn new(effect: String, finding: Option<&'a Finding>) -> Self {
-        let to_do = finding.map(|finding| finding.remedy.sentence_above_command());
+        let to_do = finding.map(|finding| finding.remedy.text.clone());
         Self { statement: Statement::new(effect), finding, to_do }
     }
 
@@ -35,21 +37,21 @@ impl<'a> NodeRisk<'a> {
             .map_or(Severity::Info, |finding| finding.severity)
     }
 
-    fn into_block(self) -> Block {
-        Block::Risk(RiskBlock {
-            code: self.finding.map(|finding| finding.code),
-            advice: self
-                .to_do
-                .iter()
-                .map(|text| Prose::labelled(TO_DO_LABEL, with_period(text)))
-                .collect(),
-            ..RiskBlock::new(self.severity(), &self.statement)
-        })
+    fn into_block(self) -> RiskBlock {
+        let mut block = RiskBlock::new(self.severity(), &self.statement);
+        if self.finding.is_some_and(|finding| finding.accepted) {
+            (block.label, block.size) = ("accepted", Size::Line);
+        }
+        let block = RiskBlock { code: self.finding.map(|finding| finding.code), ..block };
+        block.with_to_do(self.to_do.as_deref().unwrap_or_default())
     }
 }
 
-/// Returns the opening with the worst risk, and a block for each other risk.
-pub(super) fn describe(doc: &StuckNodes, wide: bool) -> (Headline, Vec<Block>) {
+/// Returns the summary if there is no risk, and a block for each risk.
+pub(super) fn describe(
+    doc: &StuckNodes,
+    options: &PageOptions,
+) -> (Option<String>, Vec<RiskBlock>) {
     let mut risks = stuck_drains(doc);
     let running = doc.maintenances.iter().filter(|run| run.running);
     risks.extend(running.map(|run| {
@@ -69,17 +71,20 @@ pub(super) fn describe(doc: &StuckNodes, wide: bool) -> (Headline, Vec<Block>) {
     );
     risks.sort_by_key(|risk| Reverse(risk.severity()));
 
-    let mut risks = risks.into_iter();
-    let first = risks.next().unwrap_or_else(|| NodeRisk::new(describe_no_risk(doc), None));
-    let headline = Headline {
-        statement: first.statement.capitalized(),
-        code: first.finding.map(|finding| finding.code),
-        ..Answer::new(&doc.header, &doc.findings, &[]).open_with("", wide)
-    };
-    (
-        headline.with_to_do(accepted_reminder(&doc.findings).or(first.to_do)),
-        risks.map(NodeRisk::into_block).collect(),
-    )
+    let summary = risks.is_empty().then(|| describe_no_risk(doc));
+    let mut blocks: Vec<RiskBlock> = risks.into_iter().map(NodeRisk::into_block).collect();
+    let findings = if options.wide { &doc.findings[..] } else { &[] };
+    for finding in findings {
+        match blocks.iter_mut().find(|block| block.code == Some(finding.code)) {
+            Some(block) => block.findings.push(blocks::evidence(finding, options)),
+            // The steps of the page have its commands.
+            None => blocks.push(RiskBlock {
+                fix: Vec::new(),
+                ..blocks::finding_block(finding, &mut Fixes::new(options), options)
+            }),
+        }
+    }
+    (summary, blocks)
 }
 
 fn describe_no_risk(doc: &StuckNodes) -> String {
@@ -135,12 +140,13 @@ fn stuck_drain<'a>(
     let mut risk = NodeRisk::new(effect, reason);
     risk.statement.why = reason.map(|finding| format!("{place}{}", finding.message));
     if doc.failed_nodes.iter().any(|failed| failed.node == *name) {
-        risk.to_do = Some(format!(
-            "restart {name}, or make sure that it is off and release its pods (commands below)."
-        ));
-    } else if !first.ways.is_empty() {
+        risk.to_do =
+            Some(format!("restart {name}, or make sure that it is off and release its pods"));
+    } else if let Some(plan) = first.ways.first() {
         let repair = plans::repair_prefix(&doc.findings).unwrap_or_default();
-        risk.to_do = Some(format!("{repair}run the commands below. The drain then continues."));
+        let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps);
+        let steps = if steps.is_empty() { plan::join_steps(plan) } else { steps.join(", and ") };
+        risk.to_do = Some(format!("{repair}{steps}. The drain then continues"));
     }
     risk
 }
@@ -207,7 +213,9 @@ fn outages(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
     let mut risk = NodeRisk::new(first.message.clone(), Some(first));
     let others: Vec<String> = down.map(|finding| finding.object.name.clone()).collect();
     if !others.is_empty() {
-        risk.statement.others = Some(("Also down", abbreviated_list(&others, MAX_LISTED_NAMES)));
+        let is = singular_or_plural(others.len(), "is", "are");
+        let names = abbreviated_sentence_list(&others, MAX_LISTED_NAMES);
+        risk.statement.effect.push_str(&format!(". {names} {is} down, too"));
     }
     Some(risk)
 }

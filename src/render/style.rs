@@ -5,7 +5,7 @@ use anstream::{AutoStream, ColorChoice};
 
 use owo_colors::OwoColorize;
 
-use crate::document::finding::Verdict;
+use crate::document::finding::{Severity, Verdict};
 
 /// The options that control how a page is rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,6 +101,15 @@ impl Style {
 }
 
 impl Tint {
+    pub(crate) const fn for_severity(severity: Severity) -> Self {
+        match severity {
+            Severity::Info => Self::Faint,
+            Severity::AtRisk => Self::Risk,
+            Severity::Unknown => Self::Unknown,
+            Severity::Unsafe => Self::Bad,
+        }
+    }
+
     /// Returns a verdict's color. A `safe` verdict with accepted findings is not green.
     pub(crate) const fn for_verdict(verdict: Verdict, accepted: bool) -> Self {
         match verdict {

@@ -88,6 +88,8 @@ pub struct Table {
     narrow: Option<Box<Self>>,
     /// Whether it lists other objects than those that the user asked for.
     pub(crate) is_secondary: bool,
+    /// The meaning of a mark in its cells.
+    pub(crate) legend: Option<&'static str>,
 }
 
 /// The column layout for a given terminal width.
@@ -108,6 +110,7 @@ impl Table {
             limit: None,
             narrow: None,
             is_secondary: false,
+            legend: None,
         }
     }
 
@@ -266,8 +269,8 @@ impl Table {
             Some(layout) => table.write_wrapped(&layout, style, out)?,
             None => table.write_escaped(style, out)?,
         }
-        let lines = omitted.iter().flat_map(|it| wrap(it, style.width));
-        lines.into_iter().try_for_each(|line| writeln!(out, "{line}"))
+        let below = omitted.as_deref().into_iter().chain(self.legend);
+        below.flat_map(|text| wrap(text, style.width)).try_for_each(|line| writeln!(out, "{line}"))
     }
 
     /// Replaces the cells by their short texts, except where two of them would look the same.

@@ -2,55 +2,52 @@
 
 use std::io::{self, Write};
 
-use crate::document::finding::Severity;
-use crate::document::finding::Verdict;
-use crate::document::helm_values::ReleaseValues;
-use crate::render::findings::FindingItem;
-use crate::render::helm_values;
-use crate::render::page::NOTE_LABEL;
-use crate::render::page::{Block, Headline, Page, Prose};
-use crate::render::risk_block::RiskBlock;
+use crate::render::page::{Evidence, Listing, Page, RiskBlock, Size, Step, label_and_lines};
 use crate::render::style::{Style, Tint};
 use crate::text::markdown::{MarkdownBlock, parse_blocks};
 use crate::text::{escape, shell, width, wrap, wrap_command};
 
-/// Indentation of a finding's body, which is also the width of the severity column.
+/// Indentation of a risk's body, which is also the width of the severity column.
 const BODY_INDENT: usize = 9;
-/// Width of one indentation level.
-const INDENT_WIDTH: usize = 3;
+
 /// Indentation that sets a command apart from prose.
 const COMMAND_INDENT: &str = "  ";
+
 /// Indentation of code blocks.
 const CODE_INDENT: usize = 4;
-/// Minimum width for wrapping a title beside its code. With less, the title goes on the next line.
-const MIN_TITLE_WIDTH: usize = 40;
-/// Length above which a label gets its own line if the text does not fit beside it.
-const MAX_INLINE_LABEL: usize = 15;
 
-/// Writes the page. Sections are separated by blank lines, and their headings are omitted.
+/// Writes the page. Its parts are separated by blank lines, and have no headings.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
 pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let mut terminal = TerminalWriter { style, out };
-    let shown = |block: &Block| !matches!(block, Block::Task(_) | Block::TicketOnly(_));
-    let sections = page.sections.iter().filter(|section| section.blocks.iter().any(shown));
-    for (index, section) in sections.enumerate() {
-        if index > 0 {
-            writeln!(terminal.out)?;
+    let mut terminal = TerminalWriter { style, out, has_written: false };
+    terminal.write_summary(page)?;
+
+    let mut previous = None;
+    for (label, tint, risk) in page.shown_risks() {
+        if (previous.replace(risk.size), risk.size) != (Some(Size::Line), Size::Line) {
+            terminal.start_paragraph()?;
         }
-        for (position, block) in section.blocks.iter().enumerate() {
-            if needs_blank_line(&section.blocks, position) {
-                writeln!(terminal.out)?;
-            }
-            terminal.write_block(block)?;
-        }
+        terminal.write_risk(label, tint, risk)?;
     }
-    Ok(())
+
+    if let Some(article) = page.article {
+        terminal.start_paragraph()?;
+        terminal.write_markdown(article)?;
+    }
+    page.listings().try_for_each(|listing| terminal.write_listing(listing))?;
+    page.steps.iter().try_for_each(|step| terminal.write_step(step))?;
+
+    let footer = page.footer_lines();
+    if !footer.is_empty() {
+        terminal.start_paragraph()?;
+    }
+    footer.iter().try_for_each(|line| terminal.write_tinted("", line, Some(Tint::Faint)))
 }
 
 /// Writes the page for a terminal of `height` lines. Its table grows while there is space. If the
-/// page is higher than the terminal, its last lines repeat the verdict, below its essential section.
+/// page is higher than the terminal, its last line repeats the verdict.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
@@ -65,105 +62,148 @@ pub(crate) fn write_to_screen(
         write(page, style, &mut text).map(|()| text)
     };
     // The prompt needs one line.
-    let fits = |text: &[u8]| count_lines(text) < height;
+    let fits = |text: &[u8]| text.iter().filter(|byte| **byte == b'\n').count() < height;
     let mut text = render(&page)?;
-    while fits(&text) && page.show_another_row() {
+    while fits(&text) && page.tables.iter_mut().any(|listing| listing.table.show_another_row()) {
         match render(&page)? {
             longer if fits(&longer) => text = longer,
             _ => break,
         }
     }
-    let Some(mut opening) = page.headline().filter(|_| !fits(&text)).map(Headline::blocks) else {
-        return out.write_all(&text);
-    };
+    out.write_all(&text)?;
 
-    if let Some(index) = page.essential_section.filter(|index| *index < page.sections.len()) {
-        page.sections[index..].rotate_left(1);
+    let opening = page.summary.first().or(page.risks.first().map(|risk| &risk.effect));
+    if let (false, Some(label), Some(opening)) = (fits(&text), &page.label, opening) {
+        let mut terminal = TerminalWriter { style, out, has_written: true };
+        terminal.start_paragraph()?;
+        terminal.write_opening(&label.text, label.tint, opening, None)?;
     }
-    write(&page, style, out)?;
-    writeln!(out)?;
-    for block in &mut opening {
-        block.reasons.clear();
-        block.advice.clear();
-    }
-    let mut terminal = TerminalWriter { style, out };
-    opening.iter().try_for_each(|block| terminal.write_risk(block))
-}
-
-fn count_lines(text: &[u8]) -> usize {
-    text.iter().filter(|byte| **byte == b'\n').count()
-}
-
-/// Returns whether a block needs a blank line above it. Each list of commands forms one paragraph
-/// with its introduction, so that copying a paragraph copies commands that belong together.
-fn needs_blank_line(blocks: &[Block], position: usize) -> bool {
-    let Some(above) = position.checked_sub(1) else { return false };
-    let listed = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
-    let command = |block: &Block| matches!(block, Block::Command { .. });
-    match &blocks[position] {
-        _ if matches!(blocks[above], Block::Values(_)) => true,
-        Block::Findings(_) => command(&blocks[above]),
-        Block::Values(_) => !matches!(&blocks[above], Block::Prose(prose) if prose.depth == 0),
-        Block::Command { label, .. } => {
-            listed(&blocks[above]) || !label.is_empty() && command(&blocks[above])
-        }
-        Block::Prose(prose) if prose.label == NOTE_LABEL => false,
-        Block::Prose(prose) if prose.depth == 0 => {
-            let is_introduced =
-                |next| command(next) || listed(next) || matches!(next, Block::Values(_));
-            command(&blocks[above]) || blocks.get(position + 1).is_some_and(is_introduced)
-        }
-        _ => false,
-    }
-}
-
-pub(crate) const fn severity_tint(severity: Severity) -> Tint {
-    match severity {
-        Severity::Info => Tint::Faint,
-        Severity::AtRisk => Tint::Risk,
-        Severity::Unknown => Tint::Unknown,
-        Severity::Unsafe => Tint::Bad,
-    }
-}
-
-pub(crate) fn headline_tint(headline: &Headline) -> Tint {
-    match headline.is_empty_pass() {
-        true => Tint::Unknown,
-        false if headline.is_passed => Tint::for_verdict(Verdict::Safe, true),
-        false => Tint::for_verdict(headline.verdict, headline.accepted),
-    }
+    Ok(())
 }
 
 struct TerminalWriter<'a> {
     style: &'a Style,
     out: &'a mut dyn Write,
+    has_written: bool,
 }
 
 impl TerminalWriter<'_> {
-    fn write_block(&mut self, block: &Block) -> io::Result<()> {
-        match block {
-            Block::Headline(headline) => self.write_headline(headline),
-            Block::Risk(risk) => self.write_risk(risk),
-            Block::Findings(items) => self.write_findings(items),
-            Block::Table(table) => table.write(self.style, self.out),
-            Block::Prose(prose) => self.write_prose(0, prose),
-            Block::Grid { grid, list } => {
-                // A grid means nothing without its headers.
-                if self.style.headers && grid.write(self.style, self.out)? {
-                    return Ok(());
+    fn start_paragraph(&mut self) -> io::Result<()> {
+        if std::mem::replace(&mut self.has_written, true) { writeln!(self.out) } else { Ok(()) }
+    }
+
+    fn prose_width(&self) -> usize {
+        self.style.width.min(Style::MAX_PROSE_WIDTH)
+    }
+
+    fn write_summary(&mut self, page: &Page) -> io::Result<()> {
+        let Some((first, rest)) = page.summary.split_first() else { return Ok(()) };
+        self.start_paragraph()?;
+        let Some(label) = &page.label else {
+            return page.summary.iter().try_for_each(|line| self.write_wrapped("", line));
+        };
+        self.write_opening(&label.text, label.tint, first, None)?;
+        rest.iter().try_for_each(|line| self.write_wrapped(&" ".repeat(BODY_INDENT), line))
+    }
+
+    /// Writes a sentence between a severity and a code.
+    fn write_opening(
+        &mut self,
+        label: &str,
+        tint: Tint,
+        text: &str,
+        code: Option<&str>,
+    ) -> io::Result<()> {
+        let room = self.prose_width().saturating_sub(BODY_INDENT);
+        let mut lines = wrap(&escape(text, self.style.ascii), room);
+        if let Some(code) = code {
+            let code = format!("[{code}]");
+            let painted = self.style.paint(&code, Some(Tint::Faint));
+            match lines.last_mut() {
+                Some(last) if width(last) + 2 + code.len() <= room => {
+                    last.push_str(&format!("  {painted}"))
                 }
-                list.iter().try_for_each(|block| self.write_block(block))
+                _ if code.len() > room => lines.extend(wrap(&code, room)),
+                _ => lines.push(painted),
             }
-            Block::Command { label, command } => {
-                if !label.is_empty() {
-                    self.write_wrapped("", None, &format!("{label}:"))?;
-                }
-                self.write_command(COMMAND_INDENT, command)
-            }
-            Block::Values(values) => self.write_values("", values),
-            Block::Markdown(text) => self.write_markdown(text),
-            Block::Task(_) | Block::TicketOnly(_) => Ok(()),
         }
+
+        let mut start = self.style.paint(&format!("{label:<BODY_INDENT$}"), Some(tint));
+        for line in lines {
+            writeln!(self.out, "{start}{line}")?;
+            start = " ".repeat(BODY_INDENT);
+        }
+        Ok(())
+    }
+
+    fn write_risk(&mut self, label: &str, tint: Tint, risk: &RiskBlock) -> io::Result<()> {
+        self.write_opening(label, tint, &risk.effect, risk.code.map(|code| code.as_str()))?;
+        if let Some(location) = &risk.excerpt {
+            for line in location.excerpt.render(self.prose_width() - BODY_INDENT, self.style.ascii)
+            {
+                writeln!(self.out, "{:BODY_INDENT$}{line}", "")?;
+            }
+        }
+        for (label, text) in risk.lines() {
+            self.write_wrapped(&format!("{:BODY_INDENT$}{label}: ", ""), text)?;
+        }
+        risk.findings.iter().try_for_each(|finding| self.write_evidence(finding, risk))?;
+        risk.fix.iter().chain(&risk.acceptance).try_for_each(|step| self.write_step(step))
+    }
+
+    fn write_evidence(&mut self, finding: &Evidence, risk: &RiskBlock) -> io::Result<()> {
+        self.write_wrapped(&format!("{:BODY_INDENT$}- ", ""), &finding.title(risk))?;
+        let indent = format!("{:BODY_INDENT$}  - ", "");
+        finding.facts.iter().try_for_each(|fact| self.write_wrapped(&indent, fact))
+    }
+
+    fn write_listing(&mut self, listing: &Listing) -> io::Result<()> {
+        self.start_paragraph()?;
+        listing.caption.iter().try_for_each(|line| self.write_wrapped("", line))?;
+        // A grid means nothing without its headers.
+        let is_drawn = match &listing.grid {
+            Some(grid) if self.style.headers => grid.write(self.style, self.out)?,
+            _ => false,
+        };
+        if !is_drawn && !listing.table.is_empty() {
+            listing.table.write(self.style, self.out)?;
+        }
+        listing.legend.iter().try_for_each(|line| self.write_wrapped("", line))
+    }
+
+    fn write_step(&mut self, step: &Step) -> io::Result<()> {
+        let mut commands = step.commands.iter();
+        if !step.heading.is_empty() {
+            self.start_paragraph()?;
+            // The shell fails on the heading, so an undo does not run if it is pasted with its drain.
+            match (step.is_undo, step.commands.first()) {
+                (true, Some(first)) => {
+                    self.write_command(&format!("{}: ", step.heading), first)?;
+                    commands.next();
+                }
+                _ => self.write_wrapped("", &step.introduction())?,
+            }
+        }
+
+        for (index, values) in step.values.iter().enumerate() {
+            let (label, lines) = label_and_lines(values, self.style.ascii);
+            if index > 0 {
+                writeln!(self.out)?;
+            }
+            self.write_wrapped("", &label)?;
+            for line in lines {
+                writeln!(self.out, "{COMMAND_INDENT}{}", self.style.paint_command(&line))?;
+            }
+        }
+        // Without a blank line, the next one would be pasted as a key of the values.
+        if !step.values.is_empty() && (!step.commands.is_empty() || !step.notes.is_empty()) {
+            writeln!(self.out)?;
+        }
+        commands.try_for_each(|command| self.write_command(COMMAND_INDENT, command))?;
+
+        let indent = if step.heading.is_empty() { BODY_INDENT } else { 0 };
+        let label = format!("{:indent$}Note: ", "");
+        step.notes.iter().try_for_each(|note| self.write_wrapped(&label, note))
     }
 
     /// Writes built-in Markdown, with blank lines between parts but not between list items.
@@ -179,8 +219,8 @@ impl TerminalWriter<'_> {
                 MarkdownBlock::Heading(heading) => {
                     writeln!(self.out, "{}", heading.to_uppercase())?
                 }
-                MarkdownBlock::Text(text) => self.write_wrapped("", None, &text)?,
-                MarkdownBlock::Item(text) => self.write_wrapped("- ", None, &text)?,
+                MarkdownBlock::Text(text) => self.write_wrapped("", &text)?,
+                MarkdownBlock::Item(text) => self.write_wrapped("- ", &text)?,
                 MarkdownBlock::Code(text) => {
                     text.lines().try_for_each(|line| self.write_code(line))?
                 }
@@ -189,71 +229,17 @@ impl TerminalWriter<'_> {
         Ok(())
     }
 
-    fn write_risk(&mut self, risk: &RiskBlock) -> io::Result<()> {
-        let indent = BODY_INDENT;
-        let room = self.style.width.min(Style::MAX_PROSE_WIDTH).saturating_sub(indent);
-        let mut lines = wrap(&escape(&risk.effect, self.style.ascii), room);
-        if let Some(code) = risk.code {
-            let code = format!("[{}]", code.as_str());
-            let painted = self.style.paint(&code, Some(Tint::Faint));
-            match lines.last_mut() {
-                Some(last) if width(last) + 2 + code.len() <= room => {
-                    last.push_str(&format!("  {painted}"))
-                }
-                _ if code.len() > room => lines.extend(wrap(&code, room)),
-                _ => lines.push(painted),
-            }
-        }
-        let mut start = self.style.paint(&format!("{:<indent$}", risk.label), Some(risk.tint));
-        for line in lines {
-            writeln!(self.out, "{start}{line}")?;
-            start = " ".repeat(indent);
-        }
-        risk.lines().try_for_each(|line| self.write_prose(indent, line))
+    fn write_wrapped(&mut self, label: &str, text: &str) -> io::Result<()> {
+        self.write_tinted(label, text, None)
     }
 
-    fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
-        for (index, block) in headline.blocks().iter().enumerate() {
-            if index > 0 {
-                writeln!(self.out)?;
-            }
-            self.write_risk(block)?;
-        }
-        // The notes are about the whole answer, so they must not read as a part of its first risk.
-        let stands_apart = headline.risk.is_some() && !headline.notes.is_empty();
-        if stands_apart {
-            writeln!(self.out)?;
-        }
-        let indent = if stands_apart { 0 } else { BODY_INDENT };
-        headline.notes.iter().try_for_each(|note| self.write_prose(indent, note))
-    }
-
-    fn write_prose(&mut self, indent: usize, prose: &Prose) -> io::Result<()> {
-        let indent = indent + INDENT_WIDTH * prose.depth;
-        self.write_wrapped(
-            &format!("{:indent$}{}", "", with_colon(&prose.label)),
-            None,
-            &prose.text,
-        )
-    }
-
-    /// Writes a label and its text with a hanging indent. If the label is long and the text does
-    /// not fit beside it, the text starts on the next line.
-    fn write_wrapped(&mut self, label: &str, tint: Option<Tint>, text: &str) -> io::Result<()> {
-        let text = escape(text, self.style.ascii);
-        let label = escape(label, self.style.ascii);
-        let mut indent = width(&label);
-        let blanks = label.len() - label.trim_start().len();
-        let mut start = format!("{:blanks$}{}", "", self.style.paint(label.trim_start(), tint));
-        let columns = self.style.width.min(Style::MAX_PROSE_WIDTH);
-        if indent > blanks + MAX_INLINE_LABEL && indent + width(&text) > columns {
-            writeln!(self.out, "{}", start.trim_end())?;
-            indent = blanks + INDENT_WIDTH;
-            start = " ".repeat(indent);
-        }
-        for line in wrap(&text, columns.saturating_sub(indent)) {
-            writeln!(self.out, "{start}{line}")?;
-            start = " ".repeat(indent);
+    /// Writes a label and its text with a hanging indent.
+    fn write_tinted(&mut self, label: &str, text: &str, tint: Option<Tint>) -> io::Result<()> {
+        let room = self.prose_width().saturating_sub(label.len());
+        let mut start = label.to_owned();
+        for line in wrap(&escape(text, self.style.ascii), room) {
+            writeln!(self.out, "{start}{}", self.style.paint(&line, tint))?;
+            start = " ".repeat(label.len());
         }
         Ok(())
     }
@@ -275,120 +261,23 @@ impl TerminalWriter<'_> {
         Ok(())
     }
 
-    /// Writes a label and a command, wrapped so that the command can still be pasted.
-    fn write_command(&mut self, label: &str, text: &str) -> io::Result<()> {
+    /// Writes a command after a prefix, wrapped so that it can still be pasted.
+    fn write_command(&mut self, prefix: &str, text: &str) -> io::Result<()> {
         let text = shell::escape_command(text, self.style.ascii);
-        let mut start = escape(label, self.style.ascii).into_owned();
-        let indent = width(&start);
-        for line in wrap_command(&text, self.style.width.saturating_sub(indent)) {
+        let mut start = escape(prefix, self.style.ascii).into_owned();
+        for line in wrap_command(&text, self.style.width.saturating_sub(width(&start))) {
             writeln!(self.out, "{start}{}", self.style.paint_command(&line))?;
-            start = " ".repeat(indent);
+            start = COMMAND_INDENT.to_owned();
         }
         Ok(())
     }
-
-    /// Writes values with one indentation for all lines, so that they stay YAML when pasted.
-    fn write_values(&mut self, indent: &str, values: &ReleaseValues) -> io::Result<()> {
-        let (label, lines) = helm_values::label_and_lines(values, self.style.ascii);
-        self.write_wrapped(indent, None, &format!("{label}:"))?;
-        for line in lines {
-            writeln!(self.out, "{indent}{COMMAND_INDENT}{}", self.style.paint_command(&line))?;
-        }
-        Ok(())
-    }
-
-    fn write_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
-        let codes = items.iter().map(|item| item.code.as_str().len()).max().unwrap_or(0);
-        for item in items {
-            self.write_title(item, codes)?;
-            if let Some(location) = &item.location {
-                for line in location.excerpt.render(
-                    self.style.width.min(Style::MAX_PROSE_WIDTH) - BODY_INDENT,
-                    self.style.ascii,
-                ) {
-                    writeln!(self.out, "{:BODY_INDENT$}{line}", "")?;
-                }
-            }
-            self.write_wrapped(&" ".repeat(BODY_INDENT), None, &item.message)?;
-            if !item.repeats_fix {
-                self.write_remedy(item)?;
-            }
-            if !item.why.is_empty() {
-                self.write_wrapped(&format!("{:BODY_INDENT$}impact: ", ""), None, &item.why)?;
-            }
-            for fact in &item.facts {
-                self.write_wrapped(&format!("{:BODY_INDENT$}- ", ""), None, fact)?;
-            }
-            if let Some(meaning) = item.meaning {
-                self.write_wrapped(
-                    &format!("{:BODY_INDENT$}{}: ", "", item.code.as_str()),
-                    Some(Tint::Faint),
-                    meaning,
-                )?;
-            }
-            if let Some(command) = &item.explain {
-                self.write_command(&format!("{:BODY_INDENT$}more: ", ""), command)?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Writes a finding's first line. The subject moves to the next line if it does not fit.
-    fn write_title(&mut self, item: &FindingItem, codes: usize) -> io::Result<()> {
-        let code = item.code.as_str();
-        let text = escape(&item.subject, self.style.ascii).into_owned();
-        let tint = if item.accepted { Tint::Faint } else { severity_tint(item.severity) };
-        let severity =
-            self.style.paint(&format!("{:<BODY_INDENT$}", item.severity.as_str()), Some(tint));
-        let indent = BODY_INDENT + codes + 2;
-        let room = self.style.width.min(Style::MAX_PROSE_WIDTH).saturating_sub(indent);
-        if room < MIN_TITLE_WIDTH && width(&text) > room {
-            writeln!(self.out, "{severity}{code}")?;
-            return self.write_wrapped(&" ".repeat(BODY_INDENT), None, &text);
-        }
-        let mut start = format!("{severity}{code:<codes$}  ");
-        for line in wrap(&text, room) {
-            writeln!(self.out, "{start}{line}")?;
-            start = " ".repeat(indent);
-        }
-        Ok(())
-    }
-
-    fn write_remedy(&mut self, item: &FindingItem) -> io::Result<()> {
-        let mut label = format!("{:BODY_INDENT$}fix: ", "");
-        let indent = " ".repeat(label.len());
-        let remedy = &item.remedy;
-        if !remedy.text.is_empty() {
-            self.write_wrapped(&label, None, &remedy.text_before_command())?;
-            label.clone_from(&indent);
-        }
-        for values in remedy.releases() {
-            self.write_values(&indent, &values)?;
-            label.clone_from(&indent);
-        }
-        if let Some(introduction) = item.command_introduction() {
-            self.write_wrapped(&label, None, &introduction)?;
-        }
-        for command in item.command_lines() {
-            self.write_command(&label, &command)?;
-            label.clone_from(&indent);
-        }
-        if let Some(undo) = &remedy.undo {
-            self.write_wrapped(&indent, None, "afterwards:")?;
-            self.write_command(&indent, undo)?;
-        }
-        Ok(())
-    }
-}
-
-fn with_colon(label: &str) -> String {
-    if label.is_empty() { String::new() } else { format!("{label}: ") }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::document::finding::Verdict;
+    use crate::render::page::Label;
     use crate::render::table::{Cell, Table};
 
     /// Returns the lines of a page with 30 rows on a terminal of this height.
@@ -399,10 +288,12 @@ mod tests {
     fn page_with_rows() -> Page {
         let mut table = Table::new(&["NODE"], 1).limited("node", false);
         (0..30).for_each(|index| table.push(vec![Cell::new(format!("n{index}"))], Vec::new()));
-        let mut page = Page::new("");
-        page.add_section("", [Headline::new(Verdict::Unsafe, &[], "No.".to_owned()).into()]);
-        page.add_section("", [table.into()]);
-        page
+        Page {
+            label: Some(Label::new(Verdict::Unsafe, false)),
+            summary: vec!["No.".to_owned()],
+            tables: vec![Listing::new("Nodes", table)],
+            ..Page::default()
+        }
     }
 
     fn lines_of(page: Page, height: usize) -> Vec<String> {
@@ -413,20 +304,17 @@ mod tests {
     }
 
     #[test]
-    fn the_table_of_a_view_stays_on_the_screen() {
-        let mut page = Page { essential_section: Some(1), ..page_with_rows() };
-        page.add_section("", (0..30).map(|_| Prose::text("Advice.").into()));
-        assert!(lines_of(page, 24).join("\n").ends_with("n11\n18 more nodes\n\nUNSAFE   No."));
-    }
-
-    #[test]
     fn a_table_fills_the_terminal() {
-        assert_eq!(lines_on_screen(24)[21..], ["n18", "11 more nodes"]);
+        assert_eq!(
+            lines_on_screen(24)[19..],
+            ["n16", "13 more nodes", "", "-o wide has every row."]
+        );
         assert_eq!(lines_on_screen(50).last().unwrap(), "n29");
     }
 
     #[test]
     fn a_page_that_scrolls_keeps_its_rows_and_repeats_its_opening() {
-        assert_eq!(lines_on_screen(10)[14..], ["n11", "18 more nodes", "", "UNSAFE   No."]);
+        let end = ["n11", "18 more nodes", "", "-o wide has every row.", "", "UNSAFE   No."];
+        assert_eq!(lines_on_screen(10)[14..], end);
     }
 }

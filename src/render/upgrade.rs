@@ -1,15 +1,13 @@
 //! Renders the report of `values generate`.
 
 use crate::document::finding::Severity;
-use crate::document::phrasing::with_period;
 use crate::document::statement::Statement;
 use crate::document::upgrade::{
     ComponentRow, Route, UpgradeEffect, UpgradeObstacle, UpgradeReport,
 };
+use crate::render::page::{Listing, RiskBlock, Step};
 
-use super::page::{Block, Page, Prose, TO_DO_LABEL};
-use super::plans::command_block;
-use super::risk_block::RiskBlock;
+use super::page::Page;
 use super::style::Tint;
 use super::table::{Cell, Table};
 
@@ -23,47 +21,49 @@ pub(crate) struct Invocation<'a> {
 }
 
 pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page {
-    let mut page = Page::new("Helm values");
     let what = invocation.file.unwrap_or("the values");
-    let opening = match &report.release {
+    let summary = match &report.release {
         Some(release) => format!("Wrote {what} for Helm release {}.", release.name),
         None => format!("Wrote {what} for the chart of GPUStack's operator."),
     };
-    page.add_section("", [Prose::text(opening).into()]);
-    if let Some(obstacle) = &report.obstacle {
-        page.add_section("", obstacle_blocks(obstacle));
-    }
-
     let mut table =
         Table::new(&["COMPONENT", "REPLICAS", "PDB", "KEPT APART", "IN THE UPGRADE"], 5);
     for row in &report.rows {
         table.push(cells(row, report.release.is_some()), Vec::new());
     }
-    let server = report.server.iter().map(|name| {
-        Prose::text(format!("{name} stays at one replica, because it supports no more.")).into()
-    });
-    page.add_section("", [table.into()].into_iter().chain(server));
+    let server = report.server.iter();
+    let legend =
+        server.map(|name| format!("{name} stays at one replica, because it supports no more"));
 
-    let mut blocks = route_blocks(report, invocation);
-    blocks.extend(report.notes.iter().map(|note| Block::from(Prose::note(with_period(note)))));
-    page.add_section("", blocks);
-    let label = "Then check the result".to_owned();
-    page.add_section("", [Block::Command { label, command: invocation.verify_command.clone() }]);
-    if matches!(report.route, Route::Helm { .. }) {
-        let text = "`rollout-preflight --with 'helm upgrade …'` checks the upgrade against the chart itself.";
-        page.add_section("", [Prose::text(text).into()]);
+    let mut steps = Vec::new();
+    if let Some(obstacle) = report.obstacle.as_ref().filter(|own| !own.commands.is_empty()) {
+        steps.push(Step::new("Before the upgrade", obstacle.commands.clone()));
     }
-    page
+    if !report.patches.is_empty() {
+        let heading = "The upgrade is rejected unless you first run this, which restarts no pod";
+        steps.push(Step::new(heading, report.patches.clone()));
+    }
+    steps.push(upgrade_step(report, invocation).with_notes(report.notes.clone()));
+    steps.push(Step::new("Then check the result", [invocation.verify_command.clone()]));
+
+    let hint =
+        "`rollout-preflight --with 'helm upgrade …'` checks the upgrade against the chart itself.";
+    let is_helm = matches!(report.route, Route::Helm { .. });
+    Page {
+        title: "Helm values".to_owned(),
+        summary: vec![summary],
+        risks: report.obstacle.iter().map(obstacle_block).collect(),
+        tables: vec![Listing::new("Components", table).with_legend(legend)],
+        steps,
+        footer: if is_helm { vec![hint.to_owned()] } else { Vec::new() },
+        ..Page::default()
+    }
 }
 
-fn obstacle_blocks(obstacle: &UpgradeObstacle) -> Vec<Block> {
+fn obstacle_block(obstacle: &UpgradeObstacle) -> RiskBlock {
     let statement = Statement { why: obstacle.why.clone(), ..Statement::new(&obstacle.effect) };
-    let to_do = format!("{}. Then generate the values again.", obstacle.step);
-    let risk = RiskBlock {
-        advice: vec![Prose::labelled(TO_DO_LABEL, to_do)],
-        ..RiskBlock::new(Severity::AtRisk, &statement)
-    };
-    [Block::Risk(risk)].into_iter().chain(obstacle.commands.iter().map(command_block)).collect()
+    let to_do = format!("{}. Then generate the values again", obstacle.step);
+    RiskBlock::new(Severity::AtRisk, &statement).with_to_do(&to_do)
 }
 
 fn cells(row: &ComponentRow, is_installed: bool) -> Vec<Cell> {
@@ -95,36 +95,27 @@ fn cells(row: &ComponentRow, is_installed: bool) -> Vec<Cell> {
     ]
 }
 
-fn route_blocks(report: &UpgradeReport, invocation: &Invocation<'_>) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    for (index, patch) in report.patches.iter().enumerate() {
-        let label = if index == 0 {
-            "The upgrade is rejected unless you first run this, which restarts no pod"
-        } else {
-            ""
-        };
-        blocks.push(Block::Command { label: label.to_owned(), command: patch.clone() });
-    }
-
+fn upgrade_step(report: &UpgradeReport, invocation: &Invocation<'_>) -> Step {
     let values = invocation.file.unwrap_or("the values");
-    blocks.push(match (&report.route, &invocation.helm_command) {
+    let text = match (&report.route, &invocation.helm_command) {
         (Route::Helm { version, .. }, Some(command)) => {
-            let save = if invocation.file.is_none() { "save the values as ha.yaml, and " } else { "" };
-            let words = if version.is_some() { "CHART with the chart" } else { "CHART and VERSION with those" };
-            Block::Command {
-                label: format!("To upgrade, {save}replace {words} that you installed"),
-                command: command.clone(),
-            }
+            let save =
+                if invocation.file.is_none() { "save the values as ha.yaml, and " } else { "" };
+            let words = if version.is_some() {
+                "CHART with the chart"
+            } else {
+                "CHART and VERSION with those"
+            };
+            let heading = format!("To upgrade, {save}replace {words} that you installed");
+            return Step::new(heading, [command.clone()]);
         }
-        (Route::GitOps { program, application }, _) => Prose::text(format!(
-            "To upgrade, commit {values} to the Helm values of {application} in git, from where {program} applies them."
-        ))
-        .into(),
-        (Route::RemoteServer, _) => Prose::text(format!(
-            "To upgrade, add {values} to the Chart Values of this cluster in GPUStack, and apply its registration again."
-        ))
-        .into(),
-        _ => Prose::text(format!("To use them, give {values} to `helm install` or `helm upgrade` with -f.")).into(),
-    });
-    blocks
+        (Route::GitOps { program, application }, _) => format!(
+            "To upgrade, commit {values} to the Helm values of {application} in git, from where {program} applies them"
+        ),
+        (Route::RemoteServer, _) => format!(
+            "To upgrade, add {values} to the Chart Values of this cluster in GPUStack, and apply its registration again"
+        ),
+        _ => format!("To use them, give {values} to `helm install` or `helm upgrade` with -f"),
+    };
+    Step::new(text, [])
 }

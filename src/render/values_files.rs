@@ -1,11 +1,8 @@
 //! Renders the files of `audit --values-to`, each with its upgrade.
 
-use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize, with_period,
-};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize};
 use crate::document::values_file::{KeyStatus, ValuesFile};
-
-use super::page::{Block, Prose};
+use crate::render::page::Step;
 
 /// Returns the to-do, if a file sets a key.
 pub(super) fn to_do(files: &[ValuesFile]) -> Option<String> {
@@ -13,10 +10,8 @@ pub(super) fn to_do(files: &[ValuesFile]) -> Option<String> {
     let ready: Vec<&ValuesFile> = files.iter().filter(is_ready).collect();
     match ready.as_slice() {
         [] => None,
-        [one] => {
-            Some(format!("upgrade release {} with its values file (below).", one.release.name))
-        }
-        all => Some(format!("upgrade {} releases with their values files (below).", all.len())),
+        [one] => Some(format!("Upgrade release {} with its values file", one.release.name)),
+        all => Some(format!("Upgrade {} releases with their values files", all.len())),
     }
 }
 
@@ -25,12 +20,12 @@ fn is_listed(file: &ValuesFile) -> bool {
     file.is_searched || file.path.is_some() || !file.notes.is_empty()
 }
 
-pub(super) fn blocks(files: &[ValuesFile], wide: bool) -> Vec<Block> {
-    files.iter().filter(|file| is_listed(file)).flat_map(|file| file_blocks(file, wide)).collect()
+pub(super) fn steps(files: &[ValuesFile], wide: bool) -> Vec<Step> {
+    files.iter().filter(|file| is_listed(file)).map(|file| file_step(file, wide)).collect()
 }
 
 /// Returns the notes about all files.
-pub(super) fn notes(files: &[ValuesFile], wide: bool) -> Vec<Block> {
+pub(super) fn notes(files: &[ValuesFile], wide: bool) -> Vec<String> {
     let (known, unknown): (Vec<&ValuesFile>, Vec<&ValuesFile>) =
         files.iter().partition(|file| is_listed(file));
 
@@ -57,10 +52,10 @@ pub(super) fn notes(files: &[ValuesFile], wide: bool) -> Vec<Block> {
     {
         notes.push("To search a chart for its keys, add `--with 'helm upgrade RELEASE CHART -n NAMESPACE'`.".to_owned());
     }
-    notes.into_iter().map(|note| Prose::text(note).into()).collect()
+    notes
 }
 
-fn file_blocks(file: &ValuesFile, wide: bool) -> Vec<Block> {
+fn file_step(file: &ValuesFile, wide: bool) -> Step {
     let count = |status| file.cures_with(status).count();
     let conditional = count(KeyStatus::CommentedOut) + count(KeyStatus::ByHand);
     let mut sentences = vec![match (&file.path, conditional) {
@@ -99,8 +94,9 @@ fn file_blocks(file: &ValuesFile, wide: bool) -> Vec<Block> {
     }
     sentences.extend_from_slice(&file.notes);
 
-    let text: Vec<String> = sentences.iter().map(|sentence| with_period(sentence)).collect();
-    let command =
-        file.upgrade.clone().map(|command| Block::Command { label: String::new(), command });
-    std::iter::once(Prose::text(text.join(" ")).into()).chain(command).collect()
+    let mut heading = sentences.remove(0);
+    if file.upgrade.is_some() {
+        heading.push_str(". To upgrade");
+    }
+    Step::new(heading, file.upgrade.clone()).with_notes(sentences)
 }

@@ -1,22 +1,36 @@
 //! Renders the result of `values lint`.
 
-use crate::document::finding::Finding;
+use std::cmp::Reverse;
+
+use crate::document::finding::{Finding, Location, Verdict};
+use crate::document::phrasing::with_period;
+use crate::document::risk::Cure;
 use crate::document::values_lint::ValuesLint;
-use crate::render::accepted::accepted_reminder;
-use crate::render::page::{Headline, Page, Report};
+use crate::render::answer::Answer;
+use crate::render::blocks::finding_block;
+use crate::render::options::PageOptions;
+use crate::render::page::{Page, Report, RiskBlock, sentence};
+use crate::render::steps::Fixes;
 
 impl Report for ValuesLint {
-    fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new(format!("Values of {}", self.files.join(", ")));
-        let todo = self.headline.todo.clone().or_else(|| accepted_reminder(&self.findings));
-        let headline =
-            Headline::new(self.findings.verdict(), &self.findings, self.headline.text.clone());
-        let headline = headline.with_to_do(todo).with_source(&self.header, wide);
-        page.add_section("", [headline.into()]);
-        // Each finding has its own location, so none is treated as a repeat of the headline.
-        page.add_findings(&self.findings, wide);
-        page.add_not_assessed(&self.not_assessed, wide);
-        page
+    fn page(&self, options: &PageOptions) -> Page {
+        let answer = Answer::new(&self.header, &self.findings, &[], &self.not_assessed, options);
+        let mut findings: Vec<&Finding> = self.findings.iter().collect();
+        findings.sort_by_key(|finding| Reverse((finding.affects_verdict(), finding.severity)));
+        let summary =
+            if answer.has_accepted() { "Only accepted risks remain" } else { &self.headline.text };
+        Page {
+            title: format!("Values of {}", self.files.join(", ")),
+            label: answer.label(),
+            summary: (answer.verdict == Verdict::Safe)
+                .then(|| with_period(summary))
+                .into_iter()
+                .collect(),
+            risks: findings.into_iter().map(|finding| block(finding, options)).collect(),
+            footer: answer.footer(self.headline.todo.clone()),
+            next: self.headline.todo.clone(),
+            ..Page::default()
+        }
     }
 
     fn findings(&self) -> Option<&[Finding]> {
@@ -29,4 +43,32 @@ impl Report for ValuesLint {
         names.dedup();
         names
     }
+}
+
+/// Builds the block of a finding. Each needs its own edit, so each has its line and its values.
+fn block(finding: &Finding, options: &PageOptions) -> RiskBlock {
+    let mut block = finding_block(finding, &mut Fixes::new(options), options);
+    let mut subject = String::new();
+    if let Some(Location { file, line, column, .. }) = &finding.location {
+        subject = format!("{file}:{line}:{column}: ");
+    }
+    let is_whole = options.wide || finding.affects_verdict();
+    if is_whole
+        && let Some(key) = &finding.values_key
+        && !finding.message.contains(key)
+    {
+        subject.push_str(&format!("{key}: "));
+    }
+    if !subject.is_empty() {
+        block.effect = format!("{subject}{}", with_period(&finding.message));
+    }
+
+    if is_whole {
+        if !options.wide && !finding.consequence.is_empty() {
+            block.effect = format!("{} {}", block.effect, sentence(&finding.consequence));
+        }
+        block.excerpt.clone_from(&finding.location);
+        block.fix = Fixes::new(options).of_cure(&Cure::from_remedy(finding, &finding.remedy), "it");
+    }
+    block
 }

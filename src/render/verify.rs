@@ -1,39 +1,18 @@
 //! Renders the result of `verify`.
 
+use std::collections::BTreeSet;
+
 use crate::document::codes::Code;
-use crate::document::finding::Finding;
-use crate::document::phrasing::singular_or_plural;
+use crate::document::finding::{Finding, Verdict};
+use crate::document::phrasing::abbreviated_list;
 use crate::document::verify::{Verification, VerifyCheck};
 use crate::render::answer::Answer;
-use crate::render::answer::Commands;
-use crate::render::page::Prose;
-use crate::render::page::{Page, Report};
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{placement, view};
-
-/// Counts the checks by their result, such as `10 failed, 2 notes, 29 passed.`
-fn count_checks(checks: &[VerifyCheck]) -> String {
-    let count =
-        |state: &str| checks.iter().filter(|check| check.state == state && !check.passed()).count();
-    let passed = checks.iter().filter(|check| check.passed()).count();
-    let counts = [
-        (count("fail"), "failed"),
-        (count("unknown"), "unknown"),
-        (count("ok"), singular_or_plural(count("ok"), "note", "notes")),
-        (passed, "passed"),
-    ];
-    let parts: Vec<String> = counts
-        .iter()
-        .filter(|(count, _)| *count > 0)
-        .map(|(count, word)| format!("{count} {word}"))
-        .collect();
-    if parts.is_empty() {
-        return "none could be made.".to_owned();
-    }
-    format!("{}.", parts.join(", "))
-}
 
 /// Says what is wrong, because the name of a check reads as if it had passed.
 fn describe_unmet(check: &VerifyCheck) -> String {
@@ -50,7 +29,7 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::BelowHaReplicas => "has one replica",
         Code::ReplicasShareNode => "replicas share a node",
         Code::TooFewNodes => "has too few nodes",
-        Code::SpreadWithoutSelector | Code::SpreadNotEnforced => "replicas may share a node",
+        Code::SpreadWithoutSelector | Code::SpreadNotEnforced => "not kept apart",
         Code::SpreadSkewed => "replicas are spread unevenly",
         Code::PdbMissing => "has no PDB",
         Code::PdbNeverAllows => "its PDB never allows an eviction",
@@ -62,7 +41,7 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::LeaderElectionDisabled => "elects no leader",
         Code::LeaseMissing | Code::LeaseStale | Code::LeaseHolderGone => "has no working leader",
         Code::WebhookSingleEndpoint => "one pod serves its webhooks",
-        Code::StrategyRecreate => "is down during a rollout",
+        Code::StrategyRecreate => "down in a rollout",
         Code::SurgePortCollision | Code::RolloutStalls => "a rollout can stall",
         Code::FailureOutage => "is down if a node fails",
         Code::FailureStaysDown => "stays down if a node fails",
@@ -78,63 +57,46 @@ fn describe_unmet(check: &VerifyCheck) -> String {
 }
 
 impl Report for Verification {
-    fn page(&self, wide: bool) -> Page {
-        let good = if self.single_node {
-            format!("the cluster has one node, so no layout survives its loss. {}", self.survives)
-        } else {
-            self.survives.clone()
-        };
-        let answer = Answer::new(&self.header, &self.findings, &self.risks);
-        let headline = view::headline(answer, &good, wide);
-        let mut page = Page::new("Verification");
-        page.picture = wide.then(|| placement::picture(&self.components)).flatten();
-        page.add_section("", [headline.into()]);
-        // Without a GPUStack installation, each row already summarizes all workloads.
-        let show_all = wide || self.header.install.is_none();
-        let mut table = if wide {
-            Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3)
-        } else {
-            Table::new(&["STATE", "COMPONENT", "RESULT"], 2).wrapping().limited("check", wide)
-        };
-        let mut checks = Vec::from_iter(self.checks.iter().filter(|it| show_all || !it.passed()));
-        checks.sort_by_key(|check| (check.state != "fail", check.state == "ok", check.passed()));
-        for check in checks {
-            let (mark, tint) = match check.state {
-                "ok" if check.passed() => ("[ok]", Tint::Good),
-                "ok" => ("[note]", Tint::Faint),
-                "fail" => ("[fail]", Tint::Bad),
-                _ => ("[?]", Tint::Unknown),
-            };
-            let mut result = if check.code.is_none() && (wide || check.passed()) {
-                check.what.to_owned()
+    fn page(&self, options: &PageOptions) -> Page {
+        let answer =
+            Answer::new(&self.header, &self.findings, &self.risks, &self.not_assessed, options);
+        let mut summary = view::summary(answer, || {
+            if self.single_node {
+                format!(
+                    "the cluster has one node, so no layout survives its loss. {}",
+                    self.survives
+                )
             } else {
-                describe_unmet(check)
-            };
-            if !wide && check.state == "unknown" {
-                result.push_str(&format!(" ({})", check.evidence));
+                self.survives.clone()
             }
-            let mut cells = vec![
-                Cell::new(mark).tinted(Some(tint)),
-                Cell::new(&check.component),
-                Cell::new(result),
-            ];
-            cells.extend(wide.then(|| Cell::new(&check.evidence)));
-            table.push(cells, vec![]);
+        });
+        let is_by_component = !options.wide && !self.is_whole_cluster;
+        let table =
+            if is_by_component { component_table(self) } else { check_table(self, options.wide) };
+        if is_by_component && answer.verdict == Verdict::Safe {
+            summary.extend(unchecked(self).map(|check| {
+                format!("it was not checked whether {}, because {}", check.what, check.evidence)
+            }));
         }
-        page.add_section(
-            "Checks",
-            [table.into(), Prose::labelled("Checks", count_checks(&self.checks)).into()],
-        );
-        answer.add_risks(&mut page, Commands::PerRisk, wide);
-        if !wide {
-            page.add_findings(self.findings.iter().filter(|finding| finding.accepted), wide);
-            answer.add_fixes(&mut page);
+
+        let (steps, mut hint) = answer.first_fixes();
+        if is_by_component {
+            hint = Some(match hint {
+                Some(commands) => format!("{commands}, and every check"),
+                None => "-o wide has every check".to_owned(),
+            });
         }
-        answer.add_accept_flags(&mut page);
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
+        Page {
+            title: "Verification".to_owned(),
+            label: answer.label(),
+            summary: answer.summary(summary),
+            risks: view::blocks(answer),
+            tables: vec![Listing::new("Checks", table)],
+            steps: steps.into_iter().chain(answer.accept_step()).collect(),
+            footer: answer.footer(hint),
+            picture: if options.wide { placement::picture(&self.components) } else { None },
+            ..Page::default()
+        }
     }
 
     /// Returns the components that fail a check.
@@ -152,4 +114,100 @@ impl Report for Verification {
     fn findings(&self) -> Option<&[Finding]> {
         Some(&self.findings)
     }
+}
+
+/// Returns the checks of the cluster itself that could not be made.
+fn unchecked(doc: &Verification) -> impl Iterator<Item = &VerifyCheck> {
+    doc.checks.iter().filter(|check| {
+        check.state == "unknown" && doc.components.iter().all(|own| own.name != check.component)
+    })
+}
+
+/// Builds a row for each component, and for anything else that fails a check.
+fn component_table(doc: &Verification) -> Table {
+    let headers = ["COMPONENT", "READY", "NODES", "PDB ALLOWS", "LEADER", "RESULT"];
+    let mut table = Table::new(&headers, 2).optional(&["LEADER", "NODES", "PDB ALLOWS"]).wrapping();
+    for component in doc.components.iter().filter(|component| component.desired != Some(0)) {
+        let nodes: BTreeSet<_> =
+            component.replicas.iter().filter_map(|pod| pod.node.as_ref()).collect();
+        let allowed = doc.allowed_evictions.get(&component.name);
+        let leaders = component.leader_nodes.join(" ");
+        let cells = vec![
+            Cell::new(&component.name),
+            placement::ready_cell(component),
+            Cell::new(nodes.len().to_string()),
+            Cell::new(allowed.map_or_else(|| "no PDB".to_owned(), i64::to_string)),
+            Cell::new(if leaders.is_empty() { "-" } else { &leaders }),
+            result_cell(doc, &component.name),
+        ];
+        table.push(cells, Vec::new());
+    }
+
+    let failing = doc.checks.iter().filter(|check| check.state == "fail");
+    let mut others: BTreeSet<&String> = failing.map(|check| &check.component).collect();
+    others.retain(|name| doc.components.iter().all(|own| own.name != **name));
+    for name in others {
+        let mut cells = vec![Cell::new(name)];
+        cells.resize(headers.len() - 1, Cell::new("-"));
+        cells.push(result_cell(doc, name));
+        table.push(cells, Vec::new());
+    }
+    table
+}
+
+/// Names the failed checks of a component, or else its first note.
+fn result_cell(doc: &Verification, component: &str) -> Cell {
+    let unmet = |state: &'static str| {
+        let own = doc.checks.iter().filter(move |check| check.component == component);
+        own.filter(move |check| check.state == state && !check.passed())
+    };
+    let failed: Vec<String> = unmet("fail").map(describe_unmet).collect();
+    if !failed.is_empty() {
+        return Cell::new(abbreviated_list(&failed, 2)).tinted(Some(Tint::Bad));
+    }
+    if let Some(check) = unmet("unknown").next() {
+        return Cell::new(describe_unmet(check)).tinted(Some(Tint::Unknown));
+    }
+    // The column for PDBs has that note.
+    Cell::new(match unmet("ok").find(|check| check.code != Some(Code::PdbMissing)) {
+        Some(check) => format!("ok, but {}", describe_unmet(check)),
+        None => "ok".to_owned(),
+    })
+}
+
+/// Builds a row for each check. Without an installation, each row summarizes all workloads.
+fn check_table(doc: &Verification, wide: bool) -> Table {
+    let mut table = if wide {
+        Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3)
+    } else {
+        Table::new(&["STATE", "COMPONENT", "RESULT"], 2).wrapping().limited("check", wide)
+    };
+    let mut checks: Vec<&VerifyCheck> = doc.checks.iter().collect();
+    checks.sort_by_key(|check| (check.state != "fail", check.state == "ok", check.passed()));
+    for check in checks {
+        let (mark, tint) = match check.state {
+            "ok" if check.passed() => ("[ok]", Tint::Good),
+            "ok" => ("[note]", Tint::Faint),
+            "fail" => ("[fail]", Tint::Bad),
+            _ => ("[?]", Tint::Unknown),
+        };
+        let mut result = if check.code.is_none() && (wide || check.passed()) {
+            check.what.to_owned()
+        } else {
+            describe_unmet(check)
+        };
+        if !wide && check.state == "unknown" {
+            result.push_str(&format!(" ({})", check.evidence));
+        }
+        let mut cells = vec![
+            Cell::new(mark).tinted(Some(tint)),
+            Cell::new(&check.component),
+            Cell::new(result),
+        ];
+        if wide {
+            cells.push(Cell::new(&check.evidence));
+        }
+        table.push(cells, Vec::new());
+    }
+    table
 }

@@ -2,75 +2,79 @@
 
 use serde::Serialize;
 
-use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
-use crate::document::finding::Severity;
-use crate::document::finding::{Finding, Verdict};
-use crate::document::phrasing::with_period;
+use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::risk::Cause;
 use crate::document::view::View;
-use crate::render::answer::{Answer, Commands};
-use crate::render::page::Prose;
-use crate::render::page::{Headline, NOTHING_CHECKED, Page, Report};
+use crate::render::answer::{Answer, NOTHING_CHECKED};
+use crate::render::options::PageOptions;
+use crate::render::page::{Listing, Page, Report, RiskBlock, Step};
+use crate::render::pictures::Picture;
 
-/// The command-specific content of a view, shown between its headline and its findings.
+/// The command-specific content of a view, apart from its risks and their fixes.
 pub trait ViewContent: Serialize + Sized {
     const TITLE: &str;
 
-    /// Returns the headline text to use when no finding decides the verdict.
+    /// Returns the summary for when no finding decides the verdict.
     fn healthy_headline(doc: &View<Self>) -> String;
 
     /// Returns why the view has no row to show, as a clause.
     fn why_nothing_was_checked(doc: &View<Self>) -> Option<String>;
 
-    /// Whether `info` findings are only for `-o wide`.
-    const IS_BRIEF: bool = false;
+    fn tables(doc: &View<Self>, wide: bool) -> Vec<Listing>;
 
-    /// Adds the view's tables to the page.
-    fn add_tables(doc: &View<Self>, page: &mut Page, wide: bool);
+    /// Returns the hints for the footer.
+    fn hints(_doc: &View<Self>) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns the step for an answer without a risk, if it is not the fix of its note.
+    fn step(_doc: &View<Self>, _options: &PageOptions) -> Option<Step> {
+        None
+    }
+
+    fn picture(_doc: &View<Self>) -> Option<Picture> {
+        None
+    }
 
     /// Returns the lines for `-o name`.
     fn names(&self) -> Vec<String>;
 }
 
 impl<T: ViewContent> Report for View<T> {
-    fn page(&self, wide: bool) -> Page {
-        let skipped =
-            T::why_nothing_was_checked(self).filter(|_| self.findings.verdict() == Verdict::Safe);
-        let is_skipped = skipped.is_some();
-        let good = skipped
-            .map_or_else(|| T::healthy_headline(self), |why| format!("{NOTHING_CHECKED}: {why}"));
-        let answer = Answer::new(&self.header, &self.findings, &self.risks);
-        let headline = Headline { is_skipped, ..headline(answer, &good, wide) };
-
-        let mut page = Page::new(T::TITLE);
-        page.add_section("", [headline.into()]);
+    fn page(&self, options: &PageOptions) -> Page {
+        let answer =
+            Answer::new(&self.header, &self.findings, &self.risks, &self.not_assessed, options);
+        let skipped = T::why_nothing_was_checked(self);
+        let mut summary = summary(answer, || match &skipped {
+            Some(why) => format!("{NOTHING_CHECKED}: {why}"),
+            None => T::healthy_headline(self),
+        });
         if self.is_filtered && answer.verdict == Verdict::Safe {
-            page.add_note(Prose::text("This covers only what you selected."));
+            summary.push("This covers only what you selected".to_owned());
         }
-        let first = page.sections.len();
-        T::add_tables(self, &mut page, wide);
-        // People run a view for its table.
-        if !wide && page.main_table().is_some() {
-            page.essential_section = Some(first);
+
+        let (mut steps, hint) = match T::step(self, options) {
+            Some(step) if answer.first_risk().is_none() => (vec![step], None),
+            _ => answer.first_fixes(),
+        };
+        steps.extend(answer.accept_step());
+        Page {
+            title: T::TITLE.to_owned(),
+            label: answer.label_unless_skipped(skipped.is_some()),
+            summary: answer.summary(summary),
+            risks: blocks(answer),
+            tables: T::tables(self, options.wide),
+            steps,
+            footer: answer.footer(T::hints(self).into_iter().chain(hint)),
+            picture: if options.wide { T::picture(self) } else { None },
+            next: self
+                .risks
+                .first()
+                .filter(|note| note.severity == Severity::Info)
+                .map(|note| note.cure.text.clone()),
+            ..Page::default()
         }
-        answer.add_risks(&mut page, Commands::PerRisk, wide);
-        if !wide {
-            let shows_notes = !T::IS_BRIEF && answer.verdict == Verdict::Safe;
-            page.add_findings(
-                self.findings.iter().filter(|finding| {
-                    !finding.repeats_outage()
-                        && (shows_notes || finding.accepted && finding.severity > Severity::Info)
-                }),
-                wide,
-            );
-            answer.add_fixes(&mut page);
-            answer.add_accept_flags(&mut page);
-        }
-        page.add_not_assessed(&self.not_assessed, wide);
-        page.add_assumptions(&self.header.assumed, wide);
-        page.add_wide_hint();
-        page
     }
 
     fn names(&self) -> Vec<String> {
@@ -90,30 +94,26 @@ pub(super) fn shared_name<'a>(names: impl IntoIterator<Item = &'a String>) -> Op
     names.all(|name| name == first).then_some(first)
 }
 
-/// Builds a view's opening. `good` stands in for the first risk if there is none.
-pub(super) fn headline(answer: Answer<'_>, good: &str, wide: bool) -> Headline {
-    let accepted = accepted_findings(answer.findings).next();
-    let mut headline = match (answer.first_risk(), accepted) {
-        (Some(risk), _) => answer.open_with_risk(risk, wide),
-        (_, Some(finding)) => {
-            Headline { stated: vec![finding.key()], ..answer.open_with(&finding.message, wide) }
-        }
-        _ => answer.open_with(good, wide),
-    };
-    for note in answer.risks.iter().filter(|risk| risk.severity == Severity::Info) {
-        if note.cause == Cause::Other(Code::SpreadNotEnforced) {
-            headline =
-                headline.with_notes([Prose::labelled("Note", with_period(&note.text.effect))]);
-        }
-        if headline.to_do.is_none() {
-            headline = headline.with_to_do(note.cure.sentence());
-        }
+/// Returns the summary of a view without a risk. `healthy` may be false of what was accepted.
+pub(super) fn summary(answer: Answer<'_>, healthy: impl FnOnce() -> String) -> Vec<String> {
+    if answer.first_risk().is_some() {
+        Vec::new()
+    } else if answer.has_accepted() {
+        vec!["Only accepted risks remain".to_owned()]
+    } else {
+        vec![healthy()]
     }
-    headline
+}
+
+/// Returns the risks of a view, and the note on replicas that are apart only by chance.
+pub(super) fn blocks(answer: Answer<'_>) -> Vec<RiskBlock> {
+    let note = answer.risks.iter().find(|risk| risk.cause == Cause::Other(Code::SpreadNotEnforced));
+    answer.blocks(|finding| note.is_some_and(|note| note.contains(finding)))
 }
 
 #[cfg(test)]
 mod tests {
+    use crate::render::options::detail;
     use std::path::PathBuf;
 
     use crate::checks::results::ViewOptions;
@@ -155,13 +155,13 @@ mod tests {
         };
         let mut document = placement::assess(cluster, Some(&install), &request);
         write_remedies(&mut document.findings, &[], &request.kubectl);
-        check("placement", &|wide| document.page(wide));
+        check("placement", &|wide| document.page(&detail(wide)));
         let mut document = leases::assess(cluster, Some(&install), &request);
         write_remedies(&mut document.findings, &[], &request.kubectl);
-        check("leases", &|wide| document.page(wide));
+        check("leases", &|wide| document.page(&detail(wide)));
         let mut document = pdb::assess(cluster, Some(&install), &request);
         write_remedies(&mut document.findings, &[], &request.kubectl);
-        check("pdb", &|wide| document.page(wide));
+        check("pdb", &|wide| document.page(&detail(wide)));
     }
 
     fn example() -> Snapshot {

@@ -204,7 +204,7 @@ pub(crate) fn wrap_command(command: &str, columns: usize) -> Vec<String> {
 }
 
 /// Splits a command where a line may break. A flag stays with its value and `&&` with the argument
-/// before it, if both fit in `columns`.
+/// before it, unless a break lets that value fit in `columns`.
 fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
     let mut parts: Vec<String> = Vec::new();
     let mut after_flag = false;
@@ -212,7 +212,11 @@ fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
         let is_flag = argument.starts_with('-') && argument != "-";
         let joins_previous = argument == "&&" || after_flag && !is_flag;
         match parts.last_mut() {
-            Some(part) if joins_previous && width(part) + 1 + width(argument) <= columns => {
+            Some(part)
+                if joins_previous
+                    && (width(part) + 1 + width(argument) <= columns
+                        || width(argument) > columns) =>
+            {
                 part.push(' ');
                 part.push_str(argument);
             }

@@ -119,7 +119,10 @@ fn a_rollout_that_its_old_pods_block_is_refused() {
     let labels = ["kubectl label node n1 host=n1", "kubectl label node n2 host=n2"];
     let spread = ["kubectl cordon n1", "kubectl delete pod web-1-a -n app", "kubectl uncordon n1"];
     let refusal = apply_changes(&[&labels[..], &spread, &[anti_affinity]].concat()).unwrap_err();
-    assert!(refusal.contains("no node has room for a new pod while the old ones run"), "{refusal}");
+    assert!(
+        refusal.contains("its required anti-affinity leaves no node for a new pod"),
+        "{refusal}"
+    );
 }
 
 /// Gives the pods of web these start times, applies `change` and scales web to one replica. Returns

@@ -26,4 +26,4 @@ cases:
     exit: 1
     findings: [{failure-stays-down: unsafe}]
     hides: [2 replicas of argocd-notifications-controller, 2 replicas of argocd-application-controller]
-    shows: [--accept=failure-stays-down=argocd/argocd-application-controller, kubectl taint node n2]
+    shows: [--accept=failure-stays-down=argocd/argocd-application-controller, node-failure n2]

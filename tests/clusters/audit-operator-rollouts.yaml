@@ -11,7 +11,7 @@ cases:
     verdict: safe
     exit: 0
     document: {/workloads/0/rollout: unknown}
-    shows: ["Not simulated: the rollout of ranker"]
+    shows: ["Rollouts of ranker are not simulated"]
     hides: [rollout or failure of one node puts]
   the verdict is unknown if the user names that workload:
     {ask: [audit, replicaset/ranker], verdict: unknown, exit: 3, notAssessed: [the rollout of ranker]}

@@ -15,7 +15,7 @@ cases:
     outcome: fails
     exit: 1
     document:
-      /headline/text: "cluster-autoscaler leaves out n1, n3 after 2 min: on n1, PDB api (minAvailable 2) never allows an eviction. Same cause, on this or another node: web."
+      /headline/text: "cluster-autoscaler leaves out n1, n3 after 2 min: on n1, PDB api (minAvailable 2) never allows an eviction."
       /findings/0/consequence: cluster-autoscaler stops after 2m. n1 stays in service, and api-1-0 keeps running on it
       /settings/0/command: kubectl annotate node n1 n3 cluster-autoscaler.kubernetes.io/scale-down-disabled=true
   the to-do addresses the blocker that the headline names:
@@ -23,7 +23,7 @@ cases:
     verdict: unsafe
     outcome: hangs
     exit: 1
-    document: {/headline/todo: "let PDB web allow one disruption during the drain, and restore it afterwards (command below)."}
+    document: {/headline/todo: "let PDB web allow one eviction."}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

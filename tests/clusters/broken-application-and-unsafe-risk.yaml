@@ -9,5 +9,6 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [pdb-blocks-drain: unsafe]
-    opens: [the eviction of cache is blocked, "Broken now: web"]
+    opens: [the eviction of cache is blocked]
+    shows: [web is down]
     hides: [It is unsafe because]

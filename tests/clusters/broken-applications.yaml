@@ -90,7 +90,7 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [workload-down]
-    shows: [Also broken]
+    shows: ['are broken, too']
   they do not concern the drain of another node:
     ask: [n1]
     verdict: safe

@@ -32,7 +32,7 @@ cases:
     exit: 0
     document:
       /extraNodes: 0
-      /assumed/0/what: "a scale-in of Cluster API: its Machines have no nodeDrainTimeout; no MachineDrainRule or exclude-node-draining annotation applies"
+      /assumed/0/what: "for a scale-in of Cluster API, its Machines have no nodeDrainTimeout, and that no MachineDrainRule or exclude-node-draining annotation applies"
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

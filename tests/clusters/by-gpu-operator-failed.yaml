@@ -15,7 +15,7 @@ cases:
     document:
       /nodes/0/ways: []
       /findings/0/message: app/vllm-1-0 has an emptyDir volume. The drain evicts nothing from g1
-      /assumed/0/what: "a driver upgrade of the GPU operator: gpuPodDeletion.force, .deleteEmptyDir and drain.enable are off, as by default"
+      /assumed/0/what: "for a driver upgrade of the GPU operator, gpuPodDeletion.force, .deleteEmptyDir and drain.enable are off, as by default"
 ---
 apiVersion: v1
 kind: Node

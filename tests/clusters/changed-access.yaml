@@ -48,7 +48,7 @@ cases:
     exit: 1
     findings: [change-not-simulated: at-risk]
     absent: [clients-cut-off]
-    shows: [Service web changes spec.internalTrafficPolicy, a node without a Ready pod drops the traffic]
+    shows: [Service web changes spec.internalTrafficPolicy, A node without a Ready pod drops the traffic]
   a drain does not check that field either:
     ask: [drain-preflight, n1, --with, 'kubectl patch service web -n shop -p ''{"spec":{"internalTrafficPolicy":"Local"}}''']
     verdict: unknown

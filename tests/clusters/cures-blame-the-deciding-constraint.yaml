@@ -17,9 +17,9 @@ cases:
   a drain blames the zone of the disk, because another zone has a free GPU:
     {ask: [a1], verdict: unsafe, outcome: finishes, exit: 1, findings: [volume-pinned], absent: [gpu-capacity-short]}
   so does gpu:
-    {ask: [gpu], verdict: at-risk, exit: 0, findings: [gpu-capacity-short], shows: [PersistentVolume], hides: [keep enough accelerators free on other nodes]}
+    {ask: [gpu], verdict: at-risk, exit: 0, findings: [gpu-capacity-short], shows: [no such node can use its volume], hides: [keep enough accelerators free on other nodes]}
   a new node helps in the zone of the disk:
-    {ask: [node-failure, a1], verdict: unsafe, exit: 1, document: {/risks/0/cause: no-room}, shows: [add a node like a1 in zone a, cannot use its volume]}
+    {ask: [node-failure, a1], verdict: unsafe, exit: 1, document: {/risks/0/cause: no-room}, shows: [add a node like a1 in zone a, no other node that can use its volume]}
   it does not help if the zone fails:
     {ask: [node-failure, a1, a2], verdict: unsafe, exit: 1, document: {/risks/0/cause: volume-pinned}, shows: [replicate the data of llm], hides: [add a node]}
   it does not inherit a local disk:

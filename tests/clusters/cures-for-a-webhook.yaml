@@ -9,7 +9,7 @@ cases:
     verdict: unsafe
     exit: 1
     document: {/risks/0/cause: webhook-deadlock, /risks/0/cure/kind: proven}
-    shows: [exempt namespace guard from the webhooks of guard, They then check nothing in guard]
+    shows: [exempt namespace guard from the webhooks of guard, they then check nothing in guard]
   a failure gets the same cure:
     {ask: [node-failure, n1], verdict: unsafe, exit: 1, document: {/risks/0/cause: webhook-deadlock}, shows: [exempt namespace guard]}
   with two replicas the audit still names it:

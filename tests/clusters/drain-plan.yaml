@@ -33,7 +33,7 @@ cases:
       /steps/2: null
       /neverTogether/0/nodes: [ash, elm]
       /blocked: []
-      /headline/text: "4 nodes drain in 2 steps. In step 1 (fir), till runs 1 of 2 replicas until you uncordon the nodes. It fits on no other node. Same cause, on this or another node: vault."
+    shows: [4 nodes drain in 2 steps, "In step 1 (fir), till runs 1 of 2 replicas until you uncordon the nodes", "vault gets a Pending pod"]
   a blocked node is reported, and the other nodes are planned:
     ask: [drain-plan]
     verdict: unsafe

@@ -16,7 +16,7 @@ cases:
     verdict: at-risk
     exit: 0
     findings: [{gpu-capacity-short: at-risk}]
-    shows: [Volume]
+    shows: [no such node can use its volume]
     hides: [keep enough accelerators free on other nodes]
 ---
 apiVersion: v1

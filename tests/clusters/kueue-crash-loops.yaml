@@ -26,7 +26,7 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [replicas-not-ready]
-    shows: ["The cause also affects: web"]
+    shows: ["That also affects web"]
   nobody can take the released lease:
     ask: [leases]
     verdict: unsafe

@@ -31,7 +31,7 @@ cases:
   a rollout stalls:
     {ask: [rollout-preflight, deploy/web, -n, shop], verdict: unsafe, exit: 1, findings: [rollout-stalls], opens: [certificate]}
   its endpoints are no comfort:
-    {ask: [n1], verdict: safe, outcome: finishes, exit: 0, shows: [Broken now], hides: [keeps 1 of 2]}
+    {ask: [n1], verdict: safe, outcome: finishes, exit: 0, shows: [broken now], hides: [keeps 1 of 2]}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

@@ -62,12 +62,12 @@ cases:
     verdict: safe
     exit: 0
     outcome: finishes
-    shows: ['Broken now: a webhook rejects new pods']
+    shows: ['broken now: a webhook rejects new pods']
   a failure does the same:
     ask: [node-failure, n3]
     verdict: safe
     exit: 0
-    shows: ['Broken now: a webhook rejects new pods']
+    shows: ['broken now: a webhook rejects new pods']
   the scale-up also elects a leader:
     ask: [leases, --with, kubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=1]
     verdict: at-risk

@@ -18,7 +18,7 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [{failure-outage: at-risk}]
-    shows: [node-down-pod-deletion-policy]
+    document: {/workloads/0/why: Longhorn deletes its pod (node-down-pod-deletion-policy)}
   without the setting, the pod stays Terminating:
     ask: [node-failure, n1]
     without: [Setting]

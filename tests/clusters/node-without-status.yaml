@@ -17,8 +17,8 @@ cases:
     ask: [--each]
     verdict: unknown
     exit: 3
+    shows: [Both drains finish, Could not check where the replacement of deployment/app/other fits]
     document:
-      /headline/text: 'Both drains finish, but the effects on n1 and n2 are unknown.'
-      /headline/todo: 'capture the missing objects, then check again (command below).'
+      /headline/todo: 'capture the missing objects, then check again.'
 ---
 {apiVersion: v1, kind: Node, metadata: {name: n1, labels: {kubernetes.io/hostname: n1}}}

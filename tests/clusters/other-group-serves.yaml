@@ -79,7 +79,7 @@ cases:
     exit: 1
     findings: [failure-fewer-replicas]
     absent: [single-replica]
-    shows: [which operators run]
+    shows: [because an operator runs them]
   a step that evicts a worker lasts until its leader is back:
     ask: [drain-plan]
     verdict: safe

@@ -44,7 +44,7 @@ cases:
     verdict: unsafe
     exit: 0
     document: {/components/0/replicas/0/state: crash-loops}
-    shows: [port 29654 is taken by holder]
+    shows: [holder-1-0 holds host port 29654]
   the replacement of a resized pod has the size of its template:
     ask: [n3]
     outcome: finishes

@@ -27,7 +27,7 @@ cases:
     verdict: safe
     exit: 0
     findings: [failure-fewer-replicas: info]
-    shows: [replace a node that will not return]
+    shows: [Replace a node that will not return]
     hides: [kubectl delete node]
   the audit passes:
     ask: [audit, --accept, by-design]

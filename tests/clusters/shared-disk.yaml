@@ -12,8 +12,10 @@ cases:
     verdict: unknown
     outcome: finishes
     exit: 3
-    document:
-      /headline/text: "Draining n1 finishes, provided that the volumes can be used on other nodes. Even then, db has no Ready pod until its replacement is Ready."
+    notAssessed: [persistentvolumeclaims]
+    shows:
+      - Draining n1 finishes, provided that the volumes can be used on other nodes.
+      - Even then, db has no Ready pod
   no PDB is suggested for replicas that share a ReadWriteOnce volume:
     ask: [n2]
     verdict: at-risk

@@ -12,8 +12,10 @@ cases:
     verdict: unknown
     outcome: hangs
     exit: 3
-    document:
-      /headline/text: "Draining n1 may hang, provided that no PDB protects held. Even then, pod app/held-1-0 may stay Terminating. It is unknown which controller removes the finalizer example.com/backup."
+    notAssessed: [poddisruptionbudgets]
+    shows:
+      - Draining n1 may hang, provided that no PDB protects held.
+      - finalizer example.com/backup
   a possible hang passes --fail-on unsafe:
     {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: hangs, exit: 0, findings: [finalizer-holds-pod: at-risk]}
   a pod that is already Terminating may hang the drain:

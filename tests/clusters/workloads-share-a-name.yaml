@@ -16,7 +16,7 @@ cases:
     verdict: at-risk
     exit: 0
     findings: [single-replica: at-risk]
-    shows: [statefulset web (dev), statefulset web (prod)]
+    shows: [statefulset web (dev), statefulset dev/web]
     hides: ["web, web"]
 ---
 apiVersion: apps/v1

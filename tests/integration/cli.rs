@@ -139,7 +139,7 @@ fn complete_infers_missing_owners_but_requires_pods() {
     let output = preflight(&["n1", "-f", &file, "--complete"]);
     let answer = stdout_of(&output);
     let answer = answer.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(answer.contains("not read: each pod's controller still exists"), "{answer}");
+    assert!(answer.contains("assumes that each pod's controller still exists"), "{answer}");
     assert_eq!(output.status.code(), Some(0), "{}", stdout_of(&output));
     let deployment = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop, namespace: web}\n\
                       status: {readyReplicas: 2}\n";
@@ -672,7 +672,7 @@ fn the_opening_says_the_verdict_the_reason_and_what_to_do() {
         assert!(unsafe_.contains(part), "{part:?} is not in {unsafe_}");
     }
     let safe = opening(HA_EXAMPLE);
-    for part in ["SAFE", "finishes", "To do:", "uncordon cp-1"] {
+    for part in ["SAFE", "finishes", "Kueue's webhook keeps 2 of 3 endpoints", "NFS controller"] {
         assert!(safe.contains(part), "{part:?} is not in {safe}");
     }
 }

@@ -5,8 +5,6 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::process::Command;
 
-use serde_json::Value;
-
 use crate::support::switches;
 
 /// The finding code, the command, and the recording in `tests/clusters/recorded` of each generated
@@ -72,16 +70,10 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("webhook-unserved", "drain-preflight", "deadlock-binding"),
 ];
 
-/// The indentation that aligns the details of a finding with its code.
-const DETAIL_INDENT: &str = "         ";
+/// The start of a finding below its risk.
+const FINDING_START: &str = "         - ";
 
-/// Maximum line width of an example.
-const WIDTH: usize = 100;
-
-/// Maximum line width of a command in an example.
-const MAX_COMMAND_WIDTH: usize = 120;
-
-fn run_on_recording(command: &str, cluster: &str) -> Value {
+fn run_on_recording(command: &str, cluster: &str) -> String {
     let arguments: &[&str] = match command {
         "drain-preflight" => &["n1"],
         "gpu" | "stuck" => &[],
@@ -89,100 +81,44 @@ fn run_on_recording(command: &str, cluster: &str) -> Value {
     };
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .env("COLUMNS", "100")
         .arg(command)
         .args(arguments)
-        .args([
-            "-f",
-            &format!("tests/clusters/recorded/{cluster}.yaml"),
-            "--complete",
-            "-o",
-            "json",
-        ])
+        .args(["-f", &format!("tests/clusters/recorded/{cluster}.yaml"), "--complete", "-owide"])
         .output()
         .unwrap();
-    serde_json::from_slice(&output.stdout).unwrap()
+    String::from_utf8(output.stdout).unwrap()
 }
 
-/// Wraps `text` after `label`, with a hanging indent.
-fn wrap_with_label(label: &str, text: &str) -> String {
-    let indent = label.len();
-    let mut lines = vec![label.to_owned()];
-    for word in text.split(' ') {
-        let line = lines.last_mut().unwrap();
-        if line.len() > indent && line.len() + 1 + word.len() > WIDTH {
-            lines.push(format!("{:indent$}{word}", ""));
-        } else {
-            let space = if line.len() > indent { " " } else { "" };
-            line.push_str(space);
-            line.push_str(word);
-        }
-    }
-    lines.join("\n") + "\n"
-}
+/// Returns the block with `code`. If only one of a block's findings has it, adds that finding.
+fn find_example(answer: &str, code: &str) -> Option<String> {
+    let lines: Vec<&str> = answer.lines().collect();
+    let blocks = lines.chunk_by(|_, next| next.starts_with("         "));
+    let blocks: Vec<Vec<String>> = blocks
+        .map(|block| {
+            let parts = block.chunk_by(|_, next| !next.starts_with(FINDING_START));
+            parts.map(|part| part.join("\n") + "\n").collect()
+        })
+        .collect();
 
-/// Formats a finding like the text output does.
-fn format_example(finding: &Value) -> String {
-    let text = |pointer: &str| finding.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
-    let (kind, name) = (text("/object/kind").to_lowercase(), text("/object/name"));
-    let label = format!("{:9}{}  ", text("/severity"), text("/code"));
-    if text("/severity") == "info" {
-        return wrap_with_label(&label, text("/message"));
+    if let Some(block) = blocks.iter().find(|block| block[0].contains(&format!("[{code}]"))) {
+        return Some(block[0].clone());
     }
-    let mut shown = format!("{label}{kind}/{name}");
-    for (before, pointer, after) in [(" (", "/object/namespace", ")"), (" on ", "/node", "")] {
-        if !text(pointer).is_empty() && kind != "node" {
-            shown.push_str(&format!("{before}{}{after}", text(pointer)));
-        }
-    }
-    shown.push_str(if text("/certainty") == "possible" { " (possible)\n" } else { "\n" });
-    shown.push_str(&wrap_with_label(DETAIL_INDENT, &format!("{}.", text("/message"))));
-    if !text("/remedy/text").is_empty() {
-        shown.push_str(&wrap_with_label(&format!("{DETAIL_INDENT}fix: "), text("/remedy/text")));
-    }
-    // Long values, such as a whole spread constraint, are left out of examples.
-    if (1..60).contains(&text("/remedy/valuesKey").len()) {
-        shown.push_str(&format!(
-            "{:14}set {} in your Helm values\n",
-            "",
-            text("/remedy/valuesKey")
-        ));
-    }
-    if !text("/remedy/command").is_empty() {
-        let mut command = format!("{:14}{}\n", "", text("/remedy/command"));
-        if command.len() > WIDTH {
-            command = command.replace(" -p ", &format!(" -p \\\n{:16}", ""));
-            command = command.replace(" --current-", &format!(" \\\n{:16}--current-", ""));
-            command = command.replace(" && ", &format!(" &&\n{:16}", ""));
-        }
-        // A command with a long patch is left out, because it cannot be wrapped.
-        if command.lines().all(|line| line.len() <= MAX_COMMAND_WIDTH) {
-            shown.push_str(&command);
-        }
-    }
-    if !text("/consequence").is_empty() {
-        shown.push_str(&wrap_with_label(
-            &format!("{DETAIL_INDENT}why: "),
-            &format!("{}.", text("/consequence")),
-        ));
-    }
-    for fact in finding["evidence"].as_array().unwrap().iter().take(3) {
-        shown.push_str(&wrap_with_label(&format!("{DETAIL_INDENT}- "), fact.as_str().unwrap()));
-    }
-    shown
+    blocks.iter().find_map(|block| {
+        let finding = block[1..].iter().find(|part| part.contains(&format!("({code})")))?;
+        Some(format!("{}{finding}", block[0]))
+    })
 }
 
 #[test]
 fn explain_examples_match_real_findings() {
     let mut outdated = Vec::new();
-    let mut documents = BTreeMap::new();
+    let mut answers = BTreeMap::new();
     for (code, command, cluster) in EXAMPLES {
-        let document = documents
-            .entry((command, cluster))
-            .or_insert_with(|| run_on_recording(command, cluster));
-        let mut findings = document["findings"].as_array().unwrap().iter();
-        let finding = findings.find(|finding| finding["code"] == **code);
-        let shown =
-            format_example(finding.unwrap_or_else(|| panic!("{cluster} does not show {code}")));
+        let answer =
+            answers.entry((command, cluster)).or_insert_with(|| run_on_recording(command, cluster));
+        let shown = find_example(answer, code);
+        let shown = shown.unwrap_or_else(|| panic!("{cluster} does not show {code}:\n{answer}"));
         let path = format!("{}/src/document/explain/{code}.md", env!("CARGO_MANIFEST_DIR"));
         let page = fs::read_to_string(&path).unwrap();
         let (before, rest) = page.split_once("## Example\n\n```\n").unwrap();

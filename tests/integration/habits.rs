@@ -52,12 +52,14 @@ fn all_namespaces_is_the_default_of_the_gates() {
 fn a_narrow_terminal_keeps_the_holder_and_the_checklist() {
     let (_, leases) = run("leases");
     assert!(
-        leases.contains("HOLDER") && leases.contains("2hbbm") && leases.contains("GPUStack only"),
+        leases.contains("HOLDER")
+            && leases.contains("2hbbm")
+            && leases.contains("-A shows all leases"),
         "{leases}"
     );
     let (_, verify) = run("verify");
     assert!(
-        verify.contains("kueue-controller-manager   has one replica")
+        verify.contains("kueue-controller-manager   1/1     has one replica")
             && !verify.contains("evidence:"),
         "{verify}"
     );

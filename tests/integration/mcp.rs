@@ -80,9 +80,9 @@ fn drain_preflight_returns_the_verdict_and_the_fix() {
     assert!(!failed && text.split_whitespace().count() < 300, "{text}");
     for part in [
         "UNSAFE: Draining cp-1 hangs",
-        "nothing goes down",
+        "To drain now:",
         "\nkubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3 --current-replicas=2 &&\n",
-        "When the work is done: kubectl uncordon cp-1",
+        "When the work is done:\nkubectl uncordon cp-1",
     ] {
         assert!(text.contains(part), "{part} is not in:\n{text}");
     }

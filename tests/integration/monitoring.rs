@@ -143,7 +143,8 @@ fn since_reports_a_newly_blocking_pdb() {
         let since = ["--since", baseline, "--fail-on", "new"];
         let text = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &since);
         assert_eq!(text.status.code(), Some(1));
-        let first = "UNSAFE   cp-1 and cp-2 no longer drain: PDB kueue-manager-pdb";
+        let first = "UNSAFE   1 finding is new.\n\n\
+                     unsafe   cp-1 and cp-2 no longer drain: PDB kueue-manager-pdb";
         assert!(stdout_of(&text).starts_with(first), "{}", stdout_of(&text));
         let json =
             run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &[&since[..], &["-o", "json"]].concat());
@@ -245,13 +246,13 @@ fn since_rejects_an_incomparable_baseline() {
 }
 
 #[test]
-fn each_team_gets_a_paragraph() {
+fn each_team_gets_a_row() {
     let paragraphs = |node: &str, file: &str| {
         let command = ["drain-preflight", node, "--by-namespace"];
         stdout_of(&run_on_file(&command, file, &["-o", "markdown"]))
     };
     let text = paragraphs("g1", "tests/clusters/recorded/gpu-tenants.yaml");
-    let tenant = text.lines().find(|line| line.starts_with("**tenant:** ")).unwrap();
+    let tenant = text.lines().find(|line| line.starts_with("| tenant | ")).unwrap();
     for part in [
         "dev, llama have no Ready pod, at least until g1 is uncordoned.",
         "web (about 3 s) has no Ready pod from its eviction until its replacement is Ready.",
@@ -261,7 +262,7 @@ fn each_team_gets_a_paragraph() {
     }
     let text = paragraphs("cp-1", BLOCKING_PDB_EXAMPLE);
     assert!(text.contains("prints, nothing goes down."), "{text}");
-    assert!(text.contains("**gpustack-system:** gpustack-operator-worker runs 2 of 3"), "{text}");
+    assert!(text.contains("| gpustack-system | gpustack-operator-worker runs 2 of 3"), "{text}");
 }
 
 #[test]

@@ -412,10 +412,7 @@ fn output_shows_the_capture_time() {
         &["leases"],
     ] {
         let output = run_binary(&[words, &["-f", &path]].concat());
-        assert!(
-            text(&output.stdout).contains("Cluster state of 2026-01-01T10:00:00Z"),
-            "{words:?}"
-        );
+        assert!(text(&output.stdout).contains("Snapshot of 2026-01-01 10:00 UTC"), "{words:?}");
     }
 }
 

@@ -146,11 +146,12 @@ fn every_public_report_has_the_verdict_of_its_state() {
 }
 
 /// Files under `src/kubernetes` that hold no rule.
-const NO_RULES: [&str; 14] = [
+const NO_RULES: [&str; 15] = [
     "src/kubernetes/mod.rs",
     "src/kubernetes/cache.rs",
     "src/kubernetes/label_index.rs",
     "src/kubernetes/testing.rs",
+    "src/kubernetes/scheduling/constraint.rs",
     "src/kubernetes/scheduling/incremental.rs",
     "src/kubernetes/scheduling/newer_pods.rs",
     "src/kubernetes/scheduling/node_constraints.rs",

@@ -34,8 +34,7 @@ use gpustack_ha::values::reader::Values;
 use gpustack_ha::values::releases::read_releases;
 use gpustack_ha::values::source::SourceFile;
 
-use crate::support::schema;
-use crate::support::switches;
+use crate::support::{schema, switches};
 
 /// A values file and its expected findings above `info`, as `CODE LINE`.
 struct Case {
@@ -558,7 +557,7 @@ fn lint_suggests_fix_only_for_input_that_it_can_write() {
             .unwrap();
         let text = stdout_of(&output);
         assert!(text.contains("values-wrong-key"), "{text}");
-        text.contains("To do: --fix")
+        text.contains("--fix corrects")
     };
     let inputs: [&[&str]; 4] = [
         &[plain.to_str().unwrap()],
@@ -580,7 +579,7 @@ fn worker_outside_the_cluster_is_a_single_endpoint() {
         "-s",
         &address,
     ]));
-    assert!(text.contains("at-risk  webhook-single-endpoint"), "{text}");
+    assert!(text.starts_with("AT-RISK") && text.contains("[webhook-single-endpoint]"), "{text}");
     let generated = run(&["values", "generate", "-s", &address]);
     assert_eq!((generated.status.code(), generated.stdout.len()), (Some(3), 0));
 }

@@ -136,7 +136,9 @@ fn new_image() -> Value {
 #[test]
 fn a_harmless_change_passes_despite_the_old_problem() {
     let (failed, annotations) = run_workflow(&[new_image(), claim()]);
-    assert_eq!((failed, annotations.as_str()), (None, "::notice title=passed::Nothing is new.\n"));
+    let notice = "::notice title=passed::Nothing is new. The gate passes, because no finding is \
+                  new (--fail-on new). The verdict is unsafe.\n";
+    assert_eq!((failed, annotations.as_str()), (None, notice));
 }
 
 #[test]

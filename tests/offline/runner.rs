@@ -19,6 +19,7 @@ use gpustack_ha::cluster::snapshot::Snapshot;
 use gpustack_ha::commands::ReadOnlySubcommand;
 use gpustack_ha::commands::common::output;
 use gpustack_ha::commands::common::pipeline::{self, ReadOnlyCommand};
+use gpustack_ha::render::options::PageOptions;
 use gpustack_ha::render::page::Report;
 use gpustack_ha::render::style::Style;
 use gpustack_ha::render::terminal;
@@ -27,8 +28,8 @@ use libtest_mimic::Failed;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 
-use crate::laws;
-use crate::schema;
+use crate::{laws, schema};
+use gpustack_ha::commands::common::flags::{Format, OutputFlags};
 
 /// The terminal width for text output.
 const COLUMNS: usize = 100;
@@ -47,6 +48,14 @@ const COMMANDS: &[&str] = &[
     "node-failure",
     "rollout-preflight",
     "audit",
+];
+
+/// The formats whose advice must be that of the default text.
+const OTHER_FORMATS: [(&str, Format); 4] = [
+    ("wide", Format::Wide),
+    ("markdown", Format::Markdown),
+    ("html", Format::Html),
+    ("github", Format::Github),
 ];
 
 thread_local! {
@@ -303,11 +312,21 @@ fn evaluate<Q: ReadOnlyCommand>(
     let (mut json, mut page) = (Vec::new(), Vec::new());
     match formats {
         Formats::Verdicts => serde_json::to_writer(&mut json, &document)?,
-        _ => output::write(&document, flags.output, &mut json)?,
+        _ => output::write(&document, flags.output, &PageOptions::default(), &mut json)?,
     }
     if formats == Formats::JsonAndText {
         let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
-        terminal::write(&document.page(false), &style, &mut page)?;
+        let options = PageOptions::default();
+        terminal::write(&document.page(&options), &style, &mut page)?;
+        let mut others = Vec::new();
+        for (name, output) in OTHER_FORMATS {
+            let mut text = Vec::new();
+            let flags = OutputFlags { output, ..flags.output.clone() };
+            output::write(&document, &flags, &options, &mut text)?;
+            others.push((name, String::from_utf8(text)?));
+        }
+        let page = String::from_utf8_lossy(&page);
+        crate::fail_on_problems(crate::screen_laws::format_violations(&page, &others))?;
     }
     Ok(CommandResult {
         exit: pipeline::exit_code(command, &document, verdict).into(),

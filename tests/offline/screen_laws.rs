@@ -22,6 +22,7 @@ pub fn violations(document: &Value, page: &str) -> Vec<String> {
     let risks: Vec<&Value> = list(&document["risks"]).iter().filter(counts).collect();
     let blocks = blocks(page);
     let mut found = [hidden_risks(&risks, &blocks, page), borrowed_fixes(&risks, &blocks)].concat();
+    found.extend(repeated_gaps(page));
     for table in tables(page) {
         found.extend(safe_rows_before_worse(&risks, &table));
         found.extend(second_durations(&blocks, &table));
@@ -42,37 +43,94 @@ fn blocks(page: &str) -> Vec<String> {
     .collect()
 }
 
+fn repeated_gaps(page: &str) -> Option<String> {
+    let count = page.matches("[not-assessed]").count();
+    (count > 1).then(|| format!("{count} blocks say that something was not checked"))
+}
+
 fn one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase()
 }
 
-/// Every risk that counts has one block, or is counted.
+/// Every risk that counts has a block, shares one with a worse risk of its workloads, or is counted.
 fn hidden_risks(risks: &[&Value], blocks: &[String], page: &str) -> Vec<String> {
     let counted = page.lines().find_map(|line| {
         line.strip_prefix("-o wide has ")?.split_once(" more risk")?.0.parse().ok()
     });
-    let shown = blocks.len() + counted.unwrap_or(0);
-    (shown != risks.len())
-        .then(|| format!("{shown} of {} risks are shown", risks.len()))
-        .into_iter()
-        .collect()
+    let (stated, others): (Vec<&&Value>, Vec<&&Value>) =
+        risks.iter().partition(|risk| blocks.iter().any(|block| block.contains(&effect_of(risk))));
+    let is_covered = |risk: &Value| {
+        let own = list(&risk["workloads"]);
+        let mut others = stated.iter().map(|other| list(&other["workloads"]));
+        !own.is_empty() && others.any(|other| own.iter().all(|workload| other.contains(workload)))
+    };
+    let hidden: Vec<&Value> =
+        others.iter().filter(|risk| !is_covered(risk)).map(|risk| &risk["text"]).collect();
+    if hidden.len() > counted.unwrap_or(0) {
+        vec![format!("{hidden:?} is hidden")]
+    } else {
+        Vec::new()
+    }
 }
 
-/// The to-do of a block is the fix of the risk that it states. `laws::check_risks` covers the first.
+fn effect_of(risk: &Value) -> String {
+    one_line(text(&risk["text"]).split(". ").next().unwrap_or_default())
+}
+
+/// The to-do of a block is the fix of the risk that it states.
 fn borrowed_fixes(risks: &[&Value], blocks: &[String]) -> Vec<String> {
     let mut violations = Vec::new();
-    for (statement, to_do) in blocks.iter().skip(1).filter_map(|block| block.split_once(" to do: "))
-    {
+    for (statement, to_do) in blocks.iter().filter_map(|block| block.split_once(" to do: ")) {
         let is_own = risks.iter().any(|risk| {
-            let effect = one_line(text(&risk["text"]).split(". ").next().unwrap_or_default());
-            let is_in_plan =
-                risk["cure"]["kind"] == "proven" && to_do.starts_with("follow the plan");
-            statement.contains(&effect)
-                && (is_in_plan || to_do.starts_with(&one_line(text(&risk["cure"]["text"]))))
+            statement.contains(&effect_of(risk))
+                && to_do.starts_with(&one_line(text(&risk["cure"]["text"])))
         });
-        violations.extend((!is_own).then(|| format!("`{to_do}` is not the fix of `{statement}`")));
+        if !is_own {
+            violations.push(format!("`{to_do}` is not the fix of `{statement}`"));
+        }
     }
     violations
+}
+
+/// Checks that the other formats have each to-do of the default text, and repeat no values.
+pub fn format_violations(page: &str, others: &[(&str, String)]) -> Vec<String> {
+    let mut violations = Vec::new();
+    let blocks = blocks(page);
+    for (format, output) in others {
+        let plain = letters(&without_markup(output));
+        let to_dos = blocks.iter().filter_map(|block| block.split_once(" to do: "));
+        for (_, to_do) in to_dos.filter(|(_, to_do)| !plain.contains(&letters(to_do))) {
+            violations.push(format!("-o {format} lacks the to-do `{to_do}`:\n{output}"));
+        }
+    }
+
+    for text in
+        others.iter().filter(|(format, _)| *format == "wide").map(|(_, text)| &**text).chain([page])
+    {
+        let mut seen = BTreeSet::new();
+        let paragraphs =
+            text.split("\n\n").filter_map(|part| part.split_once("Values for release "));
+        for (_, values) in paragraphs.filter(|(_, values)| !seen.insert(*values)) {
+            violations.push(format!("these values are repeated: {values}\n{text}"));
+        }
+    }
+    violations
+}
+
+/// Removes the tags and entities of HTML, and the escapes of GitHub and Markdown.
+fn without_markup(output: &str) -> String {
+    let mut text = output.replace("%0A", " ").replace("%25", " ");
+    for entity in ["&#8203;", "&#39;", "&quot;", "&amp;", "&lt;", "&gt;"] {
+        text = text.replace(entity, " ");
+    }
+    if !output.starts_with("<!doctype") {
+        return text;
+    }
+    text.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect()
+}
+
+fn letters(text: &str) -> String {
+    text.to_lowercase().chars().filter(char::is_ascii_alphanumeric).collect()
 }
 
 /// Returns the lines of each table, with its header and without the notes below its rows.
@@ -165,7 +223,7 @@ fn second_durations(blocks: &[String], table: &[&str]) -> Vec<String> {
             if effect.0.ends_with("namespace") || effect.1.starts_with("fail") {
                 continue;
             }
-            let own = durations(effect.1);
+            let own = durations(effect.1.split("the longest outage").next().unwrap_or_default());
             if !of_rows.is_empty() && !own.is_empty() && own.is_disjoint(&of_rows) {
                 violations.push(format!("{name} is down for {own:?} and for {of_rows:?}"));
             }

@@ -16,18 +16,18 @@ pub fn wording_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<
     let mut problems =
         [style_problems(document, page, objects), duplicate_commands(page), empty_columns(page)]
             .concat();
-    if let Some((first, also)) = head.split_once(" Also: ") {
-        let again = also.split(". ").filter(|sentence| first.contains(sentence));
-        problems.extend(again.map(|sentence| format!("twice: {sentence}")));
-    }
     problems.extend(cross_namespace_fixes(document));
     problems.extend(crate::printed_values::problems(page));
-    if head.contains("nothing, as you accepted") && document["verdict"] != "safe" {
+    if text(&document["headline"]["todo"]).contains("nothing, as you accepted")
+        && document["verdict"] != "safe"
+    {
         problems.push(format!("false: nothing to do: {head}"));
     }
+    problems.extend(foreign_labels(page));
+
     let claims = match text(&document["kind"]) {
         "DrainPreflight" => drain_claims(document, &head, page),
-        "DrainPreflights" => each_claims(document),
+        "DrainPreflights" => each_claims(document, page),
         "DrainPlan" => plan_claims(document, page),
         "Verification" => verify_claims(document, page),
         "LeaseStatus" => {
@@ -81,6 +81,15 @@ fn style_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String
     problems
 }
 
+/// Reports the lines of a block that have another label than `Why` and `To do`.
+fn foreign_labels(page: &str) -> Vec<String> {
+    let lines = page.lines().filter_map(|line| line.strip_prefix("         ")?.split_once(": "));
+    let labels = lines.map(|(label, _)| label).filter(|label| {
+        label.starts_with(char::is_uppercase) && !label.contains(' ') && *label != "Why"
+    });
+    labels.map(|label| format!("label: {label}")).collect()
+}
+
 /// Reports fixes in a view that change a namespace other than that of their finding.
 fn cross_namespace_fixes(document: &Value) -> impl Iterator<Item = String> {
     let is_view = ["Placement", "BudgetStatus", "Verification"].contains(&text(&document["kind"]));
@@ -100,7 +109,7 @@ fn duplicate_commands(page: &str) -> Vec<String> {
     let (mut seen, mut problems) = (BTreeSet::new(), Vec::new());
     for (index, line) in lines.iter().enumerate() {
         // Each node's block of commands is self-contained, so it may repeat earlier ones.
-        if line.starts_with("To drain ") || line.starts_with("With these commands for ") {
+        if line.starts_with("To drain ") || line.starts_with("To let the drain of ") {
             seen.clear();
         }
         let fix = match line.strip_prefix("fix: ") {
@@ -191,11 +200,9 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     vec![
         ("the duration", losses.iter().all(|loss| duration_agrees(loss, first))),
         (
-            "the result follows the to-do",
-            words.split_once("nothing goes down").is_none_or(|(before, _)| {
-                before.contains(" To do: ")
-                    && [" With the plan: ", " Then "].iter().any(|it| before.ends_with(it))
-            }),
+            "what the plan keeps up",
+            !words.contains("To drain now, and keep ")
+                || list(&plan["downtime"]).iter().all(|down| !text(down).contains("no Ready pod")),
         ),
         (
             "what no command avoids",
@@ -225,8 +232,12 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
         (
             "pods evicted",
             !is_single_drain
-                || number_before(first, &["pod is evicted", "pods are evicted"])
-                    .is_none_or(|pods| pods == evicted),
+                || number_before(
+                    first,
+                    &["pod.", "pods.", "pod of namespace", "pods of namespace"],
+                )
+                .filter(|_| first.contains(" evicts "))
+                .is_none_or(|pods| pods == evicted),
         ),
         (
             "pods Pending",
@@ -259,11 +270,13 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
         ),
         (
             "a next node after a drain that finishes",
-            !words.contains("Next node") || document["drain"]["outcome"] == "finishes",
+            !words.contains("you drain the next node")
+                || document["drain"]["outcome"] == "finishes"
+                || plan["outcome"] == "finishes",
         ),
         (
             "a replacement to wait for",
-            !words.contains("its preflight when the replacement")
+            !words.contains("wait until the replacement")
                 || evictions.iter().any(|row| row["replacement"]["outcome"] == "lands"),
         ),
         (
@@ -273,12 +286,22 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     ]
 }
 
-fn each_claims(document: &Value) -> Claims {
+/// Returns the sentences about all events: the summary, or else the caption of the table.
+fn outcome_line(page: &str) -> String {
+    let mut paragraphs = page.split("\n\n");
+    let opening = paragraphs.next().unwrap_or_default();
+    let is_risk = opening.contains("To do: ");
+    let table =
+        paragraphs.find_map(|part| part.split_once("\nNODE  ").or(part.split_once("\nSTEP  ")));
+    let text = if is_risk { table.map_or("", |(caption, _)| caption) } else { opening };
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn each_claims(document: &Value, page: &str) -> Claims {
     let rows = list(&document["nodes"]);
     let of_all = format!(" of {} drain{}", rows.len(), if rows.len() == 1 { "" } else { "s" });
-    let first = text(&document["headline"]["text"])
-        .replace(&of_all, "")
-        .replace(&format!(" of {} ", rows.len()), " ");
+    let first =
+        outcome_line(page).replace(&of_all, "").replace(&format!(" of {} ", rows.len()), " ");
     let counts = |phrases: &[&str], predicate: &dyn Fn(&Value) -> bool| {
         number_before(&first, phrases).unwrap_or(0)
             == rows.iter().filter(|row| predicate(row)).count()
@@ -306,11 +329,7 @@ fn each_claims(document: &Value) -> Claims {
 }
 
 fn plan_claims(document: &Value, page: &str) -> Claims {
-    let (first, steps) = (text(&document["headline"]["text"]), list(&document["steps"]));
-    let words = Vec::from_iter(page.split_whitespace()).join(" ");
-    let totals =
-        words.split_once("In all:").and_then(|it| it.1.split('.').next()).unwrap_or_default();
-    let total = |phrase| number_before(totals, &[phrase]).unwrap_or(0);
+    let (first, steps) = (&outcome_line(page), list(&document["steps"]));
     vec![
         (
             "an accepted step is not shown as safe",
@@ -318,24 +337,16 @@ fn plan_claims(document: &Value, page: &str) -> Claims {
         ),
         ("steps", number_before(first, &["step"]).unwrap_or(0) == steps.len()),
         ("what goes wrong in any case", first.contains(text(&document["provided"]["why"]))),
-        (
-            "evictions",
-            total("eviction") == steps.iter().map(|step| number(&step["evictions"])).sum::<usize>(),
-        ),
-        (
-            "leader changes",
-            total("leader change") == steps.iter().flat_map(|step| list(&step["leaders"])).count(),
-        ),
     ]
 }
 
 fn verify_claims(document: &Value, page: &str) -> Claims {
-    let passed = list(&document["checks"])
-        .iter()
-        .filter(|check| check["state"] == "ok" && check["code"].is_null());
-    let counts = page.lines().find(|line| line.starts_with("Checks: ")).unwrap_or_default();
-    let shown = number_before(counts, &["passed"]).unwrap_or(0);
-    vec![("[ok] only where no finding speaks against it", shown == passed.count())]
+    let mut failed = list(&document["checks"]).iter().filter(|check| check["state"] == "fail");
+    let is_called_ok = |check: &Value| {
+        let start = format!("{}   ", text(&check["component"]));
+        page.lines().any(|row| row.starts_with(&start) && row.contains("   ok"))
+    };
+    vec![("ok only where no check fails", !failed.any(is_called_ok))]
 }
 
 /// Returns whether a duration that the first line gives for a workload is near its range.

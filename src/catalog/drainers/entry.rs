@@ -1,8 +1,7 @@
 //! The types that describe a drainer in the catalog.
 
 use crate::cluster::objects::FIELD_MANAGER;
-use crate::cluster::snapshot::Assumption;
-use crate::cluster::snapshot::AssumptionBasis;
+use crate::cluster::snapshot::{Assumption, AssumptionBasis};
 use crate::document::drained_by::{DrainedBy, NodeFate};
 
 use super::marks::NodeMark;
@@ -255,7 +254,7 @@ impl Drainer {
     pub fn assumed(&self) -> Option<Assumption> {
         let assumptions = self.assumptions();
         (!assumptions.is_empty()).then(|| Assumption {
-            what: format!("{}: {}", self.title, assumptions.join("; ")),
+            what: format!("for {}, {}", self.title, assumptions.join(", and that ")),
             why: "its settings were not read, or its behavior is not documented".to_owned(),
             basis: AssumptionBasis::Unknowable,
         })

@@ -211,7 +211,7 @@ fn check_leader_moves(context: &CheckContext<'_>) -> Vec<Finding> {
             .on_node(node)
             .with_evidence(vec![format!("{} holds the lease, on {node}", row.holder)])
             .with_consequence("the controllers pause until then. Webhooks and APIs keep working")
-            .with_remedy(Remedy::no_fix("nothing. To watch it").with_command(
+            .with_remedy(Remedy::no_fix("wait for the new leader").with_command(
                 context.kubectl.read_only_script([
                     "get",
                     "lease",

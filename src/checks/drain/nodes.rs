@@ -133,7 +133,7 @@ fn check_already_cordoned(context: &CheckContext<'_>) -> Vec<Finding> {
         } else {
             (
                 Code::AnotherNodeCordoned,
-                format!("{name} is cordoned, too, so no replacement is scheduled there"),
+                format!("{name} is already cordoned, so no replacement is scheduled there"),
             )
         };
         let finding = new_finding(

@@ -4,25 +4,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::join_names;
-use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Pod, StatefulSet};
+use crate::cluster::objects::{Pod, StatefulSet, WorkloadKind};
 use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
-use crate::document::finding::Advice;
-use crate::document::finding::{Remedy, Severity};
+use crate::document::finding::{Advice, Remedy, Severity};
 use crate::document::fix::script_of;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
-use crate::fixes::Fix;
-use crate::fixes::lasting;
-use crate::fixes::lasting::for_host_port;
-use crate::fixes::lasting::shared_port_step;
-use crate::fixes::repair;
+use crate::fixes::lasting::{for_host_port, shared_port_step};
+use crate::fixes::{Fix, lasting, repair};
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::Obstacle;
-use crate::kubernetes::scheduling::{NodeSet, Rejection};
+use crate::kubernetes::scheduling::{Constraint, NodeSet, Obstacle, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
 use crate::simulation::eviction::ids::{ControllerId, WorkloadId};
 use crate::simulation::eviction::model::{Controller, Workload};
@@ -588,6 +582,18 @@ pub(super) fn pending_issue(
     };
     if rejections.iter().any(Rejection::is_existing_anti_affinity) {
         worker_label::explain_worker_anti_affinity(context, index, entry, &mut issue);
+    }
+    let constraint = if pinned {
+        Some(Constraint::of_pinned(&rejections))
+    } else {
+        Constraint::deciding(&rejections)
+    };
+    if let (Some(constraint), None) = (constraint, &issue.statement) {
+        let mut why = constraint.describe("no other node");
+        if frequency != Frequency::Always {
+            why.insert_str(0, "depending on where the other evicted pods go, ");
+        }
+        issue.statement = Some(Statement::new(&issue.message).because(why));
     }
     issue
 }

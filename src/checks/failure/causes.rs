@@ -2,13 +2,13 @@
 
 use crate::checks::saturating_i64;
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::{NodeSelector, Pod};
 use crate::document::node_failure::RecoveryCause as Cause;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::node_lifecycle::TaintTiming;
 use crate::kubernetes::scheduling::IncomingPod;
-use crate::kubernetes::scheduling::{self, Decision, Rejection};
+use crate::kubernetes::scheduling::{self, Constraint, Decision, Rejection};
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{Owner, job, replica_set};
 use crate::simulation::eviction::api_call::ApiCall;
@@ -285,6 +285,8 @@ fn explain_pending_pod<'a>(
     if incoming.as_ref().is_some_and(|pod| has_volume_on_failed_nodes(context, pod)) {
         return explain(Cause::VolumePinned, "no other node can use its volume");
     }
+    let has_tied_volume =
+        incoming.as_ref().is_some_and(|pod| !volume_affinities(context, pod).is_empty());
     let decisions = incoming.map(|pod| scheduling::decide_all(&state.placement, &pod));
     let mut refusals: Vec<(Rejection, usize)> = Vec::new();
     for (decision, nodes) in decisions.into_iter().flatten() {
@@ -314,16 +316,6 @@ fn explain_pending_pod<'a>(
         Some(refusal) if refusal.is_spread_skew() => {
             explain(Cause::Spread, "its spread constraint still counts the failed node")
         }
-        Some(refusal) if !refusal.insufficient.is_empty() => {
-            let lacks = refusal.insufficient.join(" and ");
-            explain(
-                Cause::Unschedulable,
-                match is_pinned {
-                    true => format!("the nodes with free {lacks} cannot use its volume"),
-                    false => format!("no other node has enough free {lacks}"),
-                },
-            )
-        }
         Some(refusal) if refusal.is_from_volume_plugin() && refusal.resolvable => {
             explain(Cause::VolumeAttached, refusal.message)
         }
@@ -331,18 +323,37 @@ fn explain_pending_pod<'a>(
             explain(Cause::VolumePinned, "no other node can use its volume")
         }
         Some(refusal) => {
-            explain(Cause::Unschedulable, format!("it stays Pending: {}", refusal.message))
+            let closest = std::slice::from_ref(&refusal);
+            let constraint = if (is_pinned || has_tied_volume) && !refusal.insufficient.is_empty() {
+                Some(Constraint::of_pinned(closest))
+            } else {
+                Constraint::deciding(closest)
+            };
+            let why = match constraint {
+                Some(constraint) => constraint.describe("no other node"),
+                None => format!("it stays Pending: {}", refusal.message),
+            };
+            explain(Cause::Unschedulable, why)
         }
     }
+}
+
+fn volume_affinities<'a>(
+    context: &FailureContext<'a>,
+    pod: &IncomingPod<'_>,
+) -> Vec<&'a NodeSelector> {
+    let snapshot = context.snapshot;
+    let claims =
+        pod.spec.claim_names().filter_map(|name| snapshot.claims.find(pod.namespace, name));
+    let volumes = claims.filter_map(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
+    volumes.filter_map(|volume| volume.spec.node_affinity.required.as_ref()).collect()
 }
 
 /// Returns whether a pod has a volume that neither another node nor a new one can use. A new node
 /// does not inherit a local disk, and does not help in a zone that has failed.
 fn has_volume_on_failed_nodes(context: &FailureContext<'_>, pod: &IncomingPod<'_>) -> bool {
     let snapshot = context.snapshot;
-    let claims = pod.spec.claim_names().filter_map(|it| snapshot.claims.find(pod.namespace, it));
-    let volumes = claims.filter_map(|it| snapshot.volumes.find("", &it.spec.volume_name));
-    volumes.filter_map(|it| it.spec.node_affinity.required.as_ref()).any(|required| {
+    volume_affinities(context, pod).into_iter().any(|required| {
         let nodes = snapshot.nodes.loaded().iter();
         let usable = Vec::from_iter(
             nodes.filter(|it| selectors::matches_node_labels(required, "", &it.metadata.labels)),

@@ -56,20 +56,28 @@ pub(super) fn findings(
 /// Reports once that the Services with other endpoints keep using those on the failed nodes.
 fn lost_requests_finding(context: &FailureContext<'_>) -> Option<Finding> {
     let model = context.model;
-    let shared = model.plain_services.iter().filter(|id| {
-        context.failure.lost_endpoints[**id].count > 0
-            && model.backends[**id].initial_endpoints() > 0
-    });
+    let is_shared = |id: BackendId| {
+        context.failure.lost_endpoints[id].count > 0 && model.backends[id].initial_endpoints() > 0
+    };
+    let shared = model.plain_services.iter().filter(|id| is_shared(**id));
     let names = Vec::from_iter(shared.map(|id| model.backends[*id].name.clone()));
     let whose = match names.as_slice() {
         [] => return None,
         [only] => format!("Service {only}"),
         several => format!("{} Services", several.len()),
     };
-    let message = format!(
+    let mut message = format!(
         "a share of the requests to {whose} fails for up to {} s, until the failure is noticed",
         context.failure.detection.most
     );
+    let pod_webhook = model.webhooks.iter().find_map(|hook| {
+        let id = hook.backend.filter(|id| is_shared(*id))?;
+        admission::blocks_all_pods(context.snapshot, hook.configured.webhook).then_some(id)
+    });
+    if let Some(id) = pod_webhook {
+        let service = &model.backends[id].name;
+        message.push_str(&format!(". Calls to {service} may fail, which rejects some new pods"));
+    }
     let object = object_ref("Node", "", model.node_name(0));
     let finding =
         new_finding(Code::FailureCallsTimeOut, Severity::Info, Certainty::Certain, object, message)

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::describe_rejection;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::standing::facts::{ClusterFacts, extension_name};
-use crate::checks::{describe_first_request, join_names, new_finding, object_ref, workload_ref};
+use crate::checks::{
+    describe_first_request, describe_rejection, join_names, new_finding, object_ref, workload_ref,
+};
 use crate::cluster::objects::{Condition, Webhook};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -325,8 +326,22 @@ impl<'a> DeadBackend<'_, 'a> {
                 (Symptom::CallsFail(failure), Some(server)) => {
                     format!("it {}, although {} is Ready", failure.predicate(), server.name)
                 }
-                _ => format!(
-                    "the webhook that must admit them is down, because {}",
+                (_, Some(server)) if cause.is_about(&server.name) => {
+                    format!(
+                        "the webhook that must admit them is down, because {}",
+                        cause.describe(None)
+                    )
+                }
+                (_, Some(server)) => {
+                    format!(
+                        "the webhook of {} is down, because {}",
+                        server.name,
+                        cause.describe(None)
+                    )
+                }
+                (_, None) => format!(
+                    "the webhook behind Service {} is down, because {}",
+                    self.service().name,
                     cause.describe(None)
                 ),
             };

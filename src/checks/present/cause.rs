@@ -261,6 +261,10 @@ impl RootCause {
         format!("{subject} {}", self.predicate)
     }
 
+    pub(super) fn is_about(&self, name: &str) -> bool {
+        self.subject == name
+    }
+
     /// Appends the cause to the message of a finding, and links the two.
     pub(super) fn explain(&self, finding: Finding, workloads: &[WorkloadKey]) -> Finding {
         let named = finding.object.is_workload().then_some(finding.object.name.as_str());

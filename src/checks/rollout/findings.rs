@@ -7,26 +7,21 @@ use crate::cluster::change_lookups::{Rejection, RejectionCause};
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::finding::Advice;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Advice, Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::Cause;
 use crate::fixes::lasting::{scheduling_step, shared_port_step};
 use crate::fixes::strategy::{self, Patch};
-use crate::fixes::{Blocker, Cost, Fix, FixContext};
-use crate::fixes::{lasting, recommended, repair};
-use crate::gpustack::install;
-use crate::gpustack::values;
+use crate::fixes::{Blocker, Cost, Fix, FixContext, lasting, recommended, repair};
 use crate::gpustack::values::Field;
+use crate::gpustack::{install, values};
 use crate::kubernetes::health;
 use crate::kubernetes::new_pod::Stage;
-use crate::kubernetes::scheduling::BrokenSpread;
-use crate::kubernetes::scheduling::Obstacle;
+use crate::kubernetes::scheduling::{BrokenSpread, Constraint, Obstacle};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::Workload;
-use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy};
+use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy, Workload};
 
 use super::Assessment;
 use super::search::{self, PatchedRollout};
@@ -138,6 +133,9 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         Stall::NoNode { .. } if let Some(claim) = claims.find(is_deleted) => format!(
             "save the data of claim {claim} or retain its volume, because only its pod keeps it. Then create it again"
         ),
+        Stall::NoNode { constraint: Some(Constraint::AntiAffinity), .. } => {
+            "add a node, or make its anti-affinity preferred".to_owned()
+        }
         Stall::NoNode { obstacle: Obstacle::Room, .. } if let Some(pod) = orphan_of(snapshot, workload) => {
             format!("delete the pods that no workload owns, such as {pod}, which hold the room that it needs")
         }
@@ -370,9 +368,6 @@ impl Assessment<'_> {
                 predicted.replicas,
                 counted_units(rollout)
             ));
-        if let (Stall::NoNode { .. }, Some(statement)) = (stall, &mut finding.statement) {
-            statement.list_facts(&finding.evidence);
-        }
         if predicted.crash_loop.is_some() {
             finding.cause = Some(Cause::Other(Code::HostPortCollision));
         } else if search::is_second_cluster(rollout) {

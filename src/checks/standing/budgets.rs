@@ -224,9 +224,9 @@ pub(crate) fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
 
 fn explain_empty_selection(analysis: &PdbAnalysis<'_>) -> &'static str {
     match &analysis.budget.spec.selector {
-        None => "selects no pod: it has no selector",
+        None => "it selects no pod: it has no selector",
         Some(_) => {
-            "selects no pod: no pod and no workload's template has the labels of its selector"
+            "it selects no pod: no pod and no workload's template has the labels of its selector"
         }
     }
 }
@@ -432,7 +432,7 @@ pub(crate) fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<F
             Severity::AtRisk,
             format!("PDB {} counts {} workloads together", meta.name, analysis.covered.len()),
         )
-        .with_fact(format!("guards {}", join_names(&workload_names(analysis))));
+        .with_fact(format!("it guards {}", join_names(&workload_names(analysis))));
         if selects_all {
             finding.evidence.push(format!(
                 "its selector is empty ({{}}): every pod of namespace {}",
@@ -483,7 +483,7 @@ pub(crate) fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             ),
         )
         .with_fact(explain_allowance(analysis))
-        .with_fact(format!("guards {}", join_names(&workload_names(analysis))))
+        .with_fact(format!("it guards {}", join_names(&workload_names(analysis))))
         .with_consequence("a drain hangs on any node that runs one of its pods");
         Some(with_eviction_fixes(facts, analysis, finding))
     })

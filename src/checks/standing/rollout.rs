@@ -5,22 +5,19 @@ use std::collections::BTreeMap;
 
 use crate::checks::rollout::search::{self, PatchedRollout};
 use crate::checks::rollout::{advice_for_cause, describe_spread_violation, manual_remedy};
+use crate::checks::standing::spread::allows_one_replica_per_node;
 use crate::checks::{new_finding, object_ref, saturating_i64};
-use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{DaemonSet, Deployment, Pod};
+use crate::cluster::objects::{DaemonSet, Deployment, Pod, WorkloadKind};
 use crate::document::codes::Code;
-use crate::document::finding::Advice;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Advice, Certainty, Finding, Remedy, Severity};
 use crate::fixes::Cost;
 use crate::fixes::recommended::{self, Recommended};
 use crate::fixes::strategy::{self, Patch};
 use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values::Field;
-use crate::kubernetes::health;
-use crate::kubernetes::scheduling::Obstacle;
-use crate::kubernetes::workloads::is_oversized;
-use crate::kubernetes::workloads::{WorkloadKey, replica_set};
-use crate::kubernetes::{host_ports, surge};
+use crate::kubernetes::scheduling::{Constraint, Obstacle};
+use crate::kubernetes::workloads::{WorkloadKey, is_oversized, replica_set};
+use crate::kubernetes::{health, host_ports, surge};
 use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{self, Predicted, Rollout, Simulator, Stall};
 
@@ -303,6 +300,9 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                     refusals: BTreeMap::new(),
                     old_pods_block: true,
                     obstacle: Obstacle::Room,
+                    constraint: workload
+                        .filter(|own| allows_one_replica_per_node(own))
+                        .map(|_| Constraint::AntiAffinity),
                     waits_for: Vec::new(),
                 };
                 let remedy = patch_remedy(facts, &next.rollout.workload, Patch::StopFirst(1), None);
@@ -316,6 +316,9 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
         findings.push(finding.with_consequence(match next.predicted.stays_down {
+            Frequency::Never if next.predicted.strategy == rollout::Strategy::Recreate => {
+                "only some of its new pods start, and the upgrade does not finish on its own"
+            }
             Frequency::Never => "old pods keep running, and the upgrade does not finish on its own",
             _ => "it has no Ready pod then, and the upgrade does not finish on its own",
         }));

@@ -5,12 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::{join_names, saturating_i64};
-use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Pod, TopologySpreadConstraint};
+use crate::cluster::objects::{Pod, TopologySpreadConstraint, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::finding::Advice;
-use crate::document::finding::{Finding, Remedy, Severity};
+use crate::document::finding::{Advice, Finding, Remedy, Severity};
 use crate::document::fix::script_of;
 use crate::document::phrasing::pluralize;
 use crate::document::risk::Cause;
@@ -64,7 +62,8 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         }
         let suitable = facts.suitable_nodes(workload).map_or(usize::MAX, |nodes| nodes.len());
-        if nodes.len() >= replicas.min(suitable.max(2)) {
+        let usable = if suitable == usize::MAX { count_named_nodes(facts) } else { suitable };
+        if nodes.len() >= replicas.min(usable.max(2)) {
             continue;
         }
         let severity = if suitable < 2 { Severity::Info } else { Severity::AtRisk };
@@ -124,6 +123,11 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         findings.push(finding.with_remedy(Advice::fix_or(fix, last_resort)));
     }
     findings
+}
+
+/// Counts the nodes that the pods name, for a capture without Nodes.
+fn count_named_nodes(facts: &ClusterFacts<'_>) -> usize {
+    facts.snapshot.pods.loaded().iter().filter_map(Pod::node).collect::<BTreeSet<_>>().len()
 }
 
 /// Builds the fallback advice for when no command moves a replica off `node`.

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::present::controllers;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::budgets::BudgetView;
+use crate::document::budgets::{BudgetView, ComponentBudgets};
 use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, ObjectRef, Verdict};
@@ -192,9 +192,21 @@ pub(crate) fn assess(
         survives,
         checks,
         components: placement.components.clone(),
+        allowed_evictions: allowed_evictions(&budgets),
+        is_whole_cluster: request.whole_cluster,
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
+}
+
+fn allowed_evictions(view: &BudgetView) -> BTreeMap<String, i64> {
+    let of_component = |component: &ComponentBudgets| {
+        let own = view.budgets.iter().filter(|budget| {
+            budget.namespace == component.namespace && component.budgets.contains(&budget.name)
+        });
+        Some((component.name.clone(), own.map(|budget| budget.allowed_now).min()?))
+    };
+    view.components.iter().filter_map(of_component).collect()
 }
 
 /// Moves the rows of what is broken now to the top, and adds those that no component has.

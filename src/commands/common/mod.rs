@@ -4,7 +4,7 @@
 pub(crate) mod drain_flags;
 pub(crate) mod drainer_flag;
 pub(crate) mod failure;
-pub(crate) mod flags;
+pub mod flags;
 mod gate;
 pub(crate) mod installs;
 pub(crate) mod metrics;

@@ -5,8 +5,8 @@ use std::io::{self, BufWriter, Write};
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::render::accepted::OutputDocument;
-use crate::render::page::Page;
-use crate::render::page::Report;
+use crate::render::options::PageOptions;
+use crate::render::page::{Page, Report};
 use crate::render::style::Style;
 use crate::render::{github, html, markdown, names, prometheus, terminal, yaml};
 use crate::text::{escape, json};
@@ -20,6 +20,15 @@ use crate::commands::common::metrics;
 /// # Errors
 /// Fails if the document does not support the format or cannot be written.
 pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure> {
+    print_with(document, flags, &PageOptions::default())
+}
+
+/// Like [`print()`], for a page that knows its gate and the user's flags.
+pub(super) fn print_with(
+    document: &impl Report,
+    flags: &OutputFlags,
+    options: &PageOptions,
+) -> Result<(), Failure> {
     if flags.output == Format::Sh && document.script().is_none() {
         let hint = "it is for drain-plan, and for a drain-preflight with a plan".to_owned();
         return Err(Failure::usage("there is nothing to carry out, so no script", Some(hint)));
@@ -33,10 +42,10 @@ pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure>
         .filter(|_| matches!(flags.output, Format::Table | Format::Wide) && !flags.no_headers)
     {
         Some(height) => {
-            let page = document.page(flags.output == Format::Wide);
+            let page = document.page(&options.with_detail(flags.output == Format::Wide));
             terminal::write_to_screen(page, &detect_style(flags), height, &mut out)
         }
-        None => write(document, flags, &mut out),
+        None => write(document, flags, options, &mut out),
     };
     check_write(written.and_then(|()| out.flush()))
 }
@@ -87,22 +96,28 @@ pub(crate) fn write_error(error: &io::Error) -> Failure {
 ///
 /// # Errors
 /// Returns any write error.
-pub fn write(document: &impl Report, flags: &OutputFlags, out: &mut dyn Write) -> io::Result<()> {
+pub fn write(
+    document: &impl Report,
+    flags: &OutputFlags,
+    options: &PageOptions,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let page = |wide| document.page(&options.with_detail(wide));
     let style = detect_style(flags);
     match flags.output {
         Format::Json => json::write_pretty_document(&OutputDocument::wrap(document), out),
         Format::Yaml => yaml::write(&OutputDocument::wrap(document), out),
         Format::Name => names::write(&document.names(), out),
-        Format::Markdown => markdown::write(&document.page(false), style.ascii, out),
-        Format::Github => github::write(&document.page(true), out),
-        Format::Html => html::write(&document.page(true), &style, out),
+        Format::Markdown => markdown::write(&page(false), style.ascii, out),
+        Format::Github => github::write(&page(true), options.gate, out),
+        Format::Html => html::write(&page(true), &style, out),
         Format::Sh => out.write_all(document.script().unwrap_or_default().as_bytes()),
         Format::Prometheus => prometheus::write(&document.metrics().unwrap_or_default(), out),
         Format::Table | Format::Wide if flags.no_headers => {
-            write_rows(&document.page(flags.output == Format::Wide), &style, out)
+            write_rows(&page(flags.output == Format::Wide), &style, out)
         }
-        Format::Table => terminal::write(&document.page(false), &style, out),
-        Format::Wide => terminal::write(&document.page(true), &style, out),
+        Format::Table => terminal::write(&page(false), &style, out),
+        Format::Wide => terminal::write(&page(true), &style, out),
     }
 }
 
@@ -111,8 +126,8 @@ fn write_rows(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()>
     let Some(table) = page.main_table() else {
         return terminal::write(page, style, &mut io::stderr());
     };
-    if let Some(headline) = page.headline() {
-        crate::tell!("{:<9}{}", headline.label(), escape(&headline.text(), style.ascii));
+    if let Some(label) = &page.label {
+        crate::tell!("{:<9}{}", label.text, escape(&page.headline(), style.ascii));
     }
     table.write_rows(style, out)
 }

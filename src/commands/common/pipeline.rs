@@ -4,9 +4,8 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use crate::checks::acceptance;
-use crate::checks::present;
 use crate::checks::results::ViewOptions;
+use crate::checks::{acceptance, present};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::hint::Hint;
 use crate::cluster::input_error::InputError;
@@ -23,17 +22,17 @@ use crate::gpustack::install::{self, Installations};
 use crate::inference;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::render::changes::DocumentWithDiff;
+use crate::render::options::PageOptions;
 use crate::render::page::{Page, Report};
 use crate::text::suggest::closest_name;
 
+use super::gate;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{DryRunMode, FailOn, OutputFlags, SourceFlags};
-use crate::commands::common::gate::{Decision, Gated, ProposedChange};
 use crate::commands::common::rbac::{self, Permissions};
 use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
 use crate::text::escape;
-use crate::text::shell::shell_quote;
 use crate::what_if;
 
 /// Flags shared by all read-only commands.
@@ -237,58 +236,38 @@ pub async fn run<C: ReadOnlyCommand>(
     if let Some(target) = flags.metrics_to {
         metrics::deliver(&document, C::NAME, target).await?;
     }
-    let mut gate = Decision {
-        verdict,
-        exit: exit_code(command, &document, verdict),
-        fail_on: flags.fail_on,
-        max_downtime: command.max_downtime(),
-        source_args: source_args(&flags, connection),
-        generate_args: if chosen.is_none() { generate_args(&flags, connection) } else { None },
-        change: ProposedChange::new(&flags, C::APPLIES_CHANGES),
-    };
+    let mut exit = exit_code(command, &document, verdict);
+    let mut changes = None;
     if let Some(file) = flags.since {
-        let (changes, has_unknowns) =
+        let (diff, has_unknowns) =
             since::changes_since(command, connection, &request, &document, file)?;
         if flags.fail_on == Some(FailOn::New) {
-            gate.exit = match (changes.new.is_empty(), has_unknowns) {
+            exit = match (diff.new.is_empty(), has_unknowns) {
                 (false, _) => 1,
                 (true, true) => 3,
                 (true, false) => 0,
             };
         }
-        let document = &DocumentWithDiff::new(&document, &changes);
-        output::print(&Gated { document, gate: &gate }, flags.output)?;
-    } else {
-        output::print(&Gated { document: &document, gate: &gate }, flags.output)?;
+        changes = Some(diff);
+    }
+
+    let (gate, why_passed) = gate::decide(flags.fail_on, verdict, exit);
+    let options = PageOptions {
+        gate,
+        why_passed,
+        exceeds_max_downtime: command.max_downtime().is_some() && exit == 1,
+        ..gate::page_options(command, connection, chosen.is_some())
+    };
+    match &changes {
+        Some(diff) => {
+            output::print_with(&DocumentWithDiff::new(&document, diff), flags.output, &options)?
+        }
+        None => output::print_with(&document, flags.output, &options)?,
     }
     if !command.expects_unmatched_accepts() {
         output::warn_unmatched_accepts(flags.accept, &document);
     }
-    Ok(gate.exit)
-}
-
-/// Returns the flags with which another command sees the same cluster.
-fn source_args(flags: &CommonFlags<'_>, connection: &ConnectionFlags) -> Vec<String> {
-    let files =
-        flags.source.filename.iter().map(|it| format!("-f {}", shell_quote(&it.to_string_lossy())));
-    let changes =
-        flags.with.iter().map(|it| format!("--with {}", shell_quote(&what_if::redact(it))));
-    let complete = flags.source.complete.then(|| "--complete".to_owned());
-    files.chain(complete).chain(changes).chain(connection.to_shell_args()).collect()
-}
-
-/// Returns the flags with which `values generate` sees the same installation. It has no `--with`,
-/// and standard input cannot be read twice.
-fn generate_args(flags: &CommonFlags<'_>, connection: &ConnectionFlags) -> Option<Vec<String>> {
-    if !flags.with.is_empty() || flags.source.filename.iter().any(|file| file.as_os_str() == "-") {
-        return None;
-    }
-    let mut args = source_args(flags, connection);
-    args.extend(flags.release.map(|release| format!("--release {}", shell_quote(release))));
-    args.extend(
-        connection.namespace.iter().map(|namespace| format!("-n {}", shell_quote(namespace))),
-    );
-    Some(args)
+    Ok(exit)
 }
 
 /// Builds the request for the checks, including the connection flags for suggested commands.
@@ -316,7 +295,7 @@ pub(crate) async fn run_to_page<C: ReadOnlyCommand>(
     command.validate(connection).await?;
     let request = view_options(command, connection);
     let (document, _) = read_and_assess(command, connection, &request, &mut None).await?;
-    Ok(document.page(false))
+    Ok(document.page(&gate::page_options(command, connection, false)))
 }
 
 /// Returns the exit code of a command's result, without regard to `--since`.

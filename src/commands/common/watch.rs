@@ -46,7 +46,8 @@ pub(crate) async fn run(
         let poll = async {
             let (document, _) = read_and_assess(command, connection, request, &mut chosen).await?;
             let mut text = Vec::new();
-            output::write(&document, flags.output, &mut text)
+            let options = super::gate::page_options(command, connection, chosen.is_some());
+            output::write(&document, flags.output, &options, &mut text)
                 .map_err(|error| output::write_error(&error))?;
             if redraws && let Some((_, height)) = terminal_size::terminal_size_of(io::stdout()) {
                 text = fit_to_height(text, height.0.into());

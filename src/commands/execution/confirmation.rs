@@ -12,7 +12,9 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::phrasing::{abbreviated_list, capitalize_clause, pluralize, with_period};
 use crate::document::preflight::DrainPreflight;
+use crate::document::risk::Risk;
 use crate::maintenance::records::leftovers;
+use crate::render::options::PageOptions;
 use crate::render::page::Report;
 use crate::text::shell::escape_command;
 use crate::text::{escape, stderr};
@@ -33,16 +35,14 @@ pub(crate) fn exit_unchanged_on_signal() {
 /// Prints the preflight's headline and one line per remaining warning or error. Returns the reason
 /// to refuse the drain if the verdict is `unsafe` or `unknown`.
 pub(crate) fn print_summary(document: &DrainPreflight) -> Option<String> {
-    let page = document.page(false);
-    let headline = page.headline()?;
-    crate::tell!("{:<9}{}", headline.label(), escape(&headline.text(), false));
+    let page = document.page(&PageOptions::default());
+    crate::tell!("{:<9}{}", page.label.as_ref()?.text, escape(&page.headline(), false));
+    let stated = document.risks.first().and_then(Risk::lead).map(Finding::key);
     for finding in &document.findings {
         // A short outage is only a note, but the user has to know of it.
         let is_outage =
             document.losses.iter().any(|loss| loss.is_down() && loss.matches_finding(finding));
-        if (finding.severity > Severity::Info || is_outage)
-            && !headline.stated.contains(&finding.key())
-        {
+        if (finding.severity > Severity::Info || is_outage) && stated != Some(finding.key()) {
             crate::tell!("{:9}{}", "", escape(&with_period(&finding.message), false));
         }
     }

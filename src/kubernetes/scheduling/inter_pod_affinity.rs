@@ -20,7 +20,7 @@ use super::{
     Undecided, combine_decisions,
 };
 
-const PLUGIN: FilterPlugin = FilterPlugin::new("InterPodAffinity");
+pub(super) const PLUGIN: FilterPlugin = FilterPlugin::new("InterPodAffinity");
 
 /// Label that the API server sets on every namespace (`pkg/apis/core/v1/defaults.go`,
 /// SetDefaults_Namespace).

@@ -17,6 +17,7 @@
 //!
 //! Results group nodes into [`NodeSet`] bitsets, because most nodes get the same decision.
 
+mod constraint;
 mod declared_features;
 mod dynamic_resources;
 mod gates;
@@ -65,6 +66,7 @@ pub(crate) use self::scores::{best_nodes, nodes_to_score};
 use self::taint_toleration::Tolerance;
 use self::topology_spread::TopologySpread;
 use self::volumes::PodVolumes;
+pub(crate) use constraint::Constraint;
 
 pub use self::gates::{is_gang_scheduled, is_gated, other_scheduler};
 pub use self::inter_pod_affinity::{has_required_affinity, satisfies_affinity_of};

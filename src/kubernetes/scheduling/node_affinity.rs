@@ -3,7 +3,7 @@
 
 use super::{Decision, FilterPlugin, NodeConstraints, NodeState};
 
-const PLUGIN: FilterPlugin = FilterPlugin::new("NodeAffinity");
+pub(super) const PLUGIN: FilterPlugin = FilterPlugin::new("NodeAffinity");
 
 /// Rejects a node unless both the node selector and the required node affinity match it.
 pub(super) fn filter(node: &NodeState<'_>, constraints: &NodeConstraints) -> Decision {

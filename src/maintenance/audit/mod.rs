@@ -16,14 +16,12 @@ use std::collections::BTreeSet;
 
 use crate::checks::impact::conclusion::keep_worst_per_object;
 use crate::checks::impact::requests::RequestCheck;
-use crate::checks::present;
-use crate::checks::{object_ref, results, rollout, workload_ref};
+use crate::checks::{object_ref, present, results, rollout, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{Audit, EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::Finding;
-use crate::document::finding::{ObjectRef, Severity};
+use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::findings::Findings;
 use crate::document::gap::Gap;
 use crate::document::risk::{Cause, Risk, Risks};
@@ -32,9 +30,8 @@ use crate::remediation::lasting::events::Outcomes;
 use crate::remediation::lasting::release::ReleasePlan;
 use crate::remediation::repairs;
 use crate::remediation::risks::causes::{self, EventInfo};
-use crate::remediation::risks::notes;
-use crate::remediation::risks::postpone_inevitable;
 use crate::remediation::risks::text::MANY_EVENTS;
+use crate::remediation::risks::{notes, postpone_inevitable};
 
 use crate::document::finding::Certainty;
 use crate::document::harm::HarmClass;
@@ -189,7 +186,7 @@ pub(crate) fn assess(
     }
     Audit {
         header,
-
+        is_named: !scope.workloads.is_empty(),
         is_blocked: problems.iter().any(|it| it.blocks && it.finding.affects_verdict()),
         values_files: scope
             .lists_values

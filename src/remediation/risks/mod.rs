@@ -12,6 +12,7 @@
 pub(crate) mod causes;
 pub(crate) mod notes;
 mod problem_text;
+mod sharing;
 pub(crate) mod steps;
 pub(crate) mod text;
 
@@ -234,18 +235,14 @@ enum Tier {
     /// It remains once a fault is repaired, and so follows that fault.
     AfterRepair,
     Ordinary,
-    /// Lost data, or an outage of GPUStack's server or gateway.
-    Urgent,
     BrokenNow,
     StopsDrain,
     DecidingGap,
 }
 
-/// Sorts risks by tier, then by severity, then by harm. Those that no change removes come last in their severity.
+/// Sorts risks by tier, then by severity, then by harm.
 pub(crate) fn sort(risks: &mut Vec<Risk>) {
     let is_unsafe = risks.iter().any(|risk| risk.severity == Severity::Unsafe);
-    let is_urgent =
-        |problem: &Problem| problem.platform.is_some() || problem.rank().0 == HarmClass::DataLoss;
     risks.sort_by_cached_key(|risk| Reverse((worst_rank(&risk.problems), risk.workloads.len())));
     merge_lesser_outages(risks);
     risks.sort_by_cached_key(|risk| {
@@ -256,36 +253,21 @@ pub(crate) fn sort(risks: &mut Vec<Risk>) {
             Severity::Unknown => Tier::DecidingGap,
             _ if risk.problems.iter().any(|problem| problem.stops_asked_drain) => Tier::StopsDrain,
             _ if risk.is_present() && !are_isolated(&risk.problems) => Tier::BrokenNow,
-            // Nothing is more urgent than a cluster that does not recover.
-            Severity::Unsafe
-                if matches!(risk.cause, Cause::WebhookDeadlock | Cause::ControlPlaneLost) =>
-            {
-                Tier::Urgent
-            }
             _ if can_wait => Tier::AfterRepair,
-            _ if risk.problems.iter().any(is_urgent) => Tier::Urgent,
             _ => Tier::Ordinary,
         };
         let symptom =
             if tier == Tier::BrokenNow { risk.lead().and_then(symptom_rank) } else { None };
-        Reverse((tier, symptom, risk.severity, !risk.cure.is_inevitable))
+        Reverse((tier, symptom, risk.severity))
     });
 }
 
-/// Moves each risk that no change removes behind those of its severity that have commands or
-/// values, so that a list starts with what can be done.
+/// Moves the risks that no change removes to the end of their severity, so that a list starts with
+/// what can be done.
 pub(crate) fn postpone_inevitable(risks: &mut [Risk]) {
-    for index in (0..risks.len()).rev() {
-        let severity = risks[index].severity;
-        let last = risks
-            .iter()
-            .rposition(|other| other.severity == severity && other.cure.can_be_pasted());
-        if let Some(last) = last
-            && last > index
-            && risks[index].cure.is_inevitable
-        {
-            risks[index..=last].rotate_left(1);
-        }
+    let rank = |risk: &Risk| (risk.severity, risk.is_present(), risk.cause == Cause::AfterRepair);
+    for equal in risks.chunk_by_mut(|one, next| rank(one) == rank(next)) {
+        equal.sort_by_key(|risk| risk.cure.is_inevitable);
     }
 }
 

@@ -9,35 +9,27 @@ use crate::document::risk::Cause;
 use crate::document::statement::Statement;
 
 pub(super) const UNCONFIRMED_STOP: &str =
-    "the old pod stays Terminating on the dead node, and its replacement has to wait for it";
+    "the old pod stays Terminating on the dead node, and its replacement waits for it";
 
-/// The codes of a pod that fits on no node. Their evidence is from the scheduler.
-const PENDING_CODES: [Code; 3] =
-    [Code::ReplacementPending, Code::GpuCapacityShort, Code::VolumePinned];
-
-/// The codes whose `consequence` only repeats the effect, or counts pods.
-const SELF_EXPLANATORY_CODES: [Code; 21] = [
-    Code::ReplicaNeverReady,
-    Code::UnmanagedPod,
-    Code::BelowHaReplicas,
-    Code::FailureFewerReplicas,
-    Code::FailureOutage,
-    Code::FailureStaysDown,
-    Code::GpuCapacityShort,
-    Code::HostPortCollision,
-    Code::LeaderWithoutStandby,
-    Code::NotAssessed,
-    Code::PdbHoldsPods,
-    Code::PdbNeverAllows,
-    Code::ReplacementGated,
-    Code::ReplacementNotCreated,
-    Code::ReplacementNotRunning,
-    Code::ReplacementPending,
-    Code::ReplacementReturns,
-    Code::SingleReplica,
-    Code::VolumePinned,
-    Code::WebhookDown,
-    Code::WorkloadDown,
+/// The codes whose message names only a change or a fault. Their `consequence` is what users notice.
+const CODES_WITH_CONSEQUENCE: [Code; 17] = [
+    Code::AccessLost,
+    Code::ChangeDeletes,
+    Code::ChangeNotSimulated,
+    Code::ClientsCutOff,
+    Code::EtcdQuorumAtEdge,
+    Code::EtcdQuorumLost,
+    Code::JobInterrupted,
+    Code::LeaseHolderGone,
+    Code::LeaseMissing,
+    Code::LeaseStale,
+    Code::LocalData,
+    Code::PdbOverlap,
+    Code::ReplicasLowered,
+    Code::RolloutSharesVolume,
+    Code::SecretChanges,
+    Code::ServiceLosesEndpoints,
+    Code::ToleratesEverything,
 ];
 
 /// Describes a problem without its event. A finding without a statement of its own keeps its
@@ -46,32 +38,31 @@ pub(super) fn describe(problem: &Problem) -> Statement {
     let finding = &problem.finding;
     let mut statement = state_effect(problem);
     statement.effect = finding.qualify(&statement.effect);
+    if CODES_WITH_CONSEQUENCE.contains(&problem.code) && !finding.consequence.is_empty() {
+        statement.effect = join_clauses(&[statement.effect, finding.consequence.clone()]);
+    }
     if statement.why.is_none() {
         statement.why = state_cause(problem).or_else(|| join_evidence(problem));
-    }
-    let is_pending = problem.event == EventKind::Drain && PENDING_CODES.contains(&problem.code);
-    if is_pending && describe_weakness(problem).is_some() {
-        statement.list_facts(&finding.evidence);
-    }
-
-    if !(SELF_EXPLANATORY_CODES.contains(&problem.code)
-        || is_rejection(problem)
-        || finding.consequence.is_empty())
-    {
-        statement.details.push(("Impact", finding.consequence.clone()));
     }
     statement
 }
 
 /// Returns whether its effect is worded as rejected requests, and so does not name the webhook.
-fn is_rejection(problem: &Problem) -> bool {
+pub(super) fn is_rejection(problem: &Problem) -> bool {
     problem.code == Code::WebhookUnserved && problem.finding.statement.is_some()
 }
 
 fn state_effect(problem: &Problem) -> Statement {
     let (finding, name) = (&problem.finding, &problem.subject.name);
     if let Some(statement) = &finding.statement {
-        return (**statement).clone();
+        let mut statement = (**statement).clone();
+        if let Some(part) = problem.platform
+            && matches!(problem.cause, Cause::NoRoom | Cause::VolumePinned)
+            && !finding.stays_up
+        {
+            statement.effect.push_str(&format!(". During that time, {}", part.without_duration));
+        }
+        return statement;
     }
 
     let is_certain = finding.certainty == Certainty::Certain;
@@ -106,7 +97,7 @@ fn state_cause(problem: &Problem) -> Option<String> {
     let (name, weakness) = (&problem.subject.name, describe_weakness(problem));
     if is_rejection(problem) {
         return Some(format!(
-            "they need the webhook of {name}, which {}",
+            "the webhook of {name} {}",
             weakness.as_deref().unwrap_or("has no Ready pod then")
         ));
     }
@@ -114,6 +105,7 @@ fn state_cause(problem: &Problem) -> Option<String> {
         Code::ReplicasShareNode => {
             Some("the scheduler put them together, and never moves a running pod")
         }
+        Code::NodeNotReady => Some("its kubelet does not report that it is Ready"),
         Code::UnmanagedPod => Some("no Deployment, StatefulSet or other controller owns the pod"),
         Code::QuorumLost => {
             Some("a majority of its pods has to stay Ready, and too many stop together")
@@ -179,10 +171,6 @@ fn describe_weakness(problem: &Problem) -> Option<String> {
 }
 
 fn join_evidence(problem: &Problem) -> Option<String> {
-    // The list of its workloads says the same.
-    if problem.code == Code::NodeNotReady {
-        return None;
-    }
     let message = problem.message.to_lowercase();
     let new =
         problem.finding.evidence.iter().filter(|fact| !message.contains(&fact.to_lowercase()));

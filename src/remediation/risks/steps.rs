@@ -129,7 +129,7 @@ pub(crate) fn lasting(
             "plan for their outages, because none of them can run a second replica"
         }
         Some(Cause::NeedsFencing) => {
-            "if one of their nodes dies, make sure that it is off, then taint it out-of-service. No setting avoids that step"
+            "if one of their nodes dies, make sure that it is off, then taint it out-of-service, as `node-failure NODE` shows. No setting avoids that step"
         }
         _ => return cure,
     };
@@ -224,7 +224,7 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
         ));
         if is_inevitable {
             cure.text = format!(
-                "if {node} dies, make sure that it is off, then taint it out-of-service. No setting avoids that step"
+                "if {node} dies, make sure that it is off, then taint it out-of-service, as `node-failure {node}` shows. No setting avoids that step"
             );
         }
         let labels = context.snapshot.nodes.find("", node).map(|node| &node.metadata.labels);

@@ -52,18 +52,18 @@ fn workloads_share_a_risk_unless_others_depend_on_them() {
     assert_eq!(names(&all), ["dns", "a+b"]);
     assert_eq!(
         risks(&all)[1].text.to_string(),
-        "if n1 is drained, a is down. It has one replica. Same cause: b"
+        "a and b go down if their node is drained. Each has one replica"
     );
 }
 
 #[test]
-fn harm_ranks_above_severity_and_a_risk_by_design_comes_last() {
+fn severity_ranks_above_harm() {
     let all = [
         problem("worker", Cause::WorkerRollout, Severity::Unsafe, HarmClass::Dependency),
         problem("hook", Cause::OneReplica, Severity::Unsafe, HarmClass::Extension),
         problem("db", Cause::Other(Code::LocalData), Severity::AtRisk, HarmClass::DataLoss),
     ];
-    assert_eq!(names(&all), ["db", "hook", "worker"]);
+    assert_eq!(names(&all), ["worker", "hook", "db"]);
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn every_risk_of_one_event_names_that_event() {
     let effects: Vec<&str> = risks.iter().map(|risk| risk.text.effect.as_str()).collect();
     assert_eq!(
         effects,
-        ["if n1 and n2 are drained, d is down", "3 workloads go down if n1 and n2 are drained"]
+        ["if n1 and n2 are drained, d is down", "a, b and c go down if n1 and n2 are drained"]
     );
 }
 

@@ -2,21 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::audit::EventKind;
-use crate::document::audit::Problem;
+use super::sharing;
+use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::Certainty;
-use crate::document::finding::ObjectRef;
+use crate::document::finding::{Certainty, ObjectRef};
 use crate::document::origin::Fault;
-use crate::document::phrasing::MAX_LISTED_NAMES;
-use crate::document::phrasing::distinct_names;
-use crate::document::phrasing::{abbreviated_sentence_list, singular_or_plural};
+use crate::document::phrasing::{
+    abbreviated_sentence_list, distinct_names, pluralize, singular_or_plural,
+};
 use crate::document::risk::Cause;
-use crate::document::statement::{Detail, Statement};
+use crate::document::statement::Statement;
 
-use super::Hazard;
 use super::causes::workload_key;
-use super::problem_text;
+use super::{Hazard, problem_text};
 
 /// The way in which a risk names its event, such as `if n1 fails`.
 #[derive(Clone, Copy)]
@@ -32,7 +30,7 @@ pub(crate) const NO_EVENT: Occasion<'static> = Occasion::PerProblem(&|_| None);
 pub(crate) const MANY_EVENTS: Occasion<'static> = Occasion::PerProblem(&Problem::describe_event);
 
 impl Occasion<'_> {
-    fn of(self, problem: &Problem) -> Option<String> {
+    pub(super) fn of(self, problem: &Problem) -> Option<String> {
         match self {
             Self::One(event) => problem.describe_event().map(|_| event.to_owned()),
             Self::PerProblem(describe) => describe(problem),
@@ -59,10 +57,8 @@ pub(crate) fn describe_occasion(problem: &Problem, occasion: Occasion<'_>) -> St
     }
 }
 
-/// The number of workloads from which a risk states what they share, and not its worst effect.
-const MIN_SHARING_WORKLOADS: usize = 3;
-/// The number of workloads that a risk names. The rest are counted.
-const MAX_NAMED_WORKLOADS: usize = 12;
+/// The number of workloads that a sentence names. The rest are counted.
+const MAX_NAMED_WORKLOADS: usize = 5;
 
 /// Describes hazards of one cause, given worst first.
 pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> Statement {
@@ -87,150 +83,87 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> Statement
     {
         statement.why = Some(setting.clone());
     }
+    // The finding about the workload itself knows why its pod finds no node.
+    if matches!(first.cause, Cause::NoRoom | Cause::VolumePinned)
+        && lead.object != lead.subject
+        && let Some(own) = first.problems.iter().find(|problem| problem.object == lead.subject)
+        && let Some(why) = own.finding.statement.as_ref().and_then(|own| own.why.as_ref())
+    {
+        statement.why =
+            Some(format!("the new pod of {} stays Pending, because {why}", lead.subject.name));
+    }
     statement.effect.insert_str(0, &describe_occasion(lead, occasion));
     if lead.code == Code::NotAssessed {
         return statement;
     }
 
-    let mut names = names_of(
-        hazards.iter().flat_map(|hazard| &hazard.problems).map(|problem| &problem.subject),
-    );
-    if let Some(mut shared) = describe_shared(hazards, occasion) {
-        if lead.object != lead.subject {
-            shared
-                .details
-                .push(("Worst case", format!("{} ({})", statement.effect, lead.subject.name)));
-        }
-        return Statement { others: list("Workloads", &names), ..shared };
-    }
-    if first.cause == Cause::WebhookDeadlock && names.len() > 1 {
-        return Statement { others: list("Workloads", &names), ..statement };
-    }
-    if lead.code == Code::ServiceUnserved && first.cause == Cause::Other(lead.code) {
-        names = names_of(
-            hazards.iter().flat_map(|hazard| &hazard.problems).map(|problem| &problem.object),
-        );
-    }
-    names.remove(0);
-    // Each of these has its own cause, which a list of names would hide.
-    let has_own_cause = matches!(lead.code, Code::RolloutStalls | Code::RolloutRejected)
-        && others.iter().all(|hazard| {
-            hazard.lead().finding.statement.as_ref().is_none_or(|own| own.why != statement.why)
-        });
-    if has_own_cause {
-        statement.details.extend(
-            others
-                .iter()
-                .take(MAX_LISTED_NAMES)
-                .map(|hazard| ("Also", hazard.lead().message.clone())),
-        );
-    }
-    let label = match first.cause {
-        Cause::ControlPlaneLost => "Workloads",
-        _ if others.is_empty() => "Also affected",
-        _ if others.iter().any(|hazard| hazard.lead().node != lead.node)
-            && matches!(occasion, Occasion::PerProblem(describe) if describe(lead).is_some()) =>
-        {
-            "Same cause, on this or another node"
-        }
-        _ => "Same cause",
+    let loses_api = |problem: &Problem| {
+        problem.code == Code::ApiServiceUnserved
+            && (problem.event, &problem.node) == (lead.event, &lead.node)
     };
-    Statement { others: list(label, &names), ..statement }
+    if problem_text::is_rejection(lead) && first.problems.iter().any(loses_api) {
+        statement.effect.push_str(&format!(". The API of {} is down, too", lead.subject.name));
+    }
+
+    let others = others.iter().map(|hazard| sharing::closest_problem(hazard, lead));
+    let mut others: Vec<&Problem> = others.collect();
+    if let Some(shared) = sharing::describe_together(lead, &mut others, occasion) {
+        statement = shared;
+    }
+    let mut sentences = sharing::describe_others(lead, &others, occasion);
+
+    // A deadlock, a lost control plane and a Service have victims that are no hazards of their own.
+    let is_service = lead.code == Code::ServiceUnserved && first.cause == Cause::Other(lead.code);
+    let own = first.problems.iter();
+    let victims = names_of(own.map(|own| if is_service { &own.object } else { &own.subject }));
+    if victims.len() > 1 {
+        sentences.push(format!("That also affects {}", list(&victims[1..])));
+    }
+    statement.and_then(sentences)
 }
 
 /// Returns each name once, with the namespace where two objects have the same name.
-fn names_of<'a>(objects: impl Iterator<Item = &'a ObjectRef>) -> Vec<String> {
+pub(super) fn names_of<'a>(objects: impl Iterator<Item = &'a ObjectRef>) -> Vec<String> {
     let mut seen = BTreeSet::new();
     let keys: Vec<_> = objects.filter(|object| seen.insert(*object)).map(workload_key).collect();
     distinct_names(&keys)
 }
 
-fn list(label: &'static str, names: &[String]) -> Option<Detail> {
-    (!names.is_empty()).then(|| (label, abbreviated_sentence_list(names, MAX_NAMED_WORKLOADS)))
-}
-
-/// States the outage that many workloads have in the same kind of event.
-fn describe_shared(hazards: &[&Hazard], occasion: Occasion<'_>) -> Option<Statement> {
-    let lead = hazards.first()?.lead();
-    let in_event = hazards.iter().map(|hazard| {
-        let mut problems = hazard.problems.iter().filter(|problem| !problem.finding.stays_up);
-        // A single replica goes down in any event, also where another risk has that problem.
-        problems
-            .clone()
-            .find(|problem| problem.event == lead.event)
-            .or(problems.find(|_| lead.cause == Cause::OneReplica))
-    });
-    let outages: Vec<&Problem> = in_event.collect::<Option<_>>()?;
-    if outages.len() < MIN_SHARING_WORKLOADS {
-        return None;
-    }
-
-    let when = match (lead.event, occasion) {
-        (EventKind::CurrentState, _) => return None,
-        _ if occasion.of(lead).is_none() => "",
-        (_, Occasion::One(event)) => &format!(" {event}"),
-        (EventKind::Drain, _) => " if their node is drained",
-        (EventKind::NodeFailure, _) => " if their node fails",
-        (EventKind::Rollout, _) => " in a rollout",
-    };
-    let why = match lead.cause {
-        Cause::OneReplica => "each has one replica",
-        Cause::SharedNode => "each runs all its replicas on one node",
-        Cause::RolloutStrategy => "each stops all its old pods before a new one is Ready",
-        Cause::NeedsFencing => problem_text::UNCONFIRMED_STOP,
-        _ => return None,
-    };
-    let durations: Option<Vec<_>> = outages
-        .iter()
-        .map(
-            |problem| {
-                if problem.event == lead.event { problem.finding.harm.downtime } else { None }
-            },
-        )
-        .collect();
-    let (verb, period) = match durations.into_iter().flatten().max() {
-        _ if lead.cause == Cause::NeedsFencing => ("stay", ", until you act".to_owned()),
-        Some(longest) => ("go", format!(". The longest outage is {}", longest.format_long())),
-        None => ("go", String::new()),
-    };
-    let may = if outages.iter().all(|problem| problem.finding.certainty == Certainty::Certain) {
-        ""
-    } else {
-        "up to "
-    };
-    Some(
-        Statement::new(format!("{may}{} workloads {verb} down{when}{period}", hazards.len()))
-            .because(why),
-    )
+pub(super) fn list(names: &[String]) -> String {
+    abbreviated_sentence_list(names, MAX_NAMED_WORKLOADS)
 }
 
 /// Describes the worst symptom of a fault, and names what else is broken.
 fn describe_faults(fault: Fault, first: &Hazard, others: &[&Hazard]) -> Statement {
     let lead = first.lead();
-    let mut statement = problem_text::describe(lead);
+    let statement = problem_text::describe(lead);
+    let mut sentences = Vec::new();
+
     let present = first.problems.iter().filter(|problem| problem.finding.is_present());
     let origins = present.clone().filter_map(|problem| problem.finding.origin.as_ref());
-    let affected =
-        origins.flat_map(|origin| &origin.workloads).filter(|workload| **workload != lead.subject);
-    statement.others = list(
-        if lead.subject.is_workload() { "The cause also affects" } else { "Workloads" },
-        &names_of(affected),
-    );
+    let affected = origins.flat_map(|origin| &origin.workloads);
+    let affected = names_of(affected.filter(|workload| **workload != lead.subject));
+    if !affected.is_empty() {
+        let also = if lead.subject.is_workload() { "also " } else { "" };
+        sentences.push(format!("That {also}affects {}", list(&affected)));
+    }
 
-    let label = if fault == Fault::NodeDown { "Also NotReady" } else { "Also broken" };
-    if let Some(broken) = list(
-        label,
-        &names_of(std::iter::once(&first).chain(others).map(|hazard| &hazard.lead().subject))[1..],
-    ) {
-        statement.details.extend(statement.others.replace(broken));
+    let budgets = present.filter(|problem| problem.code == Code::PdbHoldsPods);
+    let budgets = names_of(budgets.map(|problem| &problem.object)).len();
+    if budgets > usize::from(lead.code == Code::PdbHoldsPods) {
+        let block = singular_or_plural(budgets, "blocks", "block");
+        sentences.push(format!("{} {block} drains now", pluralize(budgets, "PDB")));
     }
-    let budgets = names_of(
-        present.filter(|problem| problem.code == Code::PdbHoldsPods).map(|problem| &problem.object),
-    );
-    if budgets.len() > usize::from(lead.code == Code::PdbHoldsPods) {
-        statement.details.extend(list("PDBs that block drains now", &budgets));
+
+    let subjects = std::iter::once(&first).chain(others).map(|hazard| &hazard.lead().subject);
+    if let [_, broken @ ..] = names_of(subjects).as_slice()
+        && !broken.is_empty()
+    {
+        let is = singular_or_plural(broken.len(), "is", "are");
+        let state = if fault == Fault::NodeDown { "NotReady" } else { "broken" };
+        sentences.push(format!("{} {is} {state}, too", list(broken)));
     }
-    statement
+    statement.and_then(sentences)
 }
 
 fn describe_deadlock(hazard: &Hazard) -> Statement {

@@ -276,47 +276,29 @@ impl Grid {
         let text = self.text(ColumnUnit::Node, style.ascii);
         let widths = text.widths(style.ascii);
         let used = widths.iter().map(|columns| columns + COLUMN_GAP).sum::<usize>();
-        for effect_width in [COLUMN_GAP + MIN_EFFECT_WIDTH, 0] {
-            if used + effect_width <= available + COLUMN_GAP {
-                let room = (effect_width > 0).then(|| available - used);
-                return self.write_text(&text, &widths, room, style, out).map(|()| true);
-            }
+        if used + MIN_EFFECT_WIDTH > available {
+            return Ok(false);
         }
-        Ok(false)
-    }
 
-    /// Writes the cells. Without `room` for the last column, only its warnings are written,
-    /// below their rows.
-    fn write_text(
-        &self,
-        text: &TextGrid,
-        widths: &[usize],
-        room: Option<usize>,
-        style: &Style,
-        out: &mut dyn Write,
-    ) -> io::Result<()> {
-        let available = style.width.min(MAX_WIDTH);
         for cells in &text.headers {
-            write_row(cells, widths, room, style, out)?;
+            write_row(cells, &widths, available - used, style, out)?;
         }
         for (cells, row) in text.rows.iter().zip(&self.rows) {
-            write_row(cells, widths, room, style, out)?;
-            // The row already shows that a single replica goes down with its node.
-            let obvious = row.effect.tint == Some(Tint::Risk) && row.replicas.len() == 1;
-            let notable = row.effect.tint.is_some() && !obvious;
-            let text = format!("if one node fails: {}", row.effect.text);
-            let effect = (room.is_none() && notable).then_some((&text, row.effect.tint));
-            for (note, tint) in effect.into_iter().chain(row.notes.iter().map(|it| (it, None))) {
-                for line in wrap(&escape(note, style.ascii), available.saturating_sub(COLUMN_GAP)) {
-                    writeln!(out, "{:COLUMN_GAP$}{}", "", style.paint(&line, tint))?;
+            write_row(cells, &widths, available - used, style, out)?;
+            for note in &row.notes {
+                for line in wrap(&escape(note, style.ascii), available - COLUMN_GAP) {
+                    writeln!(out, "{:COLUMN_GAP$}{line}", "")?;
                 }
             }
         }
         match self.legend(style.ascii).as_str() {
-            "" => Ok(()),
-            legend if width(legend) > available => writeln!(out, "{}", legend.replace("   ", "\n")),
-            legend => writeln!(out, "{}", style.paint(legend, Some(Tint::Faint))),
+            "" => {}
+            legend if width(legend) > available => {
+                writeln!(out, "{}", legend.replace("   ", "\n"))?
+            }
+            legend => writeln!(out, "{}", style.paint(legend, Some(Tint::Faint)))?,
         }
+        Ok(true)
     }
 
     pub(super) fn html(&self, markup: Markup) -> String {
@@ -421,11 +403,11 @@ impl TextGrid {
     }
 }
 
-/// Writes one row, and wraps its last cell to `room` columns. Omits that cell without `room`.
+/// Writes one row, and wraps its last cell to `room` columns.
 fn write_row(
     cells: &[Cell],
     widths: &[usize],
-    room: Option<usize>,
+    room: usize,
     style: &Style,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -436,7 +418,7 @@ fn write_row(
         start.push_str(&style.paint(&text, cell.tint));
         start.push_str(&" ".repeat(columns - width(&text) + COLUMN_GAP));
     }
-    let lines = room.map_or_else(Vec::new, |room| wrap(&escape(&last.text, style.ascii), room));
+    let lines = wrap(&escape(&last.text, style.ascii), room);
     if lines.is_empty() {
         return writeln!(out, "{}", start.trim_end());
     }
@@ -492,17 +474,11 @@ mod tests {
     }
 
     #[test]
-    fn the_last_column_is_dropped_before_a_name_is_cut() {
+    fn a_grid_without_room_for_its_last_column_is_not_drawn() {
         let mut grid = grid(3, false);
+        assert!(at_80_columns(&grid, false).is_some());
         grid.rows[0].name = "w".repeat(60);
-        let text = at_80_columns(&grid, false).unwrap();
-        assert!(text.contains(&grid.rows[0].name) && !text.contains("left"), "{text}");
-        grid.rows[0].effect = Cell::new("its API is down").tinted(Some(Tint::Bad));
-        assert!(
-            at_80_columns(&grid, false)
-                .unwrap()
-                .contains("\n   if one node fails: its API is down\n")
-        );
+        assert_eq!(at_80_columns(&grid, false), None);
     }
 
     #[test]

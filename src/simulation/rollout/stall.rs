@@ -9,8 +9,9 @@ use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::node_plugins::PluginOutage;
-use crate::kubernetes::scheduling::Obstacle;
-use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
+use crate::kubernetes::scheduling::{
+    self, Constraint, Decision, IncomingPod, NodeSet, Obstacle, node_ports,
+};
 use crate::kubernetes::webhook_failures::CallFailure;
 use crate::simulation::apply::admission::TerminationBlocker;
 
@@ -28,6 +29,7 @@ pub(crate) enum Stall {
         /// Whether the pod would fit if the old pods were gone.
         old_pods_block: bool,
         obstacle: Obstacle,
+        constraint: Option<Constraint>,
         /// The nodes that would take the pod if they were not cordoned or down.
         waits_for: Vec<String>,
     },
@@ -98,6 +100,10 @@ impl fmt::Display for Stall {
             }
             Self::NoNode { obstacle: Obstacle::Taints, .. } => {
                 write!(out, "every node has a taint that a new pod does not tolerate")
+            }
+            Self::NoNode { constraint: Some(constraint), old_pods_block, .. } => {
+                let when = if *old_pods_block { " while the old pods run" } else { "" };
+                write!(out, "{}{when}", constraint.describe("no node"))
             }
             Self::NoNode { old_pods_block: true, .. } => {
                 write!(out, "no node has room for a new pod while the old ones run")
@@ -341,7 +347,8 @@ impl GroupRun<'_> {
             };
         let waits_for =
             if pod.pinned.is_none() { self.missing_nodes_for(&incoming) } else { Vec::new() };
-        Stall::NoNode { refusals, old_pods_block, obstacle: Obstacle::of(&rejections), waits_for }
+        let (obstacle, constraint) = (Obstacle::of(&rejections), Constraint::deciding(&rejections));
+        Stall::NoNode { refusals, old_pods_block, obstacle, constraint, waits_for }
     }
 
     /// Returns the nodes that reject a pod only because they are cordoned or down.

@@ -157,7 +157,7 @@ fn take_offer(user: &User<'_>) -> Step {
         "sed -i 's/# mailer:/mailer:/; s/# replicaCount:/replicaCount:/' values/shop.shop.yaml",
     )?;
     let page = user.run(audit).page;
-    ensure(page.contains("To do: upgrade release shop"), "the pending values get no upgrade")
+    ensure(page.contains("helm upgrade shop"), "the pending values get no upgrade")
 }
 
 /// Only Helm shows the old value of a Secret that is a hook, and which objects go together.

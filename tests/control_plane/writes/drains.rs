@@ -309,7 +309,7 @@ fn forged_record(scene: &Scene<'_>) -> Step {
         for command in ["drain a --undo --yes", RESTORE] {
             scene.set_record(&text);
             let stuck = finish(scene.plugin("stuck --fail-on=never"));
-            stuck.expect(0, "Left by a drain of a")?;
+            stuck.expect(0, "left by a drain of a")?;
             ensure(
                 !stuck.output.contains("web") && !stuck.output.contains("[31m"),
                 "stuck repeats the record",

@@ -266,7 +266,7 @@ fn paste_rerun(scene: &Scene<'_>, arguments: &str, flag: &str) -> Result<ExitRes
     let page = result.output.replace('\r', "");
     println!("{page}");
     ensure(
-        page.matches("To do").count() == 1 && !page.contains("\n  kubectl drain "),
+        page.matches("To do").count() <= 1 && !page.contains("\n  kubectl drain "),
         "the answer has other advice",
     )?;
     let command =

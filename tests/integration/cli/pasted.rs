@@ -120,13 +120,14 @@ fn nodes_that_are_drained_one_by_one_are_not_cordoned_for_a_scale_up() {
 }
 
 #[test]
-fn the_undo_is_not_in_the_paragraph_of_the_drain() {
+fn the_undo_does_not_run_if_it_is_pasted_with_the_drain() {
     let page =
         stdout_of(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
-    let start = page.find("kubectl cordon").unwrap();
     let end = page.find("--current-replicas=3").unwrap() + "--current-replicas=3".len();
-    let (_, stdout) = run_failing(page[start..].split("\n\n").next().unwrap(), "nothing");
-    assert!(stdout.lines().last().unwrap().starts_with("drain cp-1"), "{stdout}");
+    let (_, stdout) = run_failing(&page[page.find("To drain now").unwrap()..end], "nothing");
+    assert!(stdout.contains("drain cp-1") && !stdout.contains("uncordon"), "{stdout}");
+    assert!(!stdout.contains("--current-replicas=3"), "{stdout}");
+
     let undo = &page[page.find("kubectl uncordon").unwrap()..end];
     assert_eq!(run_failing(undo, "nothing").1.lines().count(), 2, "{undo}");
 }

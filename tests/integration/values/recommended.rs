@@ -72,6 +72,11 @@ fn the_nfs_trap_has_one_fix() {
         let document: Value = serde_json::from_str(&ask(&format!("{line} -o json"))).unwrap();
         let mut risks = document["risks"].as_array().unwrap().iter();
         let risk = risks.find(|risk| risk["workloads"][0]["name"] == "csi-nfs-controller");
-        assert_eq!(risk.unwrap()["cure"]["text"], "spread csi-nfs-controller over nodes", "{line}");
+        let to_do = risk.unwrap()["cure"]["text"].as_str().unwrap();
+        assert_eq!(
+            to_do.split(". ").next(),
+            Some("spread csi-nfs-controller over nodes"),
+            "{line}"
+        );
     }
 }

@@ -1,0 +1,112 @@
+//! Finds the one constraint that keeps a pod Pending, among the rejections of all nodes.
+
+use super::rejection::Rejection;
+use super::{inter_pod_affinity, node_affinity, node_ports, taint_toleration, topology_spread};
+
+/// In the order of the scheduler's filters (`pkg/scheduler/apis/config/v1/default_plugins.go`). A node
+/// reports only the first that fails, so the last one that any node reports decides.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Constraint {
+    Taints,
+    NodeAffinity,
+    HostPort,
+    /// The names of the resources that are short.
+    Resources(String),
+    Volume,
+    /// The same, on the nodes that can use the pod's volume.
+    ResourcesAtVolume(String),
+    Spread,
+    PodAffinity,
+    AntiAffinityOfOthers,
+    AntiAffinity,
+}
+
+impl Constraint {
+    /// Returns `None` if no node gives a reason that is the pod's own, such as if all are cordoned.
+    pub(crate) fn deciding(rejections: &[Rejection]) -> Option<Self> {
+        let constraint = rejections.iter().filter_map(Self::of).max()?;
+        Some(if constraint == Self::Volume { Self::of_pinned(rejections) } else { constraint })
+    }
+
+    /// Like [`Self::deciding`], for a pod whose volume excludes some nodes.
+    pub(crate) fn of_pinned(rejections: &[Rejection]) -> Self {
+        let short = rejections.iter().map(|rejection| &rejection.insufficient);
+        match short.filter(|names| !names.is_empty()).min_by_key(|names| names.len()) {
+            Some(names) => Self::ResourcesAtVolume(describe_resources(names)),
+            None => Self::Volume,
+        }
+    }
+
+    fn of(rejection: &Rejection) -> Option<Self> {
+        Some(match rejection.plugin {
+            _ if rejection.is_existing_anti_affinity() => Self::AntiAffinityOfOthers,
+            _ if rejection.is_from_volume_plugin() => Self::Volume,
+            _ if !rejection.insufficient.is_empty() => {
+                Self::Resources(describe_resources(&rejection.insufficient))
+            }
+            inter_pod_affinity::PLUGIN if rejection.resolvable => Self::AntiAffinity,
+            inter_pod_affinity::PLUGIN => Self::PodAffinity,
+            topology_spread::PLUGIN => Self::Spread,
+            node_ports::PLUGIN => Self::HostPort,
+            node_affinity::PLUGIN => Self::NodeAffinity,
+            taint_toleration::PLUGIN => Self::Taints,
+            _ => return None,
+        })
+    }
+
+    /// Returns it as a clause. `no_node` is `no node`, or `no other node`.
+    pub(crate) fn describe(&self, no_node: &str) -> String {
+        match self {
+            Self::Taints => format!("it tolerates the taints of {no_node}"),
+            Self::NodeAffinity => format!("its node selector or affinity leaves {no_node} for it"),
+            Self::HostPort => format!("{no_node} has its host port free"),
+            Self::Resources(names) => format!("{no_node} that suits it has enough free {names}"),
+            Self::Volume => format!("{no_node} can use its volume"),
+            Self::ResourcesAtVolume(names) => {
+                format!("{no_node} that can use its volume has enough free {names}")
+            }
+            Self::Spread => format!("its spread constraint leaves {no_node} for a new pod"),
+            Self::PodAffinity => {
+                format!("its required pod affinity leaves {no_node} for a new pod")
+            }
+            Self::AntiAffinityOfOthers => {
+                format!("the anti-affinity of other pods leaves {no_node} for a new pod")
+            }
+            Self::AntiAffinity => {
+                format!("its required anti-affinity leaves {no_node} for a new pod")
+            }
+        }
+    }
+}
+
+fn describe_resources(names: &[String]) -> String {
+    let names = names.iter().map(|name| if name == "pods" { "places for pods" } else { name });
+    names.collect::<Vec<_>>().join(" and ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::rejection::FilterPlugin;
+    use super::super::volume_binding;
+    use super::*;
+
+    fn rejection(plugin: FilterPlugin, insufficient: &[&str]) -> Rejection {
+        let insufficient = insufficient.iter().map(|name| (*name).to_owned()).collect();
+        Rejection { message: String::new(), plugin, resolvable: true, insufficient }
+    }
+
+    #[test]
+    fn the_node_that_comes_closest_decides() {
+        let tainted = rejection(taint_toleration::PLUGIN, &[]);
+        let full = rejection(FilterPlugin::new("NodeResourcesFit"), &["cpu"]);
+        let deciding =
+            |last| Constraint::deciding(&[tainted.clone(), full.clone(), rejection(last, &[])]);
+        assert_eq!(deciding(node_ports::PLUGIN), Some(Constraint::Resources("cpu".to_owned())));
+        assert_eq!(deciding(inter_pod_affinity::PLUGIN), Some(Constraint::AntiAffinity));
+        assert_eq!(
+            deciding(volume_binding::PLUGIN),
+            Some(Constraint::ResourcesAtVolume("cpu".to_owned()))
+        );
+        assert_eq!(Constraint::deciding(&[]), None);
+    }
+}

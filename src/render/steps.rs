@@ -1,0 +1,254 @@
+//! Turns cures into steps, each with its own costs.
+
+use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::codes::Code;
+use crate::document::finding::Severity;
+use crate::document::helm_values::{HelmSetting, ReleaseValues};
+use crate::document::risk::{Cure, Risk};
+use crate::document::script::Script;
+
+use super::answer::Answer;
+use super::options::PageOptions;
+use super::page::Step;
+
+/// The number of commands of a cure that are shown without `-o wide`.
+const MAX_COMMANDS: usize = 4;
+
+/// Builds the steps of one page, which prints no values and no commands twice.
+pub(super) struct Fixes<'a> {
+    options: &'a PageOptions,
+    settings: Vec<HelmSetting>,
+    values: Vec<ReleaseValues>,
+    scripts: Vec<Script>,
+}
+
+impl<'a> Fixes<'a> {
+    pub(super) fn new(options: &'a PageOptions) -> Self {
+        let (settings, values, scripts) = Default::default();
+        Self { options, settings, values, scripts }
+    }
+
+    /// Returns whether `values generate` stands in for the values of a cure. It simulates the whole
+    /// upgrade, so only it states the costs.
+    fn is_generated(&self, cure: &Cure) -> bool {
+        !self.options.wide && self.options.generate_args.is_some() && cure.is_generated()
+    }
+
+    /// Returns the values of a cure, or else its commands. `subject` says what it fixes.
+    pub(super) fn of_cure(&mut self, cure: &Cure, subject: &str) -> Vec<Step> {
+        let cure = match &cure.whole_release {
+            Some(whole) if self.options.generate_args.is_none() => whole,
+            _ => cure,
+        };
+        let subject = if cure.is_whole_release { "the components of GPUStack" } else { subject };
+        if let Some(lasting) = &cure.lasting {
+            let mut steps = self.commands(cure, format!("To fix {subject}"), cure.costs.clone());
+            let values = self.new_values(cure);
+            if !values.is_empty() {
+                steps.push(Step {
+                    values,
+                    ..Step::new(format!("For a lasting fix, {lasting}"), [])
+                });
+            }
+            return steps;
+        }
+        if self.is_generated(cure) {
+            let rest = cure.beside_generated.iter();
+            return rest.flat_map(|rest| self.of_cure(rest, subject)).collect();
+        }
+        if cure.leads_to_generate && self.options.generate_args.is_none() {
+            return vec![Step::new("`values generate` writes the Helm values for that", [])];
+        }
+        if cure.releases.is_empty() {
+            return self.commands(cure, format!("To fix {subject}"), cure.costs.clone());
+        }
+
+        let values = self.new_values(cure);
+        if values.is_empty() {
+            return Vec::new();
+        }
+        let mut costs = cure.costs.clone();
+        costs.retain(|cost| !cure.stopgap_costs.contains(cost));
+        let commands = self.new_commands(cure.beside_values.as_ref());
+        let upgrade = Step::new(format!("A Helm upgrade fixes {subject}"), commands);
+        let mut steps = vec![Step { values, ..upgrade }.with_notes(costs)];
+        // The next upgrade undoes a command, or fails on it, so the values come first.
+        if self.options.wide && cure.shown != cure.beside_values {
+            let heading = "Or, as a stopgap".to_owned();
+            steps.extend(self.commands(cure, heading, cure.stopgap_costs.clone()));
+        }
+        steps
+    }
+
+    /// Returns what a risk's cure says besides its to-do and its steps.
+    pub(super) fn remarks(&self, cure: &Cure, covered: &[&Risk]) -> Option<Step> {
+        let others = covered.iter().map(|risk| &risk.cure.text);
+        let mut notes: Vec<String> = cure.other_steps.iter().chain(others).cloned().collect();
+        if cure.shown.is_none() && (cure.releases.is_empty() || cure.lasting.is_some()) {
+            notes.extend_from_slice(&cure.costs);
+        }
+        (!notes.is_empty()).then(|| Step::default().with_notes(notes))
+    }
+
+    fn commands(&mut self, cure: &Cure, heading: String, costs: Vec<String>) -> Vec<Step> {
+        let count = cure.shown.as_ref().map_or(0, |script| script.commands().len());
+        if !self.options.wide && count > MAX_COMMANDS {
+            let heading = format!("{heading}, run the {count} commands that -o wide prints");
+            return vec![Step::new(heading, []).with_notes(costs)];
+        }
+        let commands = self.new_commands(cure.shown.as_ref());
+        if commands.is_empty() {
+            return Vec::new();
+        }
+        let is_read_only = cure.shown.as_ref().is_some_and(Script::is_read_only);
+        let heading = if is_read_only { "To see the details".to_owned() } else { heading };
+        let undo = cure.undo.iter().filter_map(|undo| undo_step(WORK_IS_DONE, undo.commands()));
+        std::iter::once(Step::new(heading, commands).with_notes(costs)).chain(undo).collect()
+    }
+
+    fn new_commands(&mut self, script: Option<&Script>) -> Vec<String> {
+        let Some(script) = script.filter(|script| !self.scripts.contains(script)) else {
+            return Vec::new();
+        };
+        if self.options.change.is_reviewed && !script.is_read_only() {
+            return Vec::new();
+        }
+        self.scripts.push(script.clone());
+        chain(script.commands(), None)
+    }
+
+    fn new_values(&mut self, cure: &Cure) -> Vec<ReleaseValues> {
+        let is_printed =
+            !cure.values.is_empty() && cure.values.iter().all(|own| self.settings.contains(own));
+        if is_printed || self.is_generated(cure) {
+            return Vec::new();
+        }
+        let mut values = cure.releases.clone();
+        values.retain(|own| !self.values.contains(own));
+        self.settings.extend_from_slice(&cure.values);
+        self.values.extend_from_slice(&values);
+        values
+    }
+}
+
+impl Answer<'_> {
+    /// Returns the fixes of the risks that `is_chosen` selects by their position, and a hint if that
+    /// omits some. With `-o wide`, the blocks have them.
+    pub(super) fn fix_steps(
+        self,
+        is_chosen: impl Fn(usize, &Risk) -> bool,
+    ) -> (Vec<Step>, Option<String>) {
+        let (mut fixes, mut steps, mut has_more) = (Fixes::new(self.options), Vec::new(), false);
+        let count = self.counted_risks().count();
+        let risks = if self.options.wide { &[] } else { self.risks };
+        for (index, risk) in risks.iter().enumerate() {
+            let cure = &risk.cure;
+            let covers_release = cure.is_whole_release || cure.whole_release.is_some();
+            if !is_chosen(index, risk) && !covers_release {
+                let is_printed = !cure.values.is_empty()
+                    && cure.values.iter().all(|own| fixes.settings.contains(own));
+                has_more |= risk.severity > Severity::Info
+                    && cure.can_be_pasted()
+                    && !is_printed
+                    && !fixes.is_generated(cure);
+                continue;
+            }
+            let subject = match risk.workloads.first() {
+                _ if count < 2 => "it".to_owned(),
+                _ if index == 0 => "the first risk".to_owned(),
+                Some(workload) => format!("the risk of {}", workload.name),
+                None => format!("the risk {}", risk.code().map_or("", Code::as_str)),
+            };
+            let mut own = fixes.of_cure(cure, &subject);
+            if let (Some(Code::NotAssessed), Some(first)) = (risk.code(), own.first_mut()) {
+                "To check again".clone_into(&mut first.heading);
+            }
+            steps.extend(own);
+        }
+
+        steps.extend(self.upgrade_step());
+        let hint = "-o wide has the commands for each risk";
+        (steps, has_more.then(|| hint.to_owned()))
+    }
+
+    /// Like [`Self::fix_steps`], for the first risk and the first that a change removes.
+    pub(super) fn first_fixes(self) -> (Vec<Step>, Option<String>) {
+        let fixable = self.counted_risks().position(|risk| !risk.cure.is_inevitable);
+        self.fix_steps(|index, _| index == 0 || Some(index) == fixable)
+    }
+
+    /// Points to `values generate`, if that fixes a risk.
+    pub(super) fn upgrade_step(self) -> Option<Step> {
+        if !self.risks.iter().any(|risk| risk.cure.is_generated()) {
+            return None;
+        }
+        let groups = self.groups();
+        let is_fixed = |cure: &Cure| cure.is_generated() && cure.beside_generated.is_none();
+        let fixed = groups.iter().filter(|group| is_fixed(&group.risk.cure)).count();
+        let risks = match (fixed, groups.len()) {
+            (0, _) => "the components of GPUStack".to_owned(),
+            (1, 1) => "this risk".to_owned(),
+            (2, 2) => "both risks".to_owned(),
+            (_, all) if fixed == all => format!("these {all} risks"),
+            (_, all) => format!("{fixed} of these {all} risks"),
+        };
+        generate_step(&format!("fixes {risks}"), self.options)
+    }
+}
+
+/// Builds the step `values generate`, unless that cannot see the same cluster. `effect` says what
+/// the upgrade does.
+pub(super) fn generate_step(effect: &str, options: &PageOptions) -> Option<Step> {
+    let args: String =
+        options.generate_args.as_ref()?.iter().map(|arg| format!(" {arg}")).collect();
+    Some(Step::new(
+        format!("A Helm upgrade {effect}. To write its values, and see what it restarts"),
+        [format!("kubectl gpustack-ha values generate -O ha.yaml{args}")],
+    ))
+}
+
+/// Joins commands with `&&`, because a shell otherwise continues a pasted block after a failure.
+pub(super) fn chain(commands: &[PlanCommand], drain: Option<&String>) -> Vec<String> {
+    let lines = commands.iter().map(|command| (command.to_string(), command.is_manual()));
+    let lines: Vec<_> = lines.chain(drain.map(|line| (line.clone(), false))).collect();
+    let last = lines.iter().rposition(|(_, is_manual)| !is_manual);
+    let joined = lines.into_iter().enumerate().map(|(index, (line, is_manual))| {
+        if is_manual || Some(index) == last { line } else { format!("{line} &&") }
+    });
+    joined.collect()
+}
+
+/// The heading of the commands that end a maintenance.
+pub(super) const WORK_IS_DONE: &str = "When the work is done";
+
+pub(super) fn undo_step(heading: &str, commands: &[PlanCommand]) -> Option<Step> {
+    let (manual, commands): (Vec<PlanCommand>, Vec<PlanCommand>) =
+        commands.iter().cloned().partition(PlanCommand::is_manual);
+    let lines = chain(&[commands, manual].concat(), None);
+    (!lines.is_empty()).then(|| Step { is_undo: true, ..Step::new(heading, lines) })
+}
+
+/// Lists the steps for a failed node after the words `when`, and then those for after its repair.
+pub(super) fn emergency_steps(
+    when: &str,
+    steps: &[PlanCommand],
+    after_repair: &[PlanCommand],
+) -> Vec<Step> {
+    // The check is in the heading, so that it cannot be overlooked among the commands.
+    let [first, commands @ ..] = steps else { return Vec::new() };
+    let PlanAction::Manual(check) = &first.action else { return Vec::new() };
+
+    // The deletion comes with the wait for the node's volumes.
+    let deletes = |step: &PlanCommand| {
+        matches!(step.action, PlanAction::DeleteNodes(_) | PlanAction::WaitDetached(_))
+    };
+    let (release, deletion) =
+        commands.split_at(commands.iter().position(deletes).unwrap_or(commands.len()));
+    let mut steps = vec![Step::new(format!("{when}, {check}. Then"), chain(release, None))];
+    if !deletion.is_empty() {
+        let heading = "Some replacements stay Pending while the scheduler counts the failed node. If it will not return, delete it";
+        steps.push(Step::new(heading, chain(deletion, None)));
+    }
+    steps.extend(undo_step("After the repair", after_repair));
+    steps
+}
