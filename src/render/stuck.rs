@@ -167,7 +167,11 @@ fn plan_steps(node: &HeldNode, wide: bool) -> Vec<Step> {
     for plan in node.ways.iter().take(if wide { node.ways.len() } else { 1 }) {
         let heading = format!("To let the drain of {} continue", node.node);
         let mut own = plans::steps_with_result(heading, plan, None);
-        if node.by.is_none_or(|by| by == "kubectl") {
+        let is_kubectl = node.by.is_none_or(|by| by == "kubectl");
+        if is_kubectl && own[0].commands.is_empty() {
+            own[0].heading = format!("Stop the drain of {}, and run it again", node.node);
+            own[0].commands.push(plan.drain_command.clone());
+        } else if is_kubectl {
             let heading = "If kubectl drain does not run any more";
             own.insert(1, Step::new(heading, [plan.drain_command.clone()]));
         }

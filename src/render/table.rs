@@ -258,7 +258,7 @@ impl Table {
             table.use_short_cells();
         }
         for optional in self.optional {
-            if total_width(&table.widths()) <= style.width {
+            if table.headers.len() <= 2 || total_width(&table.widths()) <= style.width {
                 break;
             }
             if let Some(column) = table.headers.iter().position(|header| header == optional) {
