@@ -323,6 +323,16 @@ impl<T: Object> Listing<T> {
     }
 }
 
+impl Listing<Pod> {
+    /// Returns a cached summary of the stored pods, without the changes of a simulation.
+    pub(crate) fn summary_of_stored<F: Fn(&[Pod]) -> V + 'static, V: Send + Sync + 'static>(
+        &self,
+        summarize: F,
+    ) -> Arc<V> {
+        self.storage.derived.get_or_compute::<F, _>(|| summarize(&self.storage.items))
+    }
+}
+
 fn controller_key<T: Object>(object: &T) -> Option<(&str, &str)> {
     Some((&object.meta().namespace, &object.meta().controller()?.name))
 }

@@ -25,6 +25,8 @@ pub enum Fault {
     NoBackend,
     /// A Lease has no leader, although candidates run.
     NoLeader,
+    /// A Ready node has a wrong clock, or has just frozen.
+    Clock,
 }
 
 impl Fault {
@@ -46,6 +48,7 @@ impl Fault {
             Self::Terminating => "stuck-terminating",
             Self::NoBackend => "no-backend",
             Self::NoLeader => "lease-stale",
+            Self::Clock => "clock-skewed",
         }
     }
 }

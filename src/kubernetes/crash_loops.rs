@@ -22,8 +22,9 @@ pub(crate) fn find<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<&'a Containe
     if pod.is_finished() || pod.metadata.is_terminating() {
         return None;
     }
-    unfinished_containers(pod)
-        .find(|status| loops(snapshot, status) && !stopped_with_its_node(snapshot, pod, status))
+    unfinished_containers(pod).find(|status| {
+        loops(snapshot, pod, status) && !stopped_with_its_node(snapshot, pod, status)
+    })
 }
 
 /// Returns the containers of a pod, except those that have succeeded and do not restart.
@@ -54,7 +55,7 @@ pub(super) fn spec_of<'a>(pod: &'a Pod, status: &ContainerStatus) -> Option<&'a 
     pod.spec.all_containers().find(|spec| spec.name == status.name)
 }
 
-fn loops(snapshot: &Snapshot, status: &ContainerStatus) -> bool {
+fn loops(snapshot: &Snapshot, pod: &Pod, status: &ContainerStatus) -> bool {
     if status.state.waiting.as_ref().is_some_and(|waiting| waiting.reason == BACK_OFF) {
         return true;
     }
@@ -73,7 +74,7 @@ fn loops(snapshot: &Snapshot, status: &ContainerStatus) -> bool {
     if length >= LONG_RUN_SECONDS {
         return false;
     }
-    match times.running_since.get().zip(clock::now(snapshot)) {
+    match times.running_since.get().zip(clock::now_on(snapshot, pod.node())) {
         Some((since, now)) => now.as_second() - since.as_second() < 2 * length + MARGIN_SECONDS,
         None => !status.ready,
     }

@@ -97,8 +97,8 @@ pub(crate) fn fault<'a>(
         return Some(PodFault::NodeDown { node });
     }
     if let Some(deadline) = pod.metadata.deletion_timestamp.get() {
-        let seconds = clock::now(snapshot)?.as_second() - deadline.as_second();
-        return (seconds > MIN_PATIENCE_SECONDS.into()).then_some(PodFault::Terminating);
+        let end = deadline.as_second() + i64::from(MIN_PATIENCE_SECONDS);
+        return clock::has_passed(snapshot, None, end)?.then_some(PodFault::Terminating);
     }
     if pod.node().is_none() {
         let mut conditions = pod.status.conditions.iter();
@@ -149,9 +149,8 @@ fn find_unexplained_restarts<'a>(
 
     let is_looping = match status.times.running_since.get() {
         Some(start) => {
-            start.as_second() > unready_since
-                && clock::now(snapshot)?.as_second() - unready_since
-                    > start_patience(pod, peer_seconds)
+            let deadline = unready_since + start_patience(pod, peer_seconds);
+            start.as_second() > unready_since && clock::has_passed(snapshot, pod.node(), deadline)?
         }
         // An older snapshot has no state for a container that has exited.
         None => pod.status.phase == "Running" && pod.status.times.containers_started.is_none(),
@@ -197,7 +196,7 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
             start + patience
         }
     });
-    Some(clock::now(snapshot)?.as_second() > deadlines.max().unwrap_or(since + patience))
+    clock::has_passed(snapshot, pod.node(), deadlines.max().unwrap_or(since + patience))
 }
 
 /// Returns the seconds that the probes and the peers of a pod allow for its start.

@@ -9,11 +9,15 @@ use std::collections::{BTreeSet, HashMap};
 
 use crate::cluster::objects::{Lease, Node, Pod, WorkloadKind};
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::kubernetes::clock::Skew;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{clock, health, workloads};
 
 /// The text that cert-manager's controller appends to its hostname.
 const CERT_MANAGER_SUFFIX: &str = "-external-cert-manager-controller";
+
+/// The namespace of the Leases that kubelets renew.
+pub(crate) const NODE_LEASE_NAMESPACE: &str = "kube-node-lease";
 
 /// The default retry period of client-go's users.
 pub(crate) const DEFAULT_RETRY_SECONDS: i64 = 2;
@@ -113,10 +117,17 @@ pub(crate) fn resolve_holder<'a>(
 /// Like [`resolve_holder`] for an identity of unknown format, but falls back to the pods of other
 /// namespaces. cert-manager, for example, keeps its Leases in `kube-system`.
 pub(crate) fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
-    let holder = resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
-    if let Holder::Node(node, None) = holder {
-        return Holder::Node(node, holder_on_host_network(snapshot, lease, node));
+    match named_holder(snapshot, lease) {
+        Holder::Node(node, None) => {
+            Holder::Node(node, holder_on_host_network(snapshot, lease, node))
+        }
+        holder => holder,
     }
+}
+
+/// Returns the pod or the node that the identity of a Lease names.
+fn named_holder<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
+    let holder = resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
     // A namesake elsewhere must not hide that the holder in the Lease's own namespace is gone.
     if !matches!(holder, Holder::Unmatched(_)) || former_holder(snapshot, lease).is_some() {
         return holder;
@@ -183,7 +194,7 @@ pub(crate) fn is_named_after(lease: &Lease, workload: &str) -> bool {
 /// (`pkg/controlplane/apiserver/server.go`, IdentityLeaseComponentLabelKey).
 pub(crate) fn is_heartbeat(lease: &Lease) -> bool {
     let labels = &lease.metadata.labels;
-    lease.metadata.namespace == "kube-node-lease"
+    lease.metadata.namespace == NODE_LEASE_NAMESPACE
         || labels.contains_key("apiserver.kubernetes.io/identity")
         // Kubernetes 1.26 used this label instead.
         || labels.get_str("k8s.io/component") == Some("kube-apiserver")
@@ -503,12 +514,34 @@ pub(crate) fn takeover_after_loss(duration_seconds: i64, retry_seconds: i64) -> 
     ]
 }
 
-/// Returns the seconds since the last renewal by the API server's clock, or `None` if the snapshot
+/// Returns the seconds since the last renewal by the clock of its holder, or `None` if the snapshot
 /// time or `renewTime` is missing.
 pub(crate) fn age_seconds(snapshot: &Snapshot, lease: &Lease) -> Option<i64> {
+    let skew = skew_of_holder(snapshot, lease);
+    let now = clock::now_on(snapshot, skew.map(|skew| skew.node))?;
+    let age = now.duration_since(lease.spec.renew_time.get()?).as_secs();
+    // A Lease may be newer than the heartbeat that dates it.
+    Some(if snapshot.observed_at.is_some() && skew.is_none() { age } else { age.max(0) })
+}
+
+fn skew_of_holder<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Option<Skew<'a>> {
+    // Finding the holder may scan all pods.
+    if clock::all_agree(snapshot) {
+        return None;
+    }
+    clock::skew_of(snapshot, named_holder(snapshot, lease).node()?)
+}
+
+/// Returns the node of a holder that has stopped, unless only the clock of that node is behind.
+/// Without a controller manager, such a node stays Ready in both cases.
+pub(crate) fn may_have_frozen<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Option<Skew<'a>> {
+    let skew = skew_of_holder(snapshot, lease)?;
     let age = clock::now(snapshot)?.duration_since(lease.spec.renew_time.get()?).as_secs();
-    // A dump may be newer than its newest heartbeat.
-    Some(if snapshot.observed_at.is_some() { age } else { age.max(0) })
+    let is_in_doubt = skew.seconds < 0
+        && age > lease.spec.lease_duration_seconds
+        && age_seconds(snapshot, lease)? <= lease.spec.lease_duration_seconds
+        && !clock::has_controller_manager(snapshot);
+    is_in_doubt.then_some(skew)
 }
 
 #[cfg(test)]

@@ -212,7 +212,7 @@ impl RecordedError {
             };
             let ready = i64::from(ready.get());
             ready >= error.as_second()
-                && clock::now(snapshot)
+                && clock::now_on(snapshot, pod.node())
                     .is_none_or(|now| now.as_second() - ready <= MAX_BACK_OFF_SECONDS)
         })
     }

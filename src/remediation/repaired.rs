@@ -72,7 +72,8 @@ impl Faults {
                 | Fault::Unschedulable
                 | Fault::NotCreated
                 | Fault::NoBackend
-                | Fault::NoLeader => {}
+                | Fault::NoLeader
+                | Fault::Clock => {}
             }
         }
         let fixes = self.0.iter().filter_map(|finding| finding.fix.as_deref());

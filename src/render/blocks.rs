@@ -163,6 +163,7 @@ impl<'a> Answer<'a> {
         is_shown: impl Fn(&Finding) -> bool,
     ) -> Vec<RiskBlock> {
         let wide = self.options.wide;
+        let is_shown = |finding: &Finding| finding.code == Code::ClockSkewed || is_shown(finding);
         let mut blocks = Vec::new();
         for risk in self.risks.iter().filter(|risk| risk.severity == Severity::Info) {
             if wide || risk.lead().is_some_and(&is_shown) {

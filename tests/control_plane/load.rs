@@ -359,7 +359,7 @@ pub fn future_renew_time() -> Value {
     format_micro_time(jiff::Timestamp::now() + LEASE_RENEWAL_LEAD)
 }
 
-fn format_micro_time(time: jiff::Timestamp) -> Value {
+pub fn format_micro_time(time: jiff::Timestamp) -> Value {
     json!(time.strftime("%Y-%m-%dT%H:%M:%S.%6fZ").to_string())
 }
 

@@ -3,6 +3,7 @@
 //! On K3s, k0s and managed clusters they have no pod, so only their Leases show that they run.
 
 use super::cause::{RootCause, inspect};
+use super::clocks;
 use super::leases::{DEFAULT_DURATION_SECONDS, find_candidates};
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref};
@@ -21,7 +22,7 @@ const CONTROLLERS: [(&str, &str); 2] = [
     ("kube-scheduler", "new pods stay Pending"),
 ];
 
-pub(super) fn owns(lease: &Lease) -> bool {
+pub(crate) fn owns(lease: &Lease) -> bool {
     lease.metadata.namespace == NAMESPACE
         && CONTROLLERS.iter().any(|(name, _)| lease.metadata.name == *name)
 }
@@ -43,6 +44,7 @@ pub(crate) fn for_new_pods(snapshot: &Snapshot, kubectl: &CommandBuilder) -> Vec
         "the rest of this answer holds only once it works again"
             .clone_into(&mut finding.consequence);
     }
+    outages.extend(clocks::findings(snapshot, kubectl));
     outages
 }
 
@@ -61,6 +63,9 @@ fn report(
     lease: &Lease,
     effect: &str,
 ) -> Option<Finding> {
+    if let Some(finding) = clocks::doubtful_leader(snapshot, kubectl, lease, &lease.metadata.name) {
+        return Some(finding);
+    }
     let duration = lease.spec.lease_duration_seconds.max(DEFAULT_DURATION_SECONDS);
     let [_, takeover] = leases::takeover_after_loss(duration, leases::DEFAULT_RETRY_SECONDS);
     if !leases::is_expired(snapshot, lease)? || leases::age_seconds(snapshot, lease)? <= takeover {

@@ -16,6 +16,7 @@ use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::kubernetes::{clock, health};
 
 use super::cause::{RootCause, inspect};
+use super::clocks;
 use super::diagnosis::WorkloadState;
 
 /// The default duration of a Lease. client-go overwrites it with 1 when it releases one.
@@ -44,9 +45,9 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 
     // A Lease without a duration is a lock that its holder does not renew.
     for lease in facts.other_leases().filter(|lease| lease.spec.lease_duration_seconds > 0) {
-        if leases::is_expired(facts.snapshot, lease) == Some(false)
-            || super::controllers::owns(lease)
-        {
+        let is_fresh = leases::is_expired(facts.snapshot, lease) == Some(false)
+            && leases::may_have_frozen(facts.snapshot, lease).is_none();
+        if is_fresh || super::controllers::owns(lease) {
             continue;
         }
         let Some(state) = find_candidates(facts, lease) else { continue };
@@ -153,6 +154,11 @@ fn lasting_severity(state: &WorkloadState<'_, '_>) -> Severity {
 
 fn report(state: &WorkloadState<'_, '_>, lease: &Lease, retry_seconds: i64) -> Option<Finding> {
     let (snapshot, meta, spec) = (state.facts.snapshot, &lease.metadata, &lease.spec);
+    let doubt = clocks::doubtful_leader(snapshot, state.facts.kubectl, lease, &state.key.name);
+    if let Some(mut finding) = doubt {
+        finding.aliases.push(workload_ref(&state.key));
+        return Some(finding);
+    }
     let is_expired = leases::is_expired(snapshot, lease) == Some(true);
     let has_candidate = running(state).next().is_some() || state.is_partly_read();
     // A dump may have listed the Lease before the heartbeats that date it.
@@ -170,12 +176,13 @@ fn report(state: &WorkloadState<'_, '_>, lease: &Lease, retry_seconds: i64) -> O
     let duration = spec.lease_duration_seconds.max(DEFAULT_DURATION_SECONDS);
     let [_, takeover] = leases::takeover_after_loss(duration, retry_seconds);
     let renewed = spec.renew_time.get();
-    let starts = running(state).map(|pod| pod.status.times.containers_started);
-    let started = starts.min().flatten().map(|second| i64::from(second.get()));
-    let since = renewed.map(|time| time.as_second()).max(started);
-    let is_overdue = clock::now(snapshot)
-        .zip(since)
-        .is_some_and(|(now, since)| now.as_second() - since > takeover);
+    let has_waited = |pod: &Pod| {
+        pod.status.times.containers_started.is_none_or(|start| {
+            clock::has_passed(snapshot, pod.node(), i64::from(start.get()) + takeover) == Some(true)
+        })
+    };
+    let is_overdue = leases::age_seconds(snapshot, lease) > Some(takeover)
+        && (running(state).next().is_none() || running(state).any(has_waited));
     let is_certain = is_expired || !has_candidate;
     let severity = if is_overdue && is_expired {
         lasting_severity(state)

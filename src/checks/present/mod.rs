@@ -8,6 +8,7 @@
 pub(super) mod backends;
 pub(super) mod budgets;
 mod cause;
+pub(super) mod clocks;
 pub(crate) mod controllers;
 mod diagnosis;
 pub(super) mod leases;

@@ -54,6 +54,7 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Present, Placement, Budgets], present::budgets::check),
     (&[Present, Placement, Leases], present::leases::check),
     (&[Present, Placement, Leases], present::controllers::check),
+    (&[Present, Placement, Leases], present::clocks::check),
     (&[Budgets], budgets::check_never_allows),
     (&[Budgets], budgets::check_uncomputable),
     (&[Budgets], budgets::check_overlap),

@@ -57,6 +57,7 @@ pub(crate) async fn read_and_keep_reader(
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
     reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
     read_add_ons(&reader, &mut snapshot).await?;
+    super::renewals::read(&reader, &mut snapshot).await?;
     print_request_stats(&reader);
     Ok((reader, snapshot))
 }

@@ -180,6 +180,7 @@ pub(crate) async fn read_with_reader(
         crate::commands::reading::control_plane::read_installer_data(&reader, &mut snapshot)
             .await?;
     }
+    super::renewals::read(&reader, &mut snapshot).await?;
     print_request_stats(&reader);
     Ok((reader, snapshot, nodes))
 }

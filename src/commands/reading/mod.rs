@@ -11,6 +11,7 @@ pub(crate) mod control_plane;
 pub(crate) mod drain;
 pub(crate) mod new_pods;
 pub(crate) mod probe_pod;
+mod renewals;
 pub(crate) mod views;
 pub(crate) mod webhooks;
 

@@ -117,6 +117,7 @@ pub(crate) async fn read_with_reader(
         let all: Vec<_> = spec.all_workload_kinds().map(|kind| (kind, Scope::Cluster)).collect();
         reader.read(&all, &mut snapshot).await?;
         read_for_failures(&reader, &mut snapshot, spec).await?;
+        super::renewals::read(&reader, &mut snapshot).await?;
         print_request_stats(&reader);
         return Ok((reader, snapshot));
     }
@@ -147,6 +148,7 @@ pub(crate) async fn read_with_reader(
         reader.read(&kinds, &mut snapshot).await?;
     }
     read_for_failures(&reader, &mut snapshot, spec).await?;
+    super::renewals::read(&reader, &mut snapshot).await?;
     print_request_stats(&reader);
     Ok((reader, snapshot))
 }

@@ -27,7 +27,7 @@ pub(super) fn elect_first_leader(old: &Snapshot, new: &mut Snapshot, key: &Workl
             HolderFormat::SanitizedNode => sanitize_name(node),
         };
         lease.spec.lease_duration_seconds = election.duration_seconds;
-        lease.spec.renew_time = clock::now(new).map(Into::into).unwrap_or_default();
+        lease.spec.renew_time = clock::now_on(new, pod.node()).map(Into::into).unwrap_or_default();
         Some(lease)
     });
     let acquired = acquired.collect();

@@ -11,14 +11,13 @@ use crate::commands::common::failure::Failure;
 use crate::commands::execution::log_progress;
 use crate::commands::execution::stop::Stop;
 use crate::document::object_change::PlanObject;
+use crate::kubernetes::leases::NODE_LEASE_NAMESPACE;
 use crate::kubernetes::taints;
 use crate::maintenance::inventory::{self, Inventory, NodeView, Return};
 use crate::maintenance::next_action::{NodeChange, WorkEnd};
 use crate::maintenance::records::progress::{NodePhase, NodeProgress};
 
 use super::runner::Runner;
-
-const NODE_LEASE_NAMESPACE: &str = "kube-node-lease";
 
 /// The last renewal of a node's Lease, and the last heartbeat in its status.
 pub(super) type Heartbeats = [Option<Timestamp>; 2];
