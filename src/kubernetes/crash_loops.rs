@@ -95,9 +95,10 @@ fn stopped_with_its_node(snapshot: &Snapshot, pod: &Pod, status: &ContainerStatu
     status.is_running() && ended_then(status) && stopped.count() >= MIN_REBOOTED_PODS
 }
 
-/// containerd reports this for a container that it finds dead after a reboot.
+/// containerd reports exit code 255 for a container that it finds dead after a reboot. If the runtime
+/// has lost it, the kubelet makes up an exit without times (`pkg/kubelet/kubelet_pods.go`).
 fn is_reboot(exit: &ContainerExit) -> bool {
-    exit.exit_code == 255 && exit.reason == "Unknown"
+    exit.exit_code == 255 && exit.reason == "Unknown" || exit.reason == "ContainerStatusUnknown"
 }
 
 /// Describes the end of a container's last run, such as `OOMKilled` or `exit code 1`.
