@@ -49,6 +49,13 @@ pub(crate) fn is_down(node: &Node) -> bool {
     conditions.any(|condition| condition.kind == "Ready" && condition.status != "True")
 }
 
+/// Returns why a kubelet reports that its node is not Ready. It is untrusted text.
+pub(crate) fn reported_fault(node: &Node) -> Option<&str> {
+    let mut conditions = node.status.conditions.iter();
+    let ready = conditions.find(|condition| condition.kind == "Ready")?;
+    (ready.status == "False" && !ready.message.is_empty()).then_some(ready.message.as_str())
+}
+
 /// Returns whether a PDB counts the pod as healthy (`pkg/controller/disruption/disruption.go`,
 /// countHealthyPods).
 pub(crate) fn counts_for_budget(pod: &Pod) -> bool {

@@ -68,9 +68,21 @@ impl RootCause {
     }
 
     pub(super) fn node_down(facts: &ClusterFacts<'_>, node: &str) -> Self {
-        let text = format!("bring {node} back. If it is lost, `node-failure {node}` has the steps");
+        let (predicate, text) =
+            match facts.snapshot.nodes.find("", node).and_then(health::reported_fault) {
+                Some(message) => (
+                    format!("is NotReady ({message})"),
+                    format!("repair what the kubelet of {node} reports"),
+                ),
+                None => (
+                    "is NotReady".to_owned(),
+                    format!(
+                        "bring {node} back. If it is lost, `node-failure {node}` has the steps"
+                    ),
+                ),
+            };
         let remedy = inspect(facts, text, &["describe", "node", node]);
-        Self::new(Fault::NodeDown, object_ref("Node", "", node), "is NotReady", remedy)
+        Self::new(Fault::NodeDown, object_ref("Node", "", node), predicate, remedy)
     }
 
     pub(super) fn cordon(state: &WorkloadState<'_, '_>, first: &Node, nodes: &[&Node]) -> Self {

@@ -54,6 +54,9 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 }
             }
         }
+        if let Some(message) = health::reported_fault(node) {
+            finding = finding.because(format!("its kubelet reports \"{message}\""));
+        }
         findings.push(RootCause::node_down(facts, name).link(finding, keys));
     }
     findings
