@@ -4,12 +4,14 @@ use crate::catalog::models::Member;
 use crate::cluster::objects::{OwnerReference, Pod, PodSpec, StringMap, Toleration};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::health;
+use crate::kubernetes::{health, workloads};
 
 /// The finalizer that Kueue sets on the pods that it admits.
 pub(crate) const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 /// The label that submits a pod to a Kueue queue.
 pub(crate) const QUEUE_NAME_LABEL: &str = "kueue.x-k8s.io/queue-name";
+/// The label with the name of a pod group, and of its Workload.
+const POD_GROUP_LABEL: &str = "kueue.x-k8s.io/pod-group-name";
 /// The label that Kueue sets on the pods that it admits.
 const KUEUE_MANAGED_LABEL: &str = "kueue.x-k8s.io/managed";
 /// The annotation of the master of an elastic expert-parallel deployment, whose pods are all one
@@ -150,6 +152,18 @@ pub(crate) fn classify_tenant(pod: &Pod) -> Option<Tenant<'_>> {
 /// Returns whether the pod has Kueue's finalizer.
 pub(crate) fn has_kueue_finalizer(pod: &Pod) -> bool {
     pod.metadata.finalizers.iter().any(|finalizer| finalizer == KUEUE_FINALIZER)
+}
+
+/// Returns the pod group for whose sake Kueue may keep its finalizer on a deleted pod.
+///
+/// Kueue releases a member only once it is replaced, the group has finished, or its Workload is deleted
+/// (`pkg/controller/jobs/pod/pod_controller.go`, FindMatchingWorkloads). The pods of built-in
+/// controllers and of GPUStack have rules of their own.
+pub(crate) fn holding_pod_group(pod: &Pod) -> Option<&str> {
+    let group = pod.metadata.labels.get_str(POD_GROUP_LABEL)?;
+    let has_own_rule = pod.metadata.controller().is_some_and(workloads::is_built_in)
+        || classify_tenant(pod).is_some();
+    (has_kueue_finalizer(pod) && !has_own_rule).then_some(group)
 }
 
 /// Returns whether these are the labels of Kueue's controller.

@@ -130,6 +130,14 @@ pub(crate) fn fault<'a>(
     (is_overdue(snapshot, pod, peer_seconds) == Some(true)).then_some(PodFault::Unready)
 }
 
+/// Returns a finalizer that has held a pod for minutes after the end of its grace period.
+pub(crate) fn overdue_finalizer<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<&'a str> {
+    let end = pod.metadata.deletion_timestamp.get()?.as_second() + i64::from(MIN_PATIENCE_SECONDS);
+    let finalizer = pod.metadata.finalizers.first()?;
+    // Files without a date do not show that it has only just begun.
+    (clock::has_passed(snapshot, None, end) != Some(false)).then_some(finalizer.as_str())
+}
+
 /// Returns the container of a serving pod that is Ready only between two crashes.
 pub(crate) fn restarting_container<'a>(
     snapshot: &Snapshot,

@@ -3,16 +3,19 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
 
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::str_at;
+use crate::api::{Api, str_at};
 use crate::authority::CertificateAuthority;
 use crate::harness::{self, Harness};
 use crate::real_chart::incidents::eventually;
 use crate::real_chart::journey::{Step, User, ensure};
-use crate::{kueue, load, sample};
+use crate::{election, kueue, load, sample};
 
 /// Holds the state file for the process of the trial.
 pub const WORKING_ENV_VAR: &str = "CONTROL_PLANE_WORKING";
@@ -48,9 +51,11 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
         let unused = Path::new("unused");
         let user = User::new(harness, components, unused, unused);
         let result = if std::env::var_os(kueue::KUEUE_DIR_ENV_VAR).is_some() {
-            pass_real_kueue(&user)
+            pass_real_kueue(&user).and_then(|()| drain_pod_group(&user, file))
         } else {
-            follow_crash_loop(&user).and_then(|()| break_webhook(harness, &user, file))
+            follow_crash_loop(&user)
+                .and_then(|()| renew_with_a_wrong_clock(harness, &user))
+                .and_then(|()| break_webhook(harness, &user, file))
         };
         result.and_then(|()| check_audit_log(harness)).err().into_iter().collect()
     })
@@ -76,6 +81,31 @@ fn follow_crash_loop(user: &User<'_>) -> Step {
         }
     }
     Err(format!("the loop has only these moments: {seen:?}"))
+}
+
+/// A Lease with an old time has a leader while that time changes.
+fn renew_with_a_wrong_clock(harness: &Harness, user: &User<'_>) -> Step {
+    let renew = |api: &Api, time: Value| {
+        api.merge_patch(election::LEASE, &json!({"spec": {"renewTime": time}})).expect("a lease")
+    };
+    let behind = || load::format_micro_time(jiff::Timestamp::now() - Duration::from_secs(40));
+    let is_stale = || user.run("kubectl gpustack-ha leases").page.contains("[lease-stale]");
+
+    renew(user.api, behind());
+    ensure(is_stale(), "a leader that has stopped is not reported")?;
+
+    let (kubeconfig, (stop, stopped)) = (harness.cluster.kubeconfig.clone(), mpsc::channel::<()>());
+    let leader = thread::spawn(move || {
+        let api = Api::new(&kubeconfig);
+        while stopped.recv_timeout(Duration::from_secs(1)) == Err(RecvTimeoutError::Timeout) {
+            renew(&api, behind());
+        }
+        renew(&api, load::future_renew_time());
+    });
+    let is_reported = is_stale();
+    drop(stop);
+    leader.join().expect("the leader");
+    ensure(!is_reported, "a leader with a wrong clock is reported")
 }
 
 fn edit_webhook(user: &User<'_>, client: &Value) {
@@ -216,6 +246,34 @@ fn pass_real_kueue(user: &User<'_>) -> Step {
         })?;
     }
     Ok(())
+}
+
+/// Kueue releases a single pod at once, but a member of a group only when its Workload is deleted.
+fn drain_pod_group(user: &User<'_>, state: &Path) -> Step {
+    user.succeed("kubectl create namespace tenant --dry-run=client -o yaml | kubectl apply -f -")?;
+    for file in ["queue.yaml", "pod-group.yaml"] {
+        let apply = format!("kubectl apply -f {}", state.with_file_name(file).display());
+        eventually(|| user.succeed(&apply).map(drop))?;
+    }
+    user.succeed("kubectl wait pod --all -n tenant --for=condition=Ready --timeout=2m")?;
+
+    let mut problems = Vec::new();
+    for (job, exit) in [("single", Some(0)), ("train", Some(1))] {
+        let drain = format!("n1 --force --pod-selector=job={job}");
+        let predicted =
+            user.run(&format!("kubectl gpustack-ha drain-preflight {drain} --fail-on blocked"));
+        let real = user.run(&format!("kubectl drain {drain} --timeout=30s"));
+        if (predicted.exit, real.exit) != (exit, exit) {
+            problems
+                .push(format!("{job}: predicted {:?}, but exits {:?}", predicted.exit, real.exit));
+        }
+    }
+    ensure(problems.is_empty(), &problems.join("\n"))?;
+
+    let answer = user.document("kubectl gpustack-ha stuck")?.to_string();
+    ensure(answer.contains("its group train"), &answer)?;
+    user.succeed("kubectl delete workload.kueue.x-k8s.io train -n tenant --timeout=1m")?;
+    user.succeed("kubectl wait pod -l job=train -n tenant --for=delete --timeout=1m").map(drop)
 }
 
 /// Returns the plugin's requests that are no reads.

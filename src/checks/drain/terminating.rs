@@ -7,6 +7,7 @@ use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::capitalize_clause;
+use crate::kubernetes::clock;
 use crate::kubernetes::node_plugins::PluginOutage;
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, DeletionBlocker};
@@ -191,6 +192,25 @@ fn explain_blocker(
             Remedy::new(
                 "find out which controller removes it, and whether it runs on another node",
             ),
+        ),
+        DeletionBlocker::PodGroup(group) => (
+            Code::FinalizerHoldsPod,
+            format!(
+                "Kueue keeps its finalizer until the pod is replaced, or its group {group} has finished"
+            ),
+            Remedy::new(format!(
+                "let the group finish, or delete Workload {group}, which stops all pods of the group"
+            )),
+        ),
+        DeletionBlocker::OverdueFinalizer(finalizer) => (
+            Code::FinalizerHoldsPod,
+            match clock::now(context.snapshot) {
+                Some(_) => format!("its finalizer {finalizer} should have been removed by now"),
+                None => format!(
+                    "it has the finalizer {finalizer}, and the files do not say for how long"
+                ),
+            },
+            Remedy::new("find out from the logs of its controller why it keeps the finalizer"),
         ),
         DeletionBlocker::Overdue => (
             Code::StuckTerminating,

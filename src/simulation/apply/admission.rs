@@ -8,6 +8,7 @@ use crate::gpustack::tenants::{self, FinalizerRelease, KUEUE_FINALIZER};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::endpoints::{self, Route};
+use crate::kubernetes::health;
 use crate::kubernetes::new_pod::{self, Cause, NewPod, Stage};
 use crate::kubernetes::node_plugins::{self, PluginOutage};
 use crate::kubernetes::scheduling::IncomingPod;
@@ -103,17 +104,17 @@ pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<Term
         return Some(TerminationBlocker::NodePlugin(outage));
     }
     let meta = &pod.metadata;
-    // Kueue releases the pods of a ModelDeployment only when their Workload is deleted.
-    let needs_worker = |pod| {
-        tenants::classify_tenant(pod)
-            .is_some_and(|it| matches!(it.release, FinalizerRelease::WorkerAndKueue(_)))
-    };
+    // Kueue may release the pods of a group only when their Workload is deleted.
+    let may_stay = tenants::holding_pod_group(pod).is_some()
+        || health::overdue_finalizer(snapshot, pod).is_some()
+        || tenants::classify_tenant(pod)
+            .is_some_and(|tenant| matches!(tenant.release, FinalizerRelease::WorkerAndKueue(_)));
     meta.finalizers.iter().find_map(|name| {
         let why = match name.as_str() {
             KUEUE_FINALIZER if tenants::is_kueue_down(snapshot) => {
                 Some("Kueue has no Ready pod".to_owned())
             }
-            TRACKING_FINALIZER | KUEUE_FINALIZER if !needs_worker(pod) => {
+            TRACKING_FINALIZER | KUEUE_FINALIZER if !may_stay => {
                 let update =
                     AdmissionRequest::for_pod(Operation::Update, "", &meta.namespace, &meta.labels);
                 check_request(snapshot, Stage::Deletion, &update).err()

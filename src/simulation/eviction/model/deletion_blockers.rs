@@ -5,6 +5,7 @@ use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::MISSING_NODE_STATUS;
 use crate::document::gap::{Gap, GapClass};
 use crate::gpustack::tenants::{self, FinalizerRelease, WorkloadCleanup};
+use crate::kubernetes::health;
 use crate::kubernetes::node_plugins::{self, PluginOutage};
 use crate::kubernetes::workloads::{Owner, job};
 
@@ -32,6 +33,10 @@ pub enum DeletionBlocker {
     OrphanedFinalizer(String),
     /// An unknown finalizer, which its controller may or may not remove.
     UnknownFinalizer(String),
+    /// Kueue's finalizer on a member of the pod group with this name.
+    PodGroup(String),
+    /// A finalizer that its controller should have removed minutes ago.
+    OverdueFinalizer(String),
     /// An unreachable kubelet on the pod's node.
     UnreachableNode,
     /// A CSI or DRA plugin that is down on the pod's node.
@@ -44,7 +49,10 @@ impl DeletionBlocker {
     /// Returns whether it is unknown if the blocker ever clears. Both cases are then simulated.
     pub(crate) fn is_uncertain(&self) -> bool {
         match self {
-            Self::UnknownFinalizer(_) | Self::Overdue => true,
+            Self::UnknownFinalizer(_)
+            | Self::PodGroup(_)
+            | Self::OverdueFinalizer(_)
+            | Self::Overdue => true,
             Self::NodePlugin(outage) => outage.may_end(),
             Self::JobTracking
             | Self::Kueue { .. }
@@ -138,7 +146,12 @@ impl DeletionBlockerPass {
         deletion_blockers.extend(
             finalizers.map(|finalizer| classify_finalizer(finalizer, &candidate.owner, release)),
         );
+        let group = tenants::holding_pod_group(pod);
+        deletion_blockers.extend(group.map(|name| DeletionBlocker::PodGroup(name.to_owned())));
         // Added last, because any other blocker is a more specific explanation.
+        if let Some(finalizer) = health::overdue_finalizer(scope.snapshot, pod) {
+            deletion_blockers.push(DeletionBlocker::OverdueFinalizer(finalizer.to_owned()));
+        }
         if scope.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.is_ready() {
             deletion_blockers.push(DeletionBlocker::Overdue);
         }

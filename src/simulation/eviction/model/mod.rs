@@ -587,6 +587,8 @@ impl<'a> Model<'a> {
             DeletionBlocker::Deletion
             | DeletionBlocker::OrphanedFinalizer(_)
             | DeletionBlocker::UnknownFinalizer(_)
+            | DeletionBlocker::PodGroup(_)
+            | DeletionBlocker::OverdueFinalizer(_)
             | DeletionBlocker::UnreachableNode
             | DeletionBlocker::NodePlugin(_)
             | DeletionBlocker::Overdue => false,

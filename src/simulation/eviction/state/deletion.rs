@@ -22,6 +22,8 @@ impl<'a> RunState<'a> {
             DeletionBlocker::JobTracking
             | DeletionBlocker::Kueue { .. }
             | DeletionBlocker::OrphanedFinalizer(_)
+            | DeletionBlocker::PodGroup(_)
+            | DeletionBlocker::OverdueFinalizer(_)
             | DeletionBlocker::UnknownFinalizer(_) => true,
             DeletionBlocker::NodePlugin(outage) if !outage.holds_room() => true,
             DeletionBlocker::Deletion

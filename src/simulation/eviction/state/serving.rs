@@ -94,9 +94,10 @@ impl<'a> RunState<'a> {
             DeletionBlocker::Kueue { worker: false } => {
                 self.may_still_work(model, &model.kueue) && self.admits_during_grace(model, update)
             }
-            DeletionBlocker::UnknownFinalizer(_) | DeletionBlocker::Overdue => {
-                self.third_parties_cooperate
-            }
+            DeletionBlocker::UnknownFinalizer(_)
+            | DeletionBlocker::PodGroup(_)
+            | DeletionBlocker::OverdueFinalizer(_)
+            | DeletionBlocker::Overdue => self.third_parties_cooperate,
             DeletionBlocker::NodePlugin(outage) => outage.may_end() && self.third_parties_cooperate,
             DeletionBlocker::OrphanedFinalizer(_) | DeletionBlocker::UnreachableNode => false,
         }
