@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::catalog::operators;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -11,11 +12,11 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::fixes::budget::{self, BudgetEdit};
 use crate::fixes::{Blocker, Fix};
-use crate::kubernetes::eviction;
-use crate::kubernetes::pdb_analysis::{self, PdbAnalysis};
+use crate::kubernetes::pdb_analysis;
+use crate::kubernetes::selectors;
 
 use super::{join_names, new_finding, object_ref};
 
@@ -75,6 +76,7 @@ pub(crate) fn uncomputable_finding(
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
     let remedy =
         match budget::lasting_edit(snapshot, budget, &BudgetEdit::IntegerMinAvailable(keep)) {
+            Ok(_) if keep == 0 => without_threshold(budget, pod).into(),
             Ok(fix) => Advice::from(Fix {
                 text: format!("give PDB {name} an integer minAvailable"),
                 ..fix
@@ -87,6 +89,20 @@ pub(crate) fn uncomputable_finding(
         .with_evidence(vec![format_threshold(budget), why.to_owned()])
         .with_consequence("a drain hangs on any node that runs one of its pods")
         .with_remedy(remedy)
+}
+
+/// Advises on a PDB of pods without a scale, if only a `minAvailable` of 0 would allow an eviction.
+pub(crate) fn without_threshold(budget: &PodDisruptionBudget, pod: Option<&Pod>) -> Remedy {
+    let owner = pod.and_then(|pod| pod.metadata.controller());
+    let end = match owner.filter(|owner| owner.kind == WorkloadKind::Job) {
+        Some(job) => format!("Job {} has finished", job.name),
+        None => "its pods have ended".to_owned(),
+    };
+    Remedy::new(format!(
+        "let the drain wait until {end}, or delete PDB {} if an interruption is acceptable. \
+            A minAvailable of 0 would protect nothing",
+        budget.metadata.name
+    ))
 }
 
 /// Builds a `pdb-overlap` finding. `names` must hold at least two PDBs.
@@ -116,33 +132,30 @@ pub(crate) fn overlap_finding(
     .with_remedy(keep_one_budget(snapshot, namespace, names))
 }
 
-/// Proposes to delete all but one PDB. Prefers to keep one that its owner would create again, then
-/// one that can allow an eviction, then the one that protects the most pods.
+/// Proposes to delete all but one PDB, if they select exactly the same pods. Prefers to keep one that
+/// its owner would create again, then one that allows some evictions but not all, then one with a selector.
 fn keep_one_budget(snapshot: &Snapshot, namespace: &str, names: &[String]) -> Advice {
     let mut budgets: Vec<_> =
         names.iter().filter_map(|name| snapshot.budgets.find(namespace, name)).collect();
     let (analyses, _) = pdb_analysis::analyze_all(snapshot, &budgets);
+    let selections: BTreeSet<BTreeSet<_>> =
+        analyses.iter().map(|analysis| analysis.pods().map(Pod::key).collect()).collect();
     let best = analyses.iter().min_by_key(|analysis| {
-        let is_deletable = budget::is_deletable(snapshot, analysis.budget);
-        (is_deletable, analysis.can_ever_allow() == Some(false), Reverse(analysis.pods().count()))
+        let budget = analysis.budget;
+        (
+            budget::is_deletable(snapshot, budget),
+            analysis.can_ever_allow() == Some(false),
+            Reverse(budget.status.desired_healthy),
+            budget.spec.selector.as_ref().is_some_and(selectors::is_empty),
+        )
     });
+
     let narrow = Remedy::new("narrow their selectors, so that each pod has one PDB");
-    let Some(kept) = best.map(|analysis| analysis.budget).or(budgets.first().copied()) else {
+    let (Some(kept), 1) = (best.map(|analysis| analysis.budget), selections.len()) else {
         return narrow.into();
     };
     budgets.retain(|other| other.metadata.name != kept.metadata.name);
-    let Ok(mut fix) = budget::keep_only(snapshot, kept, &budgets) else { return narrow.into() };
-
-    let left = snapshot.budgets.loaded_in_namespace(namespace).iter();
-    let left = left
-        .filter(|budget| budgets.iter().all(|other| other.metadata.name != budget.metadata.name));
-    let pods = analyses.iter().flat_map(PdbAnalysis::pods);
-    let exposed = pods.filter(|pod| !left.clone().any(|budget| eviction::selects(budget, pod)));
-    let exposed = BTreeSet::from_iter(exposed.map(Pod::key)).len();
-    if exposed > 0 {
-        fix.text.push_str(&format!(", which leaves {} without a PDB", pluralize(exposed, "pod")));
-    }
-    fix.into()
+    Advice::fix_or(budget::keep_only(snapshot, kept, &budgets).ok(), narrow)
 }
 
 /// Builds a `pdb-stale` finding.

@@ -60,6 +60,17 @@ impl BudgetEdit {
         }
     }
 
+    /// Returns whether every pod may be evicted afterwards.
+    pub(crate) fn protects_nothing(&self) -> bool {
+        matches!(
+            self,
+            Self::AllowOneOf(..=1)
+                | Self::MinAvailable(IntOrPercent::Int(0))
+                | Self::IntegerMinAvailable(0)
+                | Self::Disable
+        )
+    }
+
     /// Returns the field that gets the new threshold, and its value.
     fn threshold(&self, old: &PodDisruptionBudget) -> (&'static str, Value) {
         let status = &old.status;
@@ -176,6 +187,9 @@ pub(crate) fn lasting_edit(
     if matches!(change, BudgetEdit::IntegerMinAvailable(_)) && overlooks_workers(snapshot, budget) {
         fix.costs.push(cost_of_integer("the LeaderWorkerSet"));
     }
+    if change.protects_nothing() {
+        fix.costs.push(cost_of_no_protection(budget));
+    }
     Ok(fix)
 }
 
@@ -184,6 +198,24 @@ fn overlooks_workers(snapshot: &Snapshot, budget: &PodDisruptionBudget) -> bool 
     pods.any(|pod| {
         disruption::may_overlook(snapshot, budget, pod) && eviction::selects(budget, pod)
     })
+}
+
+/// Warns of a PDB that selects a workload's pods only by a label that their replacements lack.
+pub(super) fn cost_of_restart(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Cost> {
+    let labels = &pod_template(snapshot, key)?.metadata.labels;
+    let pods = workloads::pods_of(snapshot, key);
+    let lost = snapshot.budgets.loaded_in_namespace(&key.namespace).iter().find(|budget| {
+        pods.iter().any(|pod| eviction::selects(budget, pod))
+            && budget.spec.selector.as_ref().is_some_and(|own| !selectors::matches(own, labels))
+    })?;
+    Some(Cost::Trade(format!(
+        "PDB {} then no longer protects {}, until a new pod gets the labels that it selects",
+        lost.metadata.name, key.name
+    )))
+}
+
+fn cost_of_no_protection(budget: &PodDisruptionBudget) -> Cost {
+    Cost::Trade(format!("PDB {} then protects no pod from a drain", budget.metadata.name))
 }
 
 fn cost_of_integer(workload: &str) -> Cost {
@@ -218,6 +250,10 @@ pub(crate) fn keep_only(
     for budget in others {
         costs.extend(Owner::of_object(snapshot, &budget.metadata).cost_of_editing("PDB")?);
         args.push(budget.metadata.name.clone());
+    }
+    let protects = |budget: &PodDisruptionBudget| budget.status.desired_healthy > 0;
+    if !protects(kept) && others.iter().any(|other| protects(other)) {
+        costs.push(cost_of_no_protection(kept));
     }
     args.extend(["-n".to_owned(), kept.metadata.namespace.to_string()]);
     let fix = Fix {

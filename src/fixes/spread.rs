@@ -330,7 +330,7 @@ pub(super) fn patch_pod_spec(
         Some((_, unavailable)) if unavailable < replicas => Cost::Restarts(key.name.clone()),
         _ => Cost::Outage(key.name.clone()),
     };
-    let fix = Fix {
+    let mut fix = Fix {
         kind: FixKind::Spread,
         workload: Some(key.clone()),
         actions: vec![patch(
@@ -343,6 +343,7 @@ pub(super) fn patch_pod_spec(
         costs: [rollout].into_iter().chain(cost).chain(conflict).collect(),
         ..Fix::default()
     };
+    fix.costs.extend(super::budget::cost_of_restart(context.snapshot, key));
     Ok(next_apply::account_for(fix, &deployment.metadata, Edit::AddField))
 }
 

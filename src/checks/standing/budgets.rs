@@ -533,6 +533,9 @@ fn with_eviction_fixes(
         ),
     };
     let relaxed = match budget::lasting_edit(snapshot, analysis.budget, &edit) {
+        Ok(_) if scalable.is_empty() && edit.protects_nothing() => {
+            return finding.with_remedy(budgets::without_threshold(analysis.budget, pod));
+        }
         Ok(fix) => fix,
         Err(blocker) => {
             let remedy = budgets::managed_budget_remedy(
