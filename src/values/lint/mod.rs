@@ -8,6 +8,7 @@
 mod affinity;
 mod budgets;
 mod dotted_keys;
+mod foreign_chart;
 mod indentation;
 mod kueue;
 mod node_agents;
@@ -108,6 +109,10 @@ pub fn lint_all(releases: &[Values], nodes: NodeInfo<'_>) -> Vec<Fault> {
 
 /// Lints one release, and returns the faults in file order.
 pub fn lint(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
+    if let Some(mut fault) = foreign_chart::check(chart) {
+        fault.add_subchart_prefix(chart.values.release.location);
+        return vec![fault];
+    }
     let mut faults = Vec::new();
     // Skip the other rules if the input is not a values file at all.
     if shape::check(chart, &mut faults) {

@@ -8,7 +8,7 @@ use crate::values::chart::{ChartEvidence, ChartKind};
 use super::{ConfiguredChart, Fault};
 
 /// Subcharts of the operator chart that the GPUStack chart does not include directly.
-const OPERATOR_SUBCHARTS: [&str; 4] =
+pub(super) const OPERATOR_SUBCHARTS: [&str; 4] =
     ["kueue", "node-feature-discovery", "csi-driver-nfs", "csi-driver-s3"];
 
 /// Keys of the operator's worker that the GPUStack chart's worker DaemonSets do not have.

@@ -255,19 +255,7 @@ impl ShapeChecker<'_> {
     fn report_unknown(&mut self, map_path: &str, entry: &MapEntry, map: &YamlMap) {
         let key = &entry.key;
         let path = join_path(map_path, key);
-        // Keys with these prefixes, and keys that hold an anchor, are the user's own YAML helpers.
-        let is_helper = key.starts_with("x-") || key.starts_with(['_', '.']);
-        let is_in_entry = |at: &Span| {
-            at.file == entry.span.file
-                && (entry.span.start..=entry.value.span.end).contains(&at.start)
-        };
-        // SOPS stores its decryption metadata under this key.
-        let is_sops_metadata = key == "sops" && entry.value.find(&["mac"]).is_some();
-        if is_helper
-            || is_sops_metadata
-            || self.chart.values.anchors.iter().any(is_in_entry)
-            || map_path.is_empty() && HELM_GET_HEADERS.contains(&key.as_str())
-        {
+        if is_helper(self.chart, map_path, entry) {
             return;
         }
         let fault = |message: String| {
@@ -556,6 +544,29 @@ fn code_for_path(path: &str, within: Code) -> Code {
         None | Some(("global", _)) => Code::ValuesUnknownKey,
         Some(_) => within,
     }
+}
+
+/// Returns whether a key is not meant for the chart.
+pub(super) fn is_helper(chart: &ConfiguredChart<'_>, map_path: &str, entry: &MapEntry) -> bool {
+    let key = &entry.key;
+    // Keys with these prefixes, and keys that hold an anchor, are the user's own YAML helpers.
+    let has_prefix = key.starts_with("x-") || key.starts_with(['_', '.']);
+    let is_in_entry = |at: &Span| {
+        at.file == entry.span.file && (entry.span.start..=entry.value.span.end).contains(&at.start)
+    };
+    // SOPS stores its decryption metadata under this key.
+    let is_sops_metadata = key == "sops" && entry.value.find(&["mac"]).is_some();
+    has_prefix
+        || is_sops_metadata
+        || chart.values.anchors.iter().any(is_in_entry)
+        || map_path.is_empty() && HELM_GET_HEADERS.contains(&key.as_str())
+}
+
+/// Returns whether a top-level key is neither a misspelled nor a misplaced key of the chart.
+pub(super) fn is_unrelated(key: &str) -> bool {
+    schema::key_type(key).is_none()
+        && nearest_name(key, &schema::child_keys("")).is_none()
+        && valid_paths_for_key(key).is_empty()
 }
 
 /// Suggests the path of the intended key: a similar key in the same map, or else the only key with

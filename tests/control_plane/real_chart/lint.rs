@@ -2,6 +2,7 @@
 //!
 //! - A key that changes the rendering is not called unknown or ignored.
 //! - A value that removes a workload, or takes a DaemonSet off one of its nodes, is not `safe`.
+//! - `--fix` leaves the default values of a subchart unchanged.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -22,6 +23,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::api::str_at;
+use crate::harness::plugin_binary;
 use crate::sample;
 use crate::tools::{self, HELM4};
 
@@ -29,6 +31,9 @@ use super::package;
 
 /// By default, one in this many values is rendered.
 const SAMPLE_RATIO: u32 = 24;
+
+/// The subcharts that people also install on their own.
+const SUBCHARTS: [&str; 3] = ["kueue", "node-feature-discovery", "csi-driver-nfs"];
 
 const UNREAD_CODES: [Code; 3] =
     [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
@@ -49,6 +54,9 @@ fn check(kind: ChartKind) -> Result<(), Failed> {
     let snapshot = chart.snapshot(&baseline, &nodes)?;
 
     let (mut problems, mut rendered) = (Vec::new(), 0);
+    if kind == ChartKind::Operator {
+        problems.extend(SUBCHARTS.iter().filter_map(|name| chart.check_own_values_of(name)));
+    }
     let mut keys = BTreeMap::new();
     collect_keys(&chart.folder, "", &mut keys);
     for (path, value) in keys.iter().flat_map(|(path, default)| probes(path, default)) {
@@ -121,6 +129,20 @@ impl Chart {
             _ => (charts.operator, "gpustack-operator", json!({})),
         };
         Ok(Self { helm: HELM4.path()?, folder, release, base, scratch: tempfile::tempdir()? })
+    }
+
+    fn check_own_values_of(&self, subchart: &str) -> Option<String> {
+        let defaults = self.folder.join("charts").join(subchart).join("values.yaml");
+        let defaults = fs::read(defaults).expect("the default values");
+        let file = self.scratch.path().join("own.yaml");
+        fs::write(&file, &defaults).expect("a file");
+
+        let mut lint = Command::new(plugin_binary());
+        let output = lint.args(["values", "lint", "--fix", "--yes"]).arg(&file).output();
+        let page = String::from_utf8(output.expect("the plugin").stdout).expect("text");
+        let is_unchanged = fs::read(&file).expect("the file") == defaults;
+        (!is_unchanged || !page.contains("another chart"))
+            .then(|| format!("the values of {subchart} are taken for the operator's:\n{page}"))
     }
 
     fn render(&self, values: &Value) -> Option<Objects> {

@@ -69,3 +69,16 @@ fn chart_0_9_2_reads_the_isolation_key() {
     let exit_code = |version| lint(text, &["--chart-version", version]).0;
     assert_eq!([exit_code("0.9.1"), exit_code("0.9.2")], [Some(1), Some(0)]);
 }
+
+#[test]
+fn the_values_of_another_chart_get_one_message_and_no_fix() {
+    let text = "enablePrometheus: false\nenableCertManager: false\ncontrollerManager: {replicas: 1}\n\
+        managerConfig: {}\nkueueViz: {backend: {}}\n";
+    let (exit, stdout) = lint(text, &[]);
+    assert_eq!((exit, stdout.matches("[values-unknown-key]").count()), (Some(1), 1), "{stdout}");
+    assert!(stdout.contains("checks the gpustack-operator chart"), "{stdout}");
+    assert_eq!(apply_fixes(text), text);
+
+    let typo = "kueu:\n  controllerManager: {replicas: 1}\n";
+    assert!(apply_fixes(typo).starts_with("kueue:"));
+}
