@@ -154,6 +154,9 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
             format!("keep all pods that use {claim} on one node, or give each its own volume")
         }
         Stall::Quota(_) => "raise the quota, or let the new pods ask for less".to_owned(),
+        Stall::RevisionQuota { quota, resource } => {
+            format!("raise {resource} in quota {quota}, or lower revisionHistoryLimit to delete old revisions")
+        }
         Stall::Refused(_) => "change the pod template, or what rejects it".to_owned(),
         Stall::Webhook(name, Stage::Workload | Stage::Revision) => { format!("bring up the pods that serve webhook {name}, or exempt this namespace from it") }
 Stall::Webhook(name, _) => {

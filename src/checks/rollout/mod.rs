@@ -17,6 +17,7 @@ mod outages;
 mod s3_mounts;
 pub(crate) mod search;
 mod side_effects;
+mod single_pod_services;
 mod stateful_sets;
 mod stopped;
 #[cfg(test)]

@@ -3,14 +3,13 @@
 //! (`pkg/controller/statefulset/stateful_set_utils.go`).
 
 use super::Deleter;
-use crate::checks::{join_names, new_finding, object_ref, workload_ref};
+use crate::checks::{join_names, new_finding, workload_ref};
 use crate::cluster::objects::{Pod, StatefulSet};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
-use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
-use crate::simulation::rollout::{Predicted, Rollout, Workload};
+use crate::simulation::rollout::Workload;
 
 use super::{Assessment, Deletion, DeletionCause, Usage};
 
@@ -72,48 +71,6 @@ impl Assessment<'_> {
                 },
             )?;
         (!claims.is_empty()).then(|| (successor.metadata.name.clone(), claims))
-    }
-
-    /// Reports the Services that select one pod of a StatefulSet, which its rollout replaces.
-    pub(super) fn single_pod_service_findings(
-        &self,
-        rollout: &Rollout,
-        predicted: &Predicted,
-    ) -> Vec<Finding> {
-        let namespace = &rollout.key().namespace;
-        let mut findings = Vec::new();
-        if !matches!(rollout.workload, Workload::StatefulSet(_)) || predicted.lowest == 0 {
-            return findings;
-        }
-        for service in self.original.services.loaded_in_namespace(namespace) {
-            let mut keys = service.spec.selector.keys();
-            if !keys.any(|key| stateful_set::IDENTITY_LABELS.contains(&key.as_str())) {
-                continue;
-            }
-            let mut replaced =
-                predicted.deleted.iter().filter_map(|pod| self.original.pods.find(namespace, pod));
-            let serves =
-                |pod: &&Pod| PodRoute::for_service(service).any(|route| route.is_serving(pod));
-            let Some(pod) = replaced.find(serves) else { continue };
-
-            let name = &service.metadata.name;
-            let message =
-                format!("Service {name} has no endpoint while {} restarts", pod.metadata.name);
-            let object = object_ref("Service", namespace, name);
-            let finding = new_finding(
-                Code::ServiceUnserved,
-                Severity::Info,
-                Certainty::Certain,
-                object,
-                message,
-            )
-            .with_consequence(
-                "it selects only that pod, so its clients fail until the new one is Ready",
-            )
-            .with_remedy(Remedy::no_fix("let its clients retry, or use a Service of all pods"));
-            findings.push(finding);
-        }
-        findings
     }
 }
 

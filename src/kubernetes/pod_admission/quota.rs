@@ -103,6 +103,24 @@ pub(crate) fn pod_quotas<'a>(
         .collect())
 }
 
+/// Returns a quota that has no room for `count` more objects of a resource, such as
+/// `count/replicasets.apps`. Scopes apply only to pods (`pkg/quota/v1/generic/evaluator.go` in
+/// `k8s.io/apiserver`).
+pub(crate) fn exhausted_by<'a>(
+    snapshot: &'a Snapshot,
+    namespace: &str,
+    resource: &str,
+    count: usize,
+) -> Option<&'a ResourceQuota> {
+    let amount = |list| Some(parse_amounts(list).ok()?.get(resource)?.value());
+    snapshot.quotas.loaded_in_namespace(namespace).iter().find(|quota| {
+        let is_scoped = !quota.spec.scopes.is_empty()
+            || !quota.spec.scope_selector.match_expressions.is_empty();
+        let free = amount(hard_limits(quota)).zip(amount(&quota.status.used));
+        !is_scoped && free.is_some_and(|(hard, used)| hard - used < count as i128)
+    })
+}
+
 /// Returns the hard limits, preferring the spec because the status only follows it.
 fn hard_limits(quota: &ResourceQuota) -> &crate::cluster::objects::ResourceList {
     match quota.spec.hard.is_empty() {

@@ -1,12 +1,15 @@
 //! Connects the prospects of a rollout's pods to the quotas and the webhooks that change during a run.
 
+use super::stall::Stall;
 use crate::cluster::objects::Pod;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::kubernetes::admission::{self, AdmissionRequest, WebhookMatch};
 use crate::kubernetes::new_pod::{self, Cause, NewPod, Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
 use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::apply::rollout::same_template;
 
 use super::model::GroupModel;
 use super::plan::{Plan, Rollout, Workload};
@@ -44,6 +47,26 @@ impl Rollout {
         }
     }
 
+    /// Returns the resource of a quota that counts the revision which its controller creates.
+    fn revision_resource(&self, snapshot: &Snapshot) -> Option<&'static str> {
+        if self.previous.is_some() && !self.replaces_pods() {
+            return None;
+        }
+        match &self.workload {
+            Workload::Deployment(deployment) => {
+                // A rollback reuses its old ReplicaSet.
+                let (namespace, name) = (&deployment.metadata.namespace, &deployment.metadata.name);
+                let mut sets = snapshot.replica_sets.maybe_controlled_by(namespace, name);
+                let is_rollback = !self.keeps_template()
+                    && sets.any(|set| same_template(&set.spec.template, &deployment.spec.template));
+                (!is_rollback).then_some("count/replicasets.apps")
+            }
+            Workload::StatefulSet(_) | Workload::DaemonSet(_) | Workload::Groups(_) => {
+                Some("count/controllerrevisions.apps")
+            }
+        }
+    }
+
     /// Returns the object that the pods belong to.
     pub(crate) fn owner(&self) -> WorkloadKey {
         self.hook.clone().unwrap_or_else(|| self.key())
@@ -70,6 +93,21 @@ impl<'a> GroupModel<'a> {
             }
             self.quotas.push((quota, change));
         }
+    }
+
+    /// Returns the quota that has no room for the revision of a rollout, after those of the earlier ones.
+    pub(super) fn full_revision_quota(&self, rollout: &Rollout) -> Option<Stall> {
+        let (snapshot, namespace) = (self.snapshot(), &rollout.workload.metadata().namespace);
+        if snapshot.quotas.loaded_in_namespace(namespace).is_empty() {
+            return None;
+        }
+        let resource = rollout.revision_resource(snapshot)?;
+        let earlier = self.rollouts.iter().map(|earlier| earlier.plan.rollout).filter(|earlier| {
+            earlier.workload.metadata().namespace == *namespace
+                && earlier.revision_resource(snapshot) == Some(resource)
+        });
+        let quota = quota::exhausted_by(snapshot, namespace, resource, earlier.count() + 1)?;
+        Some(Stall::RevisionQuota { quota: quota.metadata.name.clone(), resource })
     }
 
     /// Assesses the pods of one template of a plan.

@@ -289,6 +289,7 @@ impl<'a> Simulator<'a> {
         let model = GroupModel::new(self, &plans);
         let is_healthy = |it: &RolloutModel<'_>| {
             it.refusal.is_none()
+                && it.full_quota.is_none()
                 && it.never_ready.is_none()
                 && it.plan.old.iter().all(|pod| health::is_serving(model.snapshot(), pod))
         };

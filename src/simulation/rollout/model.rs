@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 
 use foldhash::HashMap;
 
+use super::stall::Stall;
 use crate::catalog::drainers::current_hold;
 use crate::catalog::replicas::LeaderOnly;
 use crate::cluster::ids::NodeId;
@@ -234,6 +235,8 @@ pub(super) struct RolloutModel<'a> {
     pub new: Range<usize>,
     /// The API server's message if it rejects every new pod.
     pub refusal: Option<String>,
+    /// The quota that rejects its new revision.
+    pub full_quota: Option<Stall>,
     /// The reason why no new pod becomes Ready.
     pub never_ready: Option<String>,
     /// Evidence that new pods may not become Ready. Only the worst runs assume that.
@@ -382,6 +385,7 @@ impl<'a> GroupModel<'a> {
             old: first..first + plan.old.len(),
             new: first + plan.old.len()..self.pods.len(),
             refusal: None,
+            full_quota: None,
             never_ready: None,
             doubt: None,
             starts: plan
@@ -395,6 +399,7 @@ impl<'a> GroupModel<'a> {
             webhooks: Vec::new(),
         };
         if !self.simulator.room_only {
+            rollout.full_quota = self.full_revision_quota(plan.rollout);
             (0..plan.parts().len()).for_each(|part| self.add_prospects(&mut rollout, part));
             if waits_for_deletion {
                 self.add_unread_storage(plan);

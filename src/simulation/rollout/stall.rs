@@ -46,6 +46,11 @@ pub(crate) enum Stall {
     },
     /// A quota rejects a new pod with this message.
     Quota(String),
+    /// A quota has no room for the ReplicaSet or the ControllerRevision of the new template.
+    RevisionQuota {
+        quota: String,
+        resource: &'static str,
+    },
     /// Other admission plugins reject every new pod with this message.
     Refused(String),
     /// The webhook with this name has no endpoint.
@@ -121,6 +126,12 @@ impl fmt::Display for Stall {
                 )
             }
             Self::Quota(why) | Self::Refused(why) => write!(out, "a new pod is rejected ({why})"),
+            Self::RevisionQuota { quota, resource } => {
+                write!(
+                    out,
+                    "quota {quota} has reached its {resource}, so no new revision is created"
+                )
+            }
             Self::Webhook(name, stage) => {
                 write!(
                     out,
@@ -257,17 +268,23 @@ impl GroupRun<'_> {
         self.unavailable_webhook(self.model.pods[pod].rollout?, stage)
     }
 
-    /// Returns the webhook that keeps a controller from touching any pod.
+    /// Returns what keeps a controller from touching any pod.
     pub(super) fn revision_blocker(&self, rollout: usize) -> Option<Stall> {
-        let stages: &[Stage] = match self.model.rollouts[rollout].plan.strategy {
+        let of_workload = || self.unavailable_webhook(rollout, Stage::Workload);
+        match self.model.rollouts[rollout].plan.strategy {
             // The pods of a scale-up are created before the run.
-            Strategy::ScaleUp => &[],
-            Strategy::Recreate | Strategy::Paused => &[Stage::Workload],
+            Strategy::ScaleUp => None,
+            Strategy::Recreate | Strategy::Paused => of_workload(),
             Strategy::Rolling { .. } | Strategy::Ordered { .. } | Strategy::OnDelete => {
-                &[Stage::Workload, Stage::Revision]
+                of_workload().or_else(|| self.revision_rejection(rollout))
             }
-        };
-        stages.iter().find_map(|stage| self.unavailable_webhook(rollout, *stage))
+        }
+    }
+
+    /// Returns why the API server rejects the ReplicaSet or the ControllerRevision now.
+    fn revision_rejection(&self, rollout: usize) -> Option<Stall> {
+        let webhook = self.unavailable_webhook(rollout, Stage::Revision);
+        webhook.or_else(|| self.model.rollouts[rollout].full_quota.clone())
     }
 
     /// Returns why the API server rejects a pod now.
@@ -276,7 +293,7 @@ impl GroupRun<'_> {
         // The new ReplicaSet comes only after the old pods have stopped
         // (`pkg/controller/deployment/recreate.go`, rolloutRecreate).
         if self.model.rollouts[pod.rollout?].plan.strategy == Strategy::Recreate
-            && let Some(stall) = self.webhook_blocker(index, Stage::Revision)
+            && let Some(stall) = self.revision_rejection(pod.rollout?)
         {
             return Some(stall);
         }
