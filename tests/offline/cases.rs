@@ -12,7 +12,10 @@ use serde_json::{Map, Value, json};
 use crate::runner::{Formats, Input};
 use crate::sample::{Extent, OneIn};
 use crate::short_form::ShortForm;
-use crate::{each, fail_on_problems, laws, name_of, recordings, switches, variants, wording};
+use crate::{
+    clocks, each, fail_on_problems, laws, name_of, protection, recordings, switches, variants,
+    wording,
+};
 
 /// The states on which the laws are checked.
 const LAWS_SAMPLE: OneIn = OneIn { quick: 128, ci: 2 };
@@ -120,6 +123,18 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
         trials.push(Trial::test(format!("lagging/{name}"), move || {
             variants::check_lagging_pods(&input)
         }));
+    }
+    let has_leases = input.objects.iter().any(|object| object["kind"] == "Lease");
+    if has_nodes
+        && extent.includes(&name, if has_leases { VARIANTS_SAMPLE } else { clocks::SAMPLE })
+    {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("clocks/{name}"), move || clocks::check(&input)));
+    }
+    let has_budgets = input.objects.iter().any(|object| object["kind"] == "PodDisruptionBudget");
+    if has_nodes && has_budgets && extent.includes(&name, VARIANTS_SAMPLE) {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("protection/{name}"), move || protection::check(&input)));
     }
     if has_nodes && extent.includes(&name, crate::invented::SAMPLE) {
         let input = Arc::clone(&input);

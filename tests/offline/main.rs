@@ -5,6 +5,7 @@
 mod advice_laws;
 mod captures;
 mod cases;
+mod clocks;
 #[path = "../control_plane/compare.rs"]
 mod compare;
 mod each;
@@ -21,6 +22,7 @@ mod observed;
 mod obstacles;
 #[path = "../support/printed_values.rs"]
 mod printed_values;
+mod protection;
 mod recordings;
 mod runner;
 #[path = "../support/sample.rs"]
