@@ -44,14 +44,18 @@ impl Report for DrainReport {
         };
         let drained = self.outcome == RealDrainOutcome::Drained;
         let (pods, not_back) = (pluralize(self.evicted.len(), "pod"), self.describe_not_back());
+        let are_drained = match self.nodes.len() {
+            1 => format!("Node {nodes} is drained"),
+            _ => format!("Nodes {nodes} are drained"),
+        };
         let (verdict, text) = if !drained {
             (Verdict::Unsafe, format!("{}{left}{not_back}", with_period(&because)))
         } else if self.because.is_some() {
-            (Verdict::Unsafe, format!("{nodes} is drained, but {because}.{not_back}"))
+            (Verdict::Unsafe, format!("{are_drained}, but {because}.{not_back}"))
         } else {
             let is_down = self.not_back.iter().any(|workload| workload.ready == 0);
             let verdict = if is_down { Verdict::AtRisk } else { Verdict::Safe };
-            (verdict, format!("{nodes} is drained: {pods} evicted.{not_back}"))
+            (verdict, format!("{are_drained}: {pods} evicted.{not_back}"))
         };
         let to_do = match self.outcome {
             RealDrainOutcome::Drained if self.because.is_some() => {

@@ -7,7 +7,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, capitalize, pluralize,
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, capitalize_clause, pluralize,
     singular_or_plural,
 };
 use crate::document::plan;
@@ -153,7 +153,7 @@ fn stuck_drain<'a>(
 
 fn leftovers(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
     let finding = with_code(doc, Code::ChangesLeft).find(|finding| finding.affects_verdict())?;
-    Some(NodeRisk::new(capitalize(&finding.message), Some(finding)))
+    Some(NodeRisk::new(capitalize_clause(&finding.message), Some(finding)))
 }
 
 fn unchecked_drains(doc: &StuckNodes) -> Option<NodeRisk<'_>> {

@@ -59,7 +59,7 @@ fn a_known_key_replaces_the_command_and_can_be_declined() {
     let page = audit(folder.path(), &["--values-to", "v", "--context", "prod"]);
     let upgrade = "helm upgrade edge CHART --version=VERSION -n app --reset-then-reuse-values -f v/app.edge.yaml --kube-context=prod";
     assert!(page.contains(upgrade), "{page}");
-    assert!(page.contains("No key is known to run 2 replicas of backend"), "{page}");
+    assert!(page.contains("no key is known to run 2 replicas of backend"), "{page}");
 
     let file = folder.path().join("v/app.edge.yaml");
     let edited = fs::read_to_string(&file).unwrap().replace("replicaCount: 2", "image: mine");

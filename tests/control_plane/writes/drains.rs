@@ -258,7 +258,7 @@ fn killed_with_uncordon(scene: &Scene<'_>) -> Step {
 
 fn stuck_after(scene: &Scene<'_>) -> Step {
     scene.kubelets.hold_starts(true);
-    finish(scene.plugin(&format!("{RESTORE} --stuck-after=3s"))).expect(1, "nothing has moved")?;
+    finish(scene.plugin(&format!("{RESTORE} --stuck-after=3s"))).expect(1, "Nothing has moved")?;
     scene.expect_spec(WEB, "replicas", 3)?;
 
     scene.admin(r#"kubectl patch pdb web -p '{"spec": {"minAvailable": 2}}'"#)?;
@@ -271,7 +271,7 @@ fn stuck_after(scene: &Scene<'_>) -> Step {
             scene.set_ready("other", "c", status);
             std::thread::sleep(Duration::from_millis(1200));
         }
-        run.output().contains("nothing has moved")
+        run.output().contains("Nothing has moved")
     })?;
     finish(run).expect(1, "it waits for default/web-")
 }

@@ -79,7 +79,7 @@ fn script_new_outage(scene: &Scene<'_>) -> Step {
 fn script_split(scene: &Scene<'_>) -> Step {
     save(scene, "drain-preflight n1")?;
     scene.kubelets.hold_stops(true);
-    finish(scene.start("env STUCK_AFTER=3s sh plan.sh")).expect(1, "nothing has moved")?;
+    finish(scene.start("env STUCK_AFTER=3s sh plan.sh")).expect(1, "Nothing has moved")?;
     scene.expect_spec("n1", "unschedulable", ())?;
 
     scene.kubelets.hold_stops(false);
