@@ -499,7 +499,7 @@ fn describe_scope(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) ->
                     (inside_count, outside_count) if inside_count < outside_count => {
                         format!(" in {count} ({})", namespace_list(&inside))
                     }
-                    _ => format!(" in {count} (not in {})", namespace_list(&outside)),
+                    _ => format!(" in {count} (except {})", namespace_list(&outside)),
                 });
             }
             _ => text.push_str(&format!(" in namespaces that match {}", selector_text(selector))),

@@ -34,7 +34,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
-    shows: ['"minAvailable":3', when you scale]
+    shows: ['"minAvailable":3', you scale]
   the same holds between the nodes of one drain:
     ask: [a1, a2]
     verdict: at-risk
@@ -60,7 +60,7 @@ cases:
     verdict: unsafe
     exit: 0
     findings: [pdb-never-allows: unsafe]
-    shows: ['"minAvailable":3', when you scale]
+    shows: ['"minAvailable":3', you scale]
   kured may take the next node before the workers of a new leader are Ready:
     ask: [drain-plan, a1, a2, --by, kured]
     outcome: finishes

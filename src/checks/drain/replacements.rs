@@ -565,7 +565,12 @@ pub(super) fn pending_issue(
         } else if !uncordon_helps && is_rolling_out(context, index) {
             undo_rollout_remedy(context, &entry.key).into()
         } else if uncordon_helps {
-            Remedy::new(format!("uncordon {nodes} before you drain the next node"))
+            let when = if trace.final_states.iter().all(|end| end.finishes()) {
+                "before you drain the next node"
+            } else {
+                "after the work, or if the drain does not finish"
+            };
+            Remedy::new(format!("uncordon {nodes} {when}"))
                 .with_command(context.kubectl.script(repair::uncordon(context.drained_nodes())))
                 .after_drain()
                 .with_alternative((!retried_periodically).then_some(another_node))
