@@ -53,7 +53,7 @@ impl Heartbeats {
         let [(newest, _), (second, node), ..] = self.by_time.as_slice() else { return None };
         let is_outvoted = self.by_time.len() >= MIN_HEARTBEATS
             && seconds_between(*second, *newest) > HEARTBEAT_SECONDS
-            && is_ready(snapshot, node)
+            && is_ready(snapshot, node) != Some(false)
             && has_controller_manager_at(snapshot, *second);
         is_outvoted.then_some(*second)
     }
@@ -109,7 +109,8 @@ pub(crate) fn has_passed(snapshot: &Snapshot, node: Option<&str>, second: i64) -
 pub(crate) fn skew_of<'a>(snapshot: &Snapshot, node: &'a str) -> Option<Skew<'a>> {
     let heartbeat = snapshot.leases.find(NODE_LEASE_NAMESPACE, node)?.spec.renew_time.get()?;
     let seconds = snapshot.leases.cached_summary(Heartbeats::new).skew(snapshot, heartbeat)?;
-    is_ready(snapshot, node).then_some(Skew { node, seconds })
+    // Without its Node, an old heartbeat may be that of a node that has long been down.
+    is_ready(snapshot, node).unwrap_or(seconds > 0).then_some(Skew { node, seconds })
 }
 
 /// Returns whether all heartbeats agree, which is much quicker than asking for each node.
@@ -124,8 +125,8 @@ pub(crate) fn skews(snapshot: &Snapshot) -> Vec<Skew<'_>> {
     if all_agree(snapshot) {
         return Vec::new();
     }
-    let all =
-        snapshot.nodes.loaded().iter().filter_map(|node| skew_of(snapshot, &node.metadata.name));
+    let heartbeats = snapshot.leases.loaded_in_namespace(NODE_LEASE_NAMESPACE).iter();
+    let all = heartbeats.filter_map(|lease| skew_of(snapshot, &lease.metadata.name));
     all.filter(|skew| skew.seconds.abs() > TOLERANCE_SECONDS).collect()
 }
 
@@ -143,8 +144,12 @@ fn has_controller_manager_at(snapshot: &Snapshot, time: Timestamp) -> bool {
     renewed.is_some_and(|renewed| seconds_between(renewed, time) <= TOLERANCE_SECONDS)
 }
 
-fn is_ready(snapshot: &Snapshot, node: &str) -> bool {
-    snapshot.nodes.find("", node).is_some_and(Node::is_ready)
+/// Returns `None` if the Nodes were not read.
+fn is_ready(snapshot: &Snapshot, node: &str) -> Option<bool> {
+    match snapshot.nodes.find("", node) {
+        Some(node) => Some(node.is_ready()),
+        None => snapshot.nodes.all().is_ok().then_some(false),
+    }
 }
 
 fn seconds_between(earlier: Timestamp, later: Timestamp) -> i64 {

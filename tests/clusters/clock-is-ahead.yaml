@@ -11,6 +11,8 @@ cases:
     findings: [clock-skewed: info]
     absent: [lease-stale]
     shows: [The clock of n4 is 5 min ahead, frozen]
+  a capture without Nodes has the same note:
+    {ask: [leases, -A], without: [Node], verdict: unknown, exit: 3, findings: [clock-skewed: info], absent: [lease-stale]}
 ---
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: n1, namespace: kube-node-lease},
  spec: {holderIdentity: n1, leaseDurationSeconds: 40, renewTime: '2026-03-02T10:00:00Z'}}

@@ -42,7 +42,7 @@ fn note(skews: &[Skew<'_>], kubectl: &CommandBuilder) -> Option<Finding> {
     let is = singular_or_plural(skews.len(), "is", "are");
     let finding =
         new_finding(Code::ClockSkewed, Severity::Info, Certainty::Possible, object, message)
-            .with_fact(format!("{nodes} {is} Ready"))
+            .with_fact(format!("{nodes} {is} not marked as NotReady"))
             .with_consequence(
                 "a wrong clock does no harm to elections, but a frozen node runs nothing",
             );
