@@ -15,6 +15,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::fixes::budget::{self, BudgetEdit};
 use crate::fixes::{Blocker, Fix};
+use crate::kubernetes::disruption::BudgetStatus;
 use crate::kubernetes::pdb_analysis;
 use crate::kubernetes::selectors;
 
@@ -142,10 +143,16 @@ fn keep_one_budget(snapshot: &Snapshot, namespace: &str, names: &[String]) -> Ad
         analyses.iter().map(|analysis| analysis.pods().map(Pod::key).collect()).collect();
     let best = analyses.iter().min_by_key(|analysis| {
         let budget = analysis.budget;
+        // A pod's event updates only one of its PDBs, so the status of the others may lag
+        // (`pkg/controller/disruption/disruption.go`, getPdbForPod).
+        let required = match analysis.computed {
+            Ok(BudgetStatus::Computed { desired, .. }) => desired,
+            _ => analysis.required,
+        };
         (
             budget::is_deletable(snapshot, budget),
             analysis.can_ever_allow() == Some(false),
-            Reverse(budget.status.desired_healthy),
+            Reverse(required),
             budget.spec.selector.as_ref().is_some_and(selectors::is_empty),
         )
     });

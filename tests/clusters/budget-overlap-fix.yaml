@@ -5,18 +5,18 @@ run:
   strict/web: {on: [n2, n4]}
   strict/db: {on: [n4, n4]}
 cases:
-  of two overlapping PDBs, the fix keeps the one that protects more pods:
+  of a wide and a narrow PDB, the fix deletes neither:
     ask: [n1]
     verdict: unsafe
     outcome: fails
     exit: 1
-    document: {/findings/0/remedy/command: kubectl delete pdb web -n broad}
-  the fix drops an overlapping PDB that never allows an eviction, and counts the unprotected pods:
+    document: {/findings/0/remedy/command: null}
+  a wide PDB that never allows an eviction stays, because it protects other pods:
     ask: [n2]
     verdict: unsafe
     outcome: fails
     exit: 1
-    document: {/findings/0/remedy/text: "narrow their selectors, or delete all but PDB web, which leaves 2 pods without a PDB"}
+    document: {/findings/0/remedy/text: "narrow their selectors, so that each pod has one PDB"}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -15,4 +15,4 @@ cases:
     verdict: unsafe
     exit: 0
     findings: [pdb-never-allows]
-    shows: [let PDB more allow one eviction]
+    shows: ["until Job test has finished, or delete PDB more"]
