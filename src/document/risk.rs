@@ -147,6 +147,10 @@ const fn title_of_code(code: Code) -> &'static str {
 pub(crate) type Rank = (HarmClass, bool, bool, Severity, Certainty, bool, bool, Harm);
 
 impl Problem {
+    pub(crate) fn is_unsafe(&self) -> bool {
+        self.finding.severity == Severity::Unsafe && !self.finding.accepted
+    }
+
     /// Returns the rank that orders problems and risks in every command.
     pub(crate) fn rank(&self) -> Rank {
         let finding = &self.finding;

@@ -110,13 +110,21 @@ impl Failures {
         if let Some(repaired) = all.faults.repair(snapshot) {
             let mut affected = all.outcomes.keys().cloned().collect();
             all.faults.retain_affected(snapshot, &mut affected);
-            let (after, _) =
-                Evaluator::new(options, install, None).evaluate(&repaired, &affected, Depth::Full);
+            let evaluator = Evaluator::new(options, install, None);
+            let (after, _) = evaluator.evaluate(&repaired, &affected, Depth::Full);
             let compared = all.outages.iter_mut().filter(|outage| {
                 affected.contains(&Event::Failure(outage.node.iter().cloned().collect()))
             });
             all.faults.claim(compared, &after);
             all.after_repair = covered_outages(&after, components, control_plane);
+
+            if !all.outages.iter().chain(&all.after_repair).any(Problem::is_unsafe)
+                && let Some(partly) = all.faults.repair_all_but_nodes(snapshot)
+            {
+                let (after, _) = evaluator.evaluate(&partly, &affected, Depth::Full);
+                let outages = covered_outages(&after, components, control_plane);
+                all.after_repair.extend(outages.into_iter().filter(Problem::is_unsafe));
+            }
         }
         all
     }

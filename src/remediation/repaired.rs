@@ -93,6 +93,16 @@ impl Faults {
         Some(fixes.values().fold(recovered, |cluster, fix| apply(&cluster, fix).unwrap_or(cluster)))
     }
 
+    /// Returns the cluster in which only the nodes are still broken, if other things are broken, too.
+    /// A workload that is down also hides what the loss of a node does to it.
+    pub(crate) fn repair_all_but_nodes(&self, snapshot: &Snapshot) -> Option<Snapshot> {
+        let (nodes, others): (Vec<Finding>, Vec<Finding>) =
+            self.0.iter().cloned().partition(|finding| {
+                finding.origin.as_ref().is_some_and(|origin| origin.fault == Fault::NodeDown)
+            });
+        if nodes.is_empty() { None } else { Self(others).repair(snapshot) }
+    }
+
     /// Keeps the events to evaluate again. A large cluster always has some broken applications, and
     /// for those it keeps only the events that stop their pods or their storage.
     pub(crate) fn retain_affected(&self, snapshot: &Snapshot, events: &mut BTreeSet<Event>) {

@@ -32,8 +32,15 @@ pub(super) fn assess(
     let compared = outcomes.iter_mut().filter(|(event, _)| affected.contains(event));
     faults.claim(compared.flat_map(|(_, problems)| problems), &after);
 
-    let known = counted(outcomes, &counts).chain(&problems).map(|problem| &*problem.finding);
-    let hidden = faults.hidden(counted(&after, &counts).cloned().collect(), known);
+    let known: Vec<&Problem> = counted(outcomes, &counts).chain(&problems).collect();
+    let mut later: Vec<Problem> = counted(&after, &counts).cloned().collect();
+    if !known.iter().copied().chain(&later).any(Problem::is_unsafe)
+        && let Some(partly) = faults.repair_all_but_nodes(snapshot)
+    {
+        let (after, _) = evaluator.evaluate(&partly, &affected, Depth::Full);
+        later.extend(counted(&after, &counts).filter(|problem| problem.is_unsafe()).cloned());
+    }
+    let hidden = faults.hidden(later, known.iter().map(|problem| &*problem.finding));
     problems.extend(hidden);
     problems
 }

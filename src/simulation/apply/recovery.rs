@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Condition, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::{budgets, nodes, scheduler};
 
-/// Returns the cluster in which these nodes are Ready, and so are their pods and the scheduled pods
-/// of these workloads.
+/// Returns the cluster in which these nodes are Ready, and so are their pods and the pods of these
+/// workloads on nodes that work.
 pub(crate) fn recover(
     old: &Snapshot,
     names: &BTreeSet<&str>,
@@ -26,8 +27,9 @@ pub(crate) fn recover(
 
     let on_nodes = names.iter().flat_map(|name| old.pods.loaded_on_node(name));
     let pods = on_nodes.chain(keys.iter().flat_map(|key| workloads::pods_of(old, key)));
+    let stays_down = |name: &str| new.nodes.find("", name).is_some_and(health::is_down);
     let ids: BTreeSet<_> = pods
-        .filter(|pod| pod.node().is_some() && !pod.is_finished())
+        .filter(|pod| pod.node().is_some_and(|name| !stays_down(name)) && !pod.is_finished())
         .filter_map(|pod| old.pods.id_of(&pod.metadata.namespace, &pod.metadata.name))
         .collect();
     let (mut started, mut shrunk) = (Vec::new(), BTreeSet::new());
