@@ -35,9 +35,6 @@ pub(super) fn offer_fixes(
         .map(|((path, _), new)| (path, new))
         .collect();
     if changed.is_empty() {
-        if withheld.is_empty() {
-            crate::tell!("note: nothing here has one right fix; values lint says what is left");
-        }
         return Ok(true);
     }
     let text: String = old.iter().zip(new).map(|(old, new)| unified_diff(old, new)).collect();

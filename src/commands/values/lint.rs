@@ -208,9 +208,20 @@ fn fix_files(
     }
     let new = fix_all(sources.clone(), known, nodes)?;
     let done = fix::offer_fixes(&args.files, &sources, &new, args.yes)?;
+    let is_unchanged = sources.iter().zip(&new.sources).all(|(old, new)| old.text == new.text);
+    let had_no_fix = is_unchanged && new.withheld.is_empty();
     let new = new.sources;
     let releases = read_releases(if done { new } else { sources }, known)?;
     let findings = faults_to_findings(args, &releases, lint_all(&releases, nodes));
+    if had_no_fix {
+        match findings.first() {
+            Some(first) => crate::tell!(
+                "note: nothing was changed, because no finding has one right fix. The first is: {}",
+                crate::text::escape(&first.message, false)
+            ),
+            None => crate::tell!("note: nothing needs a fix"),
+        }
+    }
     Ok(exit(findings.verdict(), Some(args.fail_on)))
 }
 

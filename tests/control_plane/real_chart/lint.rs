@@ -139,9 +139,9 @@ impl Chart {
 
         let mut lint = Command::new(plugin_binary());
         let output = lint.args(["values", "lint", "--fix", "--yes"]).arg(&file).output();
-        let page = String::from_utf8(output.expect("the plugin").stdout).expect("text");
+        let page = String::from_utf8(output.expect("the plugin").stderr).expect("text");
         let is_unchanged = fs::read(&file).expect("the file") == defaults;
-        (!is_unchanged || !page.contains("another chart"))
+        (!is_unchanged || !page.contains("checks the gpustack-operator chart"))
             .then(|| format!("the values of {subchart} are taken for the operator's:\n{page}"))
     }
 
