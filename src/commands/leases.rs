@@ -60,6 +60,7 @@ impl LeasesArgs {
             ],
             ports: false,
             failures: None,
+            is_watch: self.view.watch,
             all_namespaces: !self.needs_install(),
             include_control_plane: false,
         }

@@ -63,6 +63,7 @@ impl PdbArgs {
             ],
             ports: false,
             failures: None,
+            is_watch: self.view.watch,
             all_namespaces: !self.needs_install(),
             include_control_plane: false,
         }

@@ -113,6 +113,7 @@ impl PlacementArgs {
             ],
             ports: true,
             failures: Some(&self.failures),
+            is_watch: self.view.watch,
             all_namespaces: !self.needs_install(),
             include_control_plane: false,
         }

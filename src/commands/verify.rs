@@ -74,6 +74,7 @@ impl VerifyArgs {
             ],
             ports: true,
             failures: Some(&self.failures),
+            is_watch: self.view.watch,
             all_namespaces: false,
             include_control_plane: true,
         }

@@ -209,6 +209,9 @@ fn has_longhorn(snapshot: &Snapshot) -> bool {
 /// Returns the route kinds that were forbidden, or that are missing although a Service could be an
 /// ingress controller's.
 fn unread_routes(snapshot: &Snapshot) -> Vec<String> {
+    if snapshot.services.loaded().is_empty() {
+        return Vec::new();
+    }
     let has_entry = snapshot.services.loaded().iter().any(Service::is_external);
     let unread = routes::served_kinds(snapshot).filter(|kind| {
         permanent_read_failure(snapshot, *kind)

@@ -25,9 +25,13 @@ impl ApiReader {
     }
 
     /// Returns kubeadm's `controlPlaneEndpoint`, or an empty string if it is unset. Returns `None`
-    /// if the cluster does not use kubeadm, or if the ConfigMap cannot be read.
+    /// if the cluster does not use kubeadm, or if the ConfigMap cannot be read. A reader asks once.
     pub(crate) async fn control_plane_endpoint(&self) -> Option<String> {
-        self.config_maps(KUBEADM_CONFIG).await?.iter().find_map(ConfigMap::control_plane_endpoint)
+        let ask = || async {
+            let found = self.config_maps(KUBEADM_CONFIG).await?;
+            found.iter().find_map(ConfigMap::control_plane_endpoint)
+        };
+        self.endpoint.get_or_init(ask).await.clone()
     }
 
     /// Returns the Cluster Autoscaler's groups, or `None` if its status cannot be read.

@@ -87,25 +87,31 @@ impl ApiReader {
         if REQUIRED_GROUPS.contains(&info.group) {
             return Err(failed());
         }
-        let groups = self
-            .get_with_retries("/apis", BufferedJson::<Groups>::default)
-            .await
-            .ok()
-            .filter(|response| response.kind == "APIGroupList");
+        let list_resources = async |version: &str| {
+            let path = format!("/apis/{}/{}", info.group, percent_encode(version));
+            let response = self.get_with_retries(&path, BufferedJson::<Resources>::default).await;
+            let response = response.ok().filter(|response| {
+                response.kind == "APIResourceList"
+                    && response.group_version == format!("{}/{version}", info.group)
+            });
+            response.map(|response| response.resources)
+        };
+        // Most groups have only the version that was asked for, so this saves a round trip.
+        let (groups, mut own_resources) = tokio::join!(
+            self.get_with_retries("/apis", BufferedJson::<Groups>::default),
+            list_resources(info.version)
+        );
+        let groups = groups.ok().filter(|response| response.kind == "APIGroupList");
         let group =
             groups.ok_or_else(failed)?.groups.into_iter().find(|group| group.name == info.group);
         for Version { version } in group.into_iter().flat_map(|group| group.versions) {
             let group_version = format!("{}/{version}", info.group);
-            let path = format!("/apis/{}/{}", info.group, percent_encode(&version));
-            let resources = self
-                .get_with_retries(&path, BufferedJson::<Resources>::default)
-                .await
-                .ok()
-                .filter(|response| {
-                    response.kind == "APIResourceList" && response.group_version == group_version
-                })
-                .ok_or_else(failed)?
-                .resources;
+            let resources = if version == info.version {
+                own_resources.take()
+            } else {
+                list_resources(&version).await
+            };
+            let resources = resources.ok_or_else(failed)?;
             let may_serve = resources.is_empty()
                 || resources.iter().any(|resource| resource.name == info.plural);
             if may_serve && version == info.version {

@@ -38,6 +38,7 @@ use std::sync::{Mutex, OnceLock};
 use std::time::Instant;
 
 use jiff::Timestamp;
+use tokio::sync::OnceCell;
 
 use self::fault::{Backoff, DEFAULT_BACKOFF};
 pub(crate) use self::list::{ListError, PAGE_SIZE};
@@ -67,6 +68,8 @@ pub struct ApiReader {
     server_reached: AtomicBool,
     /// The time of the first response, by the clocks of the server and of this machine.
     server_time: OnceLock<(Timestamp, Timestamp)>,
+    /// kubeadm's `controlPlaneEndpoint`.
+    endpoint: OnceCell<Option<String>>,
     created_at: Instant,
     stats: Mutex<Vec<RequestStats>>,
 }
@@ -80,6 +83,7 @@ impl ApiReader {
             retry_backoff: DEFAULT_BACKOFF,
             server_reached: AtomicBool::new(false),
             server_time: OnceLock::new(),
+            endpoint: OnceCell::new(),
             created_at: Instant::now(),
             stats: Mutex::default(),
         }

@@ -1,37 +1,55 @@
 //! Reads routes and the objects of autoscalers and storage providers, if the cluster shows signs of them.
 
+use super::{Lists, everywhere, read_in_stages};
 use crate::catalog::providers;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
-use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::failure::Failure;
 use crate::kubernetes::{autoscaling, routes};
 
-/// Reads routes, serving resources, NodePools, Longhorn's replicas and settings, and the Cluster Autoscaler's status. Expects that
-/// nodes, Deployments, Services, CRDs and volumes have been read.
+/// Reads routes, serving resources, NodePools, Longhorn's replicas and settings, and the Cluster
+/// Autoscaler's status, in the same stages as the `other` lists. Expects that nodes and Deployments
+/// have been read.
 ///
 /// # Errors
 /// Fails if the server was never reached or rejects the credentials.
-pub(crate) async fn read(reader: &ApiReader, snapshot: &mut Snapshot) -> Result<(), Failure> {
-    let lists = [
-        autoscaling::detect_karpenter(snapshot).map(|_| (Kind::NodePool, Scope::Cluster)),
-        providers::uses_longhorn(snapshot).then_some((Kind::LonghornReplica, Scope::Cluster)),
-        providers::uses_longhorn(snapshot).then_some((Kind::LonghornSetting, Scope::Cluster)),
-    ];
-    let mut lists = Vec::from_iter(lists.into_iter().flatten());
-    if !snapshot.services.loaded().is_empty() {
-        lists.extend(routes::served_kinds(snapshot).map(|kind| (kind, Scope::Cluster)));
+pub(super) async fn read_with(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+    other: impl Fn(&Snapshot) -> Lists,
+) -> Result<(), Failure> {
+    let has_autoscaler = autoscaling::may_hide_autoscaler(snapshot)
+        || autoscaling::detect_cluster_autoscaler(snapshot).is_some();
+    let node_groups = async { if has_autoscaler { reader.node_groups().await } else { None } };
+    let lists = read_in_stages(reader, snapshot, |snapshot| {
+        let mut lists = other(snapshot);
+        let has_services = !snapshot.services.loaded().is_empty()
+            || lists.iter().any(|(kind, _)| *kind == Kind::Service);
+        lists.extend(everywhere(kinds_in_use(snapshot, has_services)));
+        lists
+    });
+
+    let (result, node_groups) = tokio::join!(lists, node_groups);
+    snapshot.node_groups = node_groups;
+    result
+}
+
+fn kinds_in_use(snapshot: &Snapshot, has_services: bool) -> Vec<Kind> {
+    let mut kinds = Vec::new();
+    if autoscaling::detect_karpenter(snapshot).is_some() {
+        kinds.push(Kind::NodePool);
+    }
+    if providers::uses_longhorn(snapshot) {
+        kinds.extend([Kind::LonghornReplica, Kind::LonghornSetting]);
+    }
+    if has_services {
+        kinds.extend(routes::served_kinds(snapshot));
     }
     for kind in [Kind::LeaderWorkerSet, Kind::RayService] {
         if snapshot.custom_resources.find("", &kind.resource()).is_some() {
-            lists.push((kind, Scope::Cluster));
+            kinds.push(kind);
         }
     }
-    reader.read(&lists, snapshot).await?;
-    if autoscaling::may_hide_autoscaler(snapshot)
-        || autoscaling::detect_cluster_autoscaler(snapshot).is_some()
-    {
-        snapshot.node_groups = reader.node_groups().await;
-    }
-    Ok(())
+    kinds
 }

@@ -12,7 +12,8 @@ use crate::commands::common::rbac::Permissions;
 
 use crate::cluster::live::ApiReader;
 use crate::commands::reading::{
-    connect_and_read, control_plane, extension_namespaces, fallback_namespace, print_request_stats,
+    connect, control_plane, everywhere, extension_namespaces, fallback_namespace,
+    print_request_stats,
 };
 
 /// Returns the RBAC permissions needed to read every kind.
@@ -46,31 +47,49 @@ pub(crate) async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failu
 pub(crate) async fn read_and_keep_reader(
     connection: &ConnectionFlags,
 ) -> Result<(ApiReader, Snapshot), Failure> {
-    let all: Vec<_> = common_kinds().map(|kind| (kind, Scope::Cluster)).collect();
-    let (reader, mut snapshot) = connect_and_read(connection, &all).await?;
+    let (reader, mut snapshot) = start(connection).await?;
     let mut namespaces: BTreeSet<String> = extension_namespaces(&snapshot);
     namespaces.insert(fallback_namespace(connection));
     namespaces.extend(snapshot.pods.loaded().iter().map(|pod| pod.metadata.namespace.to_string()));
     read_forbidden_kinds(&reader, &mut snapshot, &namespaces).await?;
-    control_plane::read_installer_data(&reader, &mut snapshot).await?;
     let nodes: Vec<String> =
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
-    reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
-    read_add_ons(&reader, &mut snapshot).await?;
+    read_rare_kinds(&reader, &mut snapshot, &nodes).await?;
     super::renewals::read(&reader, &mut snapshot).await?;
     print_request_stats(&reader);
     Ok((reader, snapshot))
 }
 
-/// Reads the kinds of the add-ons that the cluster shows signs of, and records the others as empty.
+/// Connects, and reads in one stage what every cluster has.
 ///
 /// # Errors
 /// Same as [`read`].
-pub(super) async fn read_add_ons(
+pub(super) async fn start(connection: &ConnectionFlags) -> Result<(ApiReader, Snapshot), Failure> {
+    let reader = connect(connection).await?;
+    let lists = everywhere(common_kinds().chain([Kind::Ingress]));
+    // The reader keeps the endpoint for `read_installer_data`.
+    let (snapshot, _) =
+        tokio::join!(reader.start_snapshot(&lists), reader.control_plane_endpoint());
+    Ok((reader, snapshot?))
+}
+
+/// Reads the kinds that the cluster shows signs of, and records the others as empty. The drain
+/// timeouts are read for `nodes`.
+///
+/// # Errors
+/// Same as [`read`].
+pub(super) async fn read_rare_kinds(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
+    nodes: &[String],
 ) -> Result<(), Failure> {
-    super::add_ons::read(reader, snapshot).await?;
+    super::add_ons::read_with(reader, snapshot, |snapshot| {
+        [drainers::required_lists(snapshot, nodes), control_plane::installer_lists(snapshot)]
+            .concat()
+    })
+    .await?;
+    control_plane::read_installer_data(reader, snapshot).await?;
+
     let add_ons = [
         Kind::NodeClaim,
         Kind::Machine,
@@ -101,7 +120,7 @@ pub(crate) async fn read_forbidden_kinds(
     namespaces: &BTreeSet<String>,
 ) -> Result<(), Failure> {
     let mut lists = Vec::new();
-    for kind in Kind::ALL.iter().copied().filter(|kind| kind.info().namespaced) {
+    for kind in common_kinds().filter(|kind| kind.info().namespaced) {
         let tried = Vec::from_iter(snapshot.objects.coverage(kind));
         let is_forbidden = tried.iter().any(|(_, outcome)| {
             matches!(outcome, Err(NotRead { reason: NotReadReason::Forbidden, .. }))

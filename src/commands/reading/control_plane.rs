@@ -1,5 +1,6 @@
 //! Reads the objects that show where the control plane runs.
 
+use super::{Lists, everywhere, read_in_stages};
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::{Scope, Snapshot};
@@ -23,6 +24,7 @@ pub(crate) async fn read_remaining(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
 ) -> Result<(), Failure> {
+    read_in_stages(reader, snapshot, |_| initial_lists().to_vec()).await?;
     if snapshot.namespaces.find("", "openshift-etcd").is_some()
         || snapshot.pods.loaded_in_namespace("kube-system").is_empty()
     {
@@ -30,6 +32,11 @@ pub(crate) async fn read_remaining(
         reader.read(&openshift, snapshot).await?;
     }
     read_installer_data(reader, snapshot).await
+}
+
+/// Returns the list of k0s's etcd members, if the cluster has them.
+pub(super) fn installer_lists(snapshot: &Snapshot) -> Lists {
+    everywhere(control_plane::is_k0s(snapshot).then_some(Kind::EtcdMember))
 }
 
 /// Reads installer-specific data: k0s's etcd members and kubeadm's control plane endpoint.
@@ -41,7 +48,7 @@ pub(crate) async fn read_installer_data(
     snapshot: &mut Snapshot,
 ) -> Result<(), Failure> {
     if control_plane::is_k0s(snapshot) {
-        reader.read(&[(Kind::EtcdMember, Scope::Cluster)], snapshot).await?;
+        read_in_stages(reader, snapshot, installer_lists).await?;
     } else if snapshot.nodes.all().is_ok() {
         // Only k0s has this kind. Mark it as read, so that other clusters need no permission for
         // it.

@@ -9,6 +9,7 @@ pub(crate) mod admission;
 pub(crate) mod all_kinds;
 pub(crate) mod control_plane;
 pub(crate) mod drain;
+mod drain_lists;
 pub(crate) mod new_pods;
 pub(crate) mod probe_pod;
 mod renewals;
@@ -52,10 +53,14 @@ pub(crate) async fn connect_and_read(
     flags: &ConnectionFlags,
     first: &[(Kind, Scope)],
 ) -> Result<(ApiReader, Snapshot), Failure> {
-    let connection = Connection::open(flags, &Environment::from_process()).await?;
-    let reader = ApiReader::new(connection, flags.verbose);
+    let reader = connect(flags).await?;
     let snapshot = reader.start_snapshot(first).await?;
     Ok((reader, snapshot))
+}
+
+async fn connect(flags: &ConnectionFlags) -> Result<ApiReader, Failure> {
+    let connection = Connection::open(flags, &Environment::from_process()).await?;
+    Ok(ApiReader::new(connection, flags.verbose))
 }
 
 /// Prints the size and duration of each list request to stderr, in verbose mode only.
@@ -159,40 +164,84 @@ pub(crate) fn extension_namespaces(snapshot: &Snapshot) -> BTreeSet<String> {
     called.chain(apis).chain(conversions).map(|service| service.namespace.clone()).collect()
 }
 
-/// Kinds to list, and the namespaces to list them in.
-pub(crate) type NamespacedLists<'a> = (&'a [Kind], &'a BTreeSet<String>);
+/// The kinds and scopes to list together.
+pub(crate) type Lists = Vec<(Kind, Scope)>;
 
-fn expand_scopes((kinds, namespaces): &NamespacedLists<'_>) -> Vec<(Kind, Scope)> {
-    let scopes = || namespaces.iter().cloned().map(Scope::Namespace);
-    kinds.iter().flat_map(|kind| scopes().map(|scope| (*kind, scope))).collect()
+fn everywhere(kinds: impl IntoIterator<Item = Kind>) -> Lists {
+    kinds.into_iter().map(|kind| (kind, Scope::Cluster)).collect()
 }
 
-/// Lists `cluster_wide` in all namespaces and `parts` per namespace, concurrently. A part is listed
-/// cluster-wide instead if that takes fewer requests and is allowed.
-///
-/// # Errors
-/// Fails if the server was never reached or rejects the credentials.
-pub(crate) async fn read_lists(
-    reader: &ApiReader,
-    snapshot: &mut Snapshot,
-    cluster_wide: &[Kind],
-    parts: &[NamespacedLists<'_>],
-) -> Result<(), Failure> {
+/// Returns the lists of some kinds in these namespaces. A kind is listed cluster-wide instead if that
+/// takes fewer requests, and has not failed.
+fn in_namespaces(snapshot: &Snapshot, kinds: &[Kind], namespaces: &BTreeSet<String>) -> Lists {
     // A cluster-wide list takes one request per page. The number of Deployments is a fair estimate
     // of the size of most kinds.
     let pages = snapshot.deployments.loaded().len() / live::PAGE_SIZE;
-    let mut wanted: Vec<(Kind, Scope)> =
-        cluster_wide.iter().map(|kind| (*kind, Scope::Cluster)).collect();
-    let mut fallback = Vec::new();
-    for part in parts {
-        if part.1.len() > pages.max(MIN_SEPARATE_NAMESPACES) {
-            wanted.extend(part.0.iter().map(|kind| (*kind, Scope::Cluster)));
-            fallback.extend(expand_scopes(part));
+    let are_many = namespaces.len() > pages.max(MIN_SEPARATE_NAMESPACES);
+
+    let mut lists = Vec::new();
+    for &kind in kinds {
+        if are_many && !was_tried(snapshot, kind, &Scope::Cluster) {
+            lists.push((kind, Scope::Cluster));
         } else {
-            wanted.extend(expand_scopes(part));
+            lists.extend(namespaces.iter().map(|name| (kind, Scope::Namespace(name.clone()))));
         }
     }
-    reader.read(&wanted, snapshot).await?;
-    reader.read(&fallback, snapshot).await?;
-    Ok(())
+    lists
+}
+
+fn was_tried(snapshot: &Snapshot, kind: Kind, scope: &Scope) -> bool {
+    snapshot.objects.covered(kind, scope)
+        || snapshot.objects.coverage(kind).any(|(tried, _)| tried == scope)
+}
+
+/// Reads in stages, until `needed` asks for nothing new. Each stage costs a round trip, so it has all
+/// lists that are known to be needed by then. A list that has failed is not repeated.
+///
+/// # Errors
+/// Fails if the server was never reached or rejects the credentials.
+async fn read_in_stages(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+    needed: impl Fn(&Snapshot) -> Lists,
+) -> Result<(), Failure> {
+    loop {
+        let stage = next_stage(snapshot, needed(snapshot));
+        if stage.is_empty() {
+            return Ok(());
+        }
+        reader.read(&stage, snapshot).await?;
+    }
+}
+
+/// Drops the lists that were tried, and those that a cluster-wide list of the same stage includes.
+fn next_stage(snapshot: &Snapshot, needed: Lists) -> Lists {
+    let mut untried = BTreeSet::from_iter(needed);
+    untried.retain(|(kind, scope)| !was_tried(snapshot, *kind, scope));
+    let stage = untried.iter().filter(|(kind, scope)| {
+        *scope == Scope::Cluster || !untried.contains(&(*kind, Scope::Cluster))
+    });
+    stage.cloned().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::snapshot::{NotRead, NotReadReason};
+
+    #[test]
+    fn a_namespace_is_listed_only_after_the_cluster_wide_list_has_failed() {
+        let (all, one) = ((Kind::Pod, Scope::Cluster), (Kind::Pod, Scope::Namespace("a".into())));
+        let needed = vec![one.clone(), all.clone(), all.clone()];
+        let mut snapshot = Snapshot::default();
+        assert_eq!(next_stage(&snapshot, needed.clone()), [all]);
+
+        let (kind, scope, reason) = (Kind::Pod, Scope::Cluster, NotReadReason::Forbidden);
+        snapshot.objects.record_coverage(
+            kind,
+            Scope::Cluster,
+            Err(NotRead { kind, scope, reason }),
+        );
+        assert_eq!(next_stage(&snapshot, needed), [one]);
+    }
 }

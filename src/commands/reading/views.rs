@@ -18,7 +18,8 @@ use crate::kubernetes::health;
 use crate::kubernetes::{host_ports, surge};
 
 use crate::commands::reading::{
-    connect_and_read, control_plane, fallback_namespace, print_request_stats, read_lists,
+    connect_and_read, control_plane, everywhere, fallback_namespace, in_namespaces,
+    print_request_stats, read_in_stages,
 };
 
 /// The kinds that can stall a rollout, besides nodes and pods.
@@ -36,6 +37,8 @@ pub(crate) struct ReadSpec<'a> {
     pub ports: bool,
     /// The last failures of a command that simulates them, which needs nearly every kind.
     pub failures: Option<&'a FailureCache>,
+    /// Whether it is a poll of `--watch`, which reads the rest of the cluster only after a change.
+    pub is_watch: bool,
     /// Whether to read all namespaces (`-A`).
     pub all_namespaces: bool,
     /// Whether to also read the cluster's control plane.
@@ -92,7 +95,12 @@ pub(crate) async fn read_with_reader(
     if spec.include_control_plane {
         first.extend(control_plane::initial_lists());
     }
-    let (reader, mut snapshot) = connect_and_read(connection, &first).await?;
+    // The later lists are then needed only where a cluster-wide one has failed.
+    let (reader, mut snapshot) = if spec.failures.is_some() && !spec.is_watch {
+        all_kinds::start(connection).await?
+    } else {
+        connect_and_read(connection, &first).await?
+    };
     if spec.include_control_plane {
         control_plane::read_remaining(&reader, &mut snapshot).await?;
     }
@@ -114,8 +122,7 @@ pub(crate) async fn read_with_reader(
         && matches!(installations, Installations::None)
         && connection.namespace.is_none()
     {
-        let all: Vec<_> = spec.all_workload_kinds().map(|kind| (kind, Scope::Cluster)).collect();
-        reader.read(&all, &mut snapshot).await?;
+        read_in_stages(&reader, &mut snapshot, |_| everywhere(spec.all_workload_kinds())).await?;
         read_for_failures(&reader, &mut snapshot, spec).await?;
         super::renewals::read(&reader, &mut snapshot).await?;
         print_request_stats(&reader);
@@ -142,10 +149,17 @@ pub(crate) async fn read_with_reader(
     }
     let (namespaced, cluster): (Vec<Kind>, Vec<Kind>) =
         spec.all_workload_kinds().partition(|kind| kind.info().namespaced);
-    read_lists(&reader, &mut snapshot, &cluster, &[(&namespaced, &namespaces)]).await?;
+    read_in_stages(&reader, &mut snapshot, |snapshot| {
+        let mut lists = in_namespaces(snapshot, &namespaced, &namespaces);
+        lists.extend(everywhere(cluster.iter().copied()));
+        lists
+    })
+    .await?;
     if spec.ports {
-        let kinds = port_conflict_lists(&snapshot, &namespaces);
-        reader.read(&kinds, &mut snapshot).await?;
+        read_in_stages(&reader, &mut snapshot, |snapshot| {
+            port_conflict_lists(snapshot, &namespaces)
+        })
+        .await?;
     }
     read_for_failures(&reader, &mut snapshot, spec).await?;
     super::renewals::read(&reader, &mut snapshot).await?;
@@ -163,17 +177,11 @@ async fn read_for_failures(
     if spec.failures.is_none_or(|cache| cache.is_current(snapshot, Instant::now())) {
         return Ok(());
     }
-    let missing =
-        all_kinds::common_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
-    let lists: Vec<_> = missing.map(|kind| (kind, Scope::Cluster)).collect();
-    reader.read(&lists, snapshot).await?;
+    read_in_stages(reader, snapshot, |_| everywhere(all_kinds::common_kinds())).await?;
     let namespaces =
         snapshot.deployments.loaded().iter().map(|own| own.metadata.namespace.to_string());
     all_kinds::read_forbidden_kinds(reader, snapshot, &namespaces.collect()).await?;
-    if !spec.include_control_plane {
-        control_plane::read_installer_data(reader, snapshot).await?;
-    }
-    all_kinds::read_add_ons(reader, snapshot).await
+    all_kinds::read_rare_kinds(reader, snapshot, &[]).await
 }
 
 /// Returns the pod lists needed to detect host port conflicts: all pods if a rollout may surge onto
