@@ -2,8 +2,10 @@
 //! that the role of the first release still gets an answer.
 
 use std::fs;
+use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use libtest_mimic::Trial;
 use serde_json::Value;
@@ -11,6 +13,7 @@ use serde_json::Value;
 use crate::cluster::Cluster;
 use crate::harness::{self, Harness, plugin_binary};
 use crate::record;
+use crate::relay::Relay;
 
 /// Holds the state file for the process of the trial.
 pub const LIVE_ENV_VAR: &str = "CONTROL_PLANE_LIVE";
@@ -79,8 +82,29 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
             let restricted = ask(cluster, line, &["--as", "released"]);
             problems.extend(check_released_role(line, &restricted, needs_routes));
         }
+        problems.extend(check_connections_of_watch(cluster));
         problems
     })
+}
+
+/// A watch connects only in its first poll.
+fn check_connections_of_watch(cluster: &Cluster) -> Option<String> {
+    let relay = Relay::start(Duration::ZERO);
+    let mut watch = Command::new(plugin_binary())
+        .args(["placement", "-A", "--watch", "--verbose", &relay.flag])
+        .env("KUBECONFIG", &cluster.kubeconfig)
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("the binary");
+    // Each poll ends with the sum of its requests.
+    let log = BufReader::new(watch.stderr.take().expect("a pipe")).lines().map_while(Result::ok);
+    let polls = log.filter(|line| line.starts_with("in all"));
+    let counts: Vec<usize> = polls.take(3).map(|_| relay.connections()).collect();
+    watch.kill().and_then(|()| watch.wait()).expect("the end of the watch");
+
+    (counts.len() < 3 || counts[2] > counts[0])
+        .then(|| format!("after each poll, a watch has opened {counts:?} connections"))
 }
 
 /// Returns a problem unless the kinds that the role lacks are only assumed.

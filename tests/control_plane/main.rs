@@ -44,6 +44,7 @@ mod real_nodes;
 mod reality;
 mod reboots;
 mod record;
+mod relay;
 mod rollouts;
 #[path = "../support/sample.rs"]
 mod sample;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use clap::{ArgAction, Args};
 
+use super::shared::SharedConnection;
 use crate::text::shell::shell_quote;
 
 use crate::text::duration::parse_go_duration;
@@ -123,9 +124,17 @@ pub struct ConnectionFlags {
     #[arg(short, long, alias = "v", global = true, action = ArgAction::Set, num_args = 0..=1, require_equals = true,
           default_value_t = 0, default_missing_value = "1", hide_default_value = true, value_name = "LEVEL")]
     pub verbose: u8,
+
+    #[arg(skip)]
+    pub shared: Option<SharedConnection>,
 }
 
 impl ConnectionFlags {
+    /// Returns the flags for a command that only reads, and uses one connection for that.
+    pub(crate) fn for_reading(&self) -> Self {
+        Self { shared: Some(self.shared.clone().unwrap_or_default()), ..self.clone() }
+    }
+
     /// Returns the connection flags that were given, as shell-quoted words.
     ///
     /// Suggested kubectl commands include them, so that they reach the same cluster as the same

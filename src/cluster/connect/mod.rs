@@ -16,6 +16,8 @@ mod kubeconfig;
 mod kuberc;
 mod oidc;
 mod proxy;
+mod shared;
+pub(crate) mod slots;
 mod tls;
 mod transport;
 
@@ -71,6 +73,8 @@ pub struct Environment {
     /// Whether `KUBECTL_KUBERC=false` disables the preferences
     /// (`k8s.io/kubectl/pkg/cmd/util/helpers.go`, FeatureGate).
     pub kuberc_disabled: bool,
+    /// Whether `DISABLE_HTTP2` is set (`k8s.io/apimachinery/pkg/util/net/http.go`).
+    pub http2_disabled: bool,
     /// Whether credential plugins must not prompt or print, as during shell completion.
     pub quiet: bool,
 }
@@ -92,6 +96,7 @@ impl Environment {
             kuberc: std::env::var_os("KUBERC").filter(|path| !path.is_empty()),
             kuberc_disabled: text("KUBECTL_KUBERC")
                 .is_some_and(|value| value.eq_ignore_ascii_case("false")),
+            http2_disabled: text("DISABLE_HTTP2").is_some(),
             quiet: false,
         }
     }
@@ -130,6 +135,7 @@ pub struct Connection {
     pub credential: AuthMethod,
     /// URL of the proxy, without a password.
     pub proxy: Option<String>,
+    pub slots: Arc<slots::ListSlots>,
 }
 
 impl fmt::Debug for Connection {
@@ -151,6 +157,19 @@ impl Connection {
     /// # Errors
     /// Fails if kubectl would fail before its first request. See [`ConnectError`].
     pub async fn open(
+        flags: &ConnectionFlags,
+        environment: &Environment,
+    ) -> Result<Self, ConnectError> {
+        let Some(shared) = &flags.shared else { return Self::build(flags, environment).await };
+        if let Some(connection) = shared.lock().clone() {
+            return Ok(connection);
+        }
+        let connection = Self::build(flags, environment).await?;
+        *shared.lock() = Some(connection.clone());
+        Ok(connection)
+    }
+
+    async fn build(
         flags: &ConnectionFlags,
         environment: &Environment,
     ) -> Result<Self, ConnectError> {
@@ -224,6 +243,9 @@ impl Connection {
         if let Some(CredentialSource::Plugin(plugin)) = &source {
             tls.client_auth_cert_resolver = plugin.clone();
         }
+        if flags.shared.is_some() && !environment.http2_disabled {
+            tls.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
+        }
         let client = transport::build_client(&config, tls)?;
         let namespace = config.default_namespace.clone();
         let client = match source {
@@ -249,6 +271,7 @@ impl Connection {
             timeout: flags.request_timeout.0,
             credential,
             proxy: proxy_shown,
+            slots: Arc::default(),
         })
     }
 

@@ -5,6 +5,7 @@
 //! TLS handshake. It also sends no password to SOCKS proxies.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use base64::Engine as _;
 use hyper::rt::{Read, Write};
@@ -14,7 +15,7 @@ use hyper_rustls::{
 use hyper_timeout::TimeoutConnector;
 use hyper_util::client::legacy::connect::proxy::{SocksV5, Tunnel};
 use hyper_util::client::legacy::connect::{Connection, HttpConnector};
-use hyper_util::rt::TokioExecutor;
+use hyper_util::rt::{TokioExecutor, TokioTimer};
 use kube::client::{Body, ConfigExt};
 use kube::{Client, Config};
 use percent_encoding::percent_decode_str;
@@ -24,6 +25,17 @@ use tower::{BoxError, Service, ServiceBuilder};
 use tower_http::decompression::DecompressionLayer;
 
 use super::error::ConnectError;
+
+/// client-go's flow-control window of a stream (`golang.org/x/net/http2/transport.go`).
+const STREAM_WINDOW_BYTES: u32 = 4 << 20;
+
+/// Enough for the few lists that are large.
+const CONNECTION_WINDOW_BYTES: u32 = 8 * STREAM_WINDOW_BYTES;
+
+/// All requests share one HTTP/2 connection, so a dead one has to be noticed. These are client-go's
+/// times (`k8s.io/apimachinery/pkg/util/net/http.go`, configureHTTP2Transport).
+const PING_INTERVAL: Duration = Duration::from_secs(30);
+const PING_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The TLS configuration and the expected server name.
 #[derive(Clone)]
@@ -35,6 +47,13 @@ struct TlsSettings {
 impl TlsSettings {
     fn wrap<C>(&self, connector: C) -> HttpsConnector<C> {
         HttpsConnector::new(connector, self.config.clone(), false, self.name.clone())
+    }
+
+    /// Returns the settings for a proxy, whose CONNECT request is always HTTP/1.
+    fn without_alpn(&self) -> Self {
+        let mut config = ClientConfig::clone(&self.config);
+        config.alpn_protocols.clear();
+        Self { config: Arc::new(config), name: self.name.clone() }
     }
 }
 
@@ -72,7 +91,7 @@ pub(super) fn build_client(config: &Config, tls: ClientConfig) -> Result<Client,
         };
         return client_from_connector(socks, config, &tls);
     }
-    let mut tunnel = Tunnel::new(proxy, tls.wrap(tcp));
+    let mut tunnel = Tunnel::new(proxy, tls.without_alpn().wrap(tcp));
     if let Some((user, password)) = login {
         let login = base64::engine::general_purpose::STANDARD.encode(format!("{user}:{password}"));
         // Base64 is always a valid header value.
@@ -105,6 +124,11 @@ where
     let mut connector = TimeoutConnector::new(tls.wrap(connector));
     connector.set_connect_timeout(config.connect_timeout);
     let client = hyper_util::client::legacy::Client::builder(TokioExecutor::new())
+        .timer(TokioTimer::new())
+        .http2_initial_stream_window_size(STREAM_WINDOW_BYTES)
+        .http2_initial_connection_window_size(CONNECTION_WINDOW_BYTES)
+        .http2_keep_alive_interval(PING_INTERVAL)
+        .http2_keep_alive_timeout(PING_TIMEOUT)
         .build::<_, Body>(connector);
     let headers = config.extra_headers_layer().map_err(|error| {
         ConnectError::Settings(format!("whom to impersonate cannot be sent: {error}"))

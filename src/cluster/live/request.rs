@@ -1,10 +1,12 @@
 //! Sends one request with a timeout and retries, and classifies its response.
 
+use std::pin::pin;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use http::{HeaderMap, StatusCode, header};
 use http_body_util::BodyExt;
+use hyper_util::client::legacy::connect::capture_connection;
 use jiff::Timestamp;
 use kube::client::Body;
 use serde::Deserialize;
@@ -79,7 +81,7 @@ impl ApiReader {
         seen: &mut (Option<StatusCode>, u64),
     ) -> Result<R::Output, RequestError> {
         let agent = concat!("kubectl-gpustack_ha/", env!("CARGO_PKG_VERSION"));
-        let request = outgoing
+        let mut request = outgoing
             .http_request(|request| {
                 request
                     .header(header::ACCEPT, receiver.accept_header())
@@ -88,11 +90,13 @@ impl ApiReader {
             .map_err(|error| {
                 RequestError::Malformed(format!("cannot ask for {}: {error}", outgoing.path()))
             })?;
-        let response = self
-            .connection
-            .client
-            .send(request)
-            .await
+        let connection = capture_connection(&mut request);
+        let mut sending = pin!(self.connection.client.send(request));
+        let response = tokio::select! {
+            response = &mut sending => response,
+            () = self.connection.slots.adapt_to(connection) => sending.await,
+        };
+        let response = response
             .map_err(|error| RequestError::Connect(self.connection.transport_error(&error)))?;
         let status = response.status();
         seen.0 = Some(status);

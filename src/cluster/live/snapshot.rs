@@ -5,15 +5,12 @@ use std::collections::BTreeSet;
 use futures::StreamExt;
 
 use super::{ApiReader, ListError};
+use crate::cluster::connect::slots::MAX_STREAMS;
 use crate::cluster::connect::{ConnectError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot, SnapshotSource};
-
-/// Maximum number of concurrent lists: enough to hide latency, but too few to be throttled by API
-/// Priority and Fairness.
-const MAX_CONCURRENT_LISTS: usize = 6;
 
 impl ApiReader {
     /// Starts a snapshot: fetches the server version, and reads `first` as [`ApiReader::read`]
@@ -78,7 +75,7 @@ impl ApiReader {
             .collect();
         // `buffered` keeps the request order, so the same copy of a duplicate object always wins.
         let mut lists = futures::stream::iter(wanted.iter().map(|part| self.read_scope(part)))
-            .buffered(MAX_CONCURRENT_LISTS);
+            .buffered(MAX_STREAMS);
         let mut impersonation_error = None;
         while let Some((kind, scope, outcome)) = lists.next().await {
             match outcome {
@@ -120,6 +117,7 @@ impl ApiReader {
         &self,
         (kind, scope): &(Kind, Scope),
     ) -> (Kind, Scope, Result<Listings, ListError>) {
+        let _slot = self.connection.slots.acquire().await;
         (*kind, scope.clone(), self.list(*kind, scope, None).await)
     }
 }

@@ -86,6 +86,7 @@ fn reader(client: Client) -> ApiReader {
         timeout: Some(Duration::from_secs(5)),
         credential: AuthMethod::Token,
         proxy: None,
+        slots: Arc::default(),
     };
     let mut reader = ApiReader::new(connection, 0);
     reader.retry_backoff.initial = Duration::from_millis(1);

@@ -224,6 +224,7 @@ pub async fn run<C: ReadOnlyCommand>(
         let hint = "give --since FILE: what the same command printed with -o json".to_owned();
         return Err(Failure::usage("`--fail-on new` needs something to compare with", Some(hint)));
     }
+    let connection = &connection.for_reading();
     command.validate(connection).await?;
     let request = view_options(command, connection);
     if flags.watch {
@@ -292,6 +293,7 @@ pub(crate) async fn run_to_page<C: ReadOnlyCommand>(
     command: &C,
     connection: &ConnectionFlags,
 ) -> Result<Page, Failure> {
+    let connection = &connection.for_reading();
     command.validate(connection).await?;
     let request = view_options(command, connection);
     let (document, _) = read_and_assess(command, connection, &request, &mut None).await?;

@@ -60,6 +60,9 @@ pub(crate) async fn run(
             (Ok(rendered), _) => rendered,
             // After the first success, errors are not fatal: the API server may just be restarting.
             (Err(failure), Some(_)) => {
+                if let Some(shared) = &connection.shared {
+                    shared.close();
+                }
                 if last_error != failure.format_error() {
                     last_error = failure.format_error();
                     crate::tell!("{last_error}");
