@@ -13,6 +13,8 @@ mod drain_lists;
 pub(crate) mod new_pods;
 pub(crate) mod probe_pod;
 mod renewals;
+#[cfg(test)]
+mod round_trips;
 pub(crate) mod views;
 pub(crate) mod webhooks;
 
