@@ -44,9 +44,26 @@ pub struct ViewOptions {
     pub only: Option<String>,
     /// The only workloads whose next rollout is simulated. A proof that reads no other sets this.
     pub rollouts_of: Option<Vec<WorkloadKey>>,
+    pub advice: AdviceLevel,
+}
+
+/// How much advice the output has. The search for it takes longer than the rest of an answer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum AdviceLevel {
+    /// Only verdicts, names or metrics.
+    None,
+    /// The cures and plans of a page.
+    Page,
+    /// Also the fields that only JSON and YAML have.
+    #[default]
+    Document,
 }
 
 impl ViewOptions {
+    pub(crate) fn shows_advice(&self) -> bool {
+        self.advice != AdviceLevel::None
+    }
+
     /// Returns whether `only` leaves the namespace in the result.
     pub fn includes_namespace(&self, namespace: &str) -> bool {
         self.only.as_deref().is_none_or(|only| only == namespace)

@@ -259,7 +259,7 @@ impl ReadOnlyCommand for DrainPlanArgs {
 
         let max_unavailable = self.max_unavailable.unwrap_or(1);
         let mut document = drain_plan::assess(snapshot, &request, max_unavailable, false);
-        if self.output.output.shows_plans() {
+        if options.shows_advice() {
             remediation::attach_to_drain_plan(&mut document, snapshot, installations, &request);
             proposed::advise_on_plan(context, &mut document, &request.kubectl);
         }

@@ -372,7 +372,6 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             skip_plan_search: false,
         });
         let context = FixContext::new(snapshot, installations.single());
-        let shows_plans = self.output.output.shows_plans();
         Ok(if let Some(run_options) = run_options.filter(|_| !self.each) {
             let mut document = drainer_run::assess(snapshot, installations, &run_options);
             proposed::advise_on_run(context, &mut document, &request.kubectl);
@@ -393,7 +392,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
                     ..each::assess(snapshot, installations, &request)
                 },
             };
-            if shows_plans {
+            if options.shows_advice() {
                 document.risks =
                     proposed::advise_on_drains(context, &mut document.findings, &request.kubectl);
             }
@@ -404,7 +403,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             (PreflightOutput::Each(Box::new(document)), verdict)
         } else {
             let mut document = preflight::assess(snapshot, installations, &request);
-            if shows_plans {
+            if options.shows_advice() {
                 remediation::attach_plans(&mut document, snapshot, installations, &request);
             }
             document.other_drainers =

@@ -158,7 +158,7 @@ impl NodeFailureArgs {
         request: &failure::FailureOptions<'_>,
     ) -> Result<NodeFailure, Failure> {
         let mut document = failure::assess(&Baseline::new(snapshot), nodes, request);
-        if self.output.output.shows_plans() {
+        if request.options.shows_advice() {
             let evaluator = Evaluator::new(request.options, request.install, request.max_downtime);
             let event = Event::Failure(document.nodes.clone());
             document.risks =
@@ -252,7 +252,7 @@ impl ReadOnlyCommand for NodeFailureArgs {
             return Err(Failure::usage(message, Some(hint.to_owned())));
         }
         let mut document = each_failure::assess(snapshot, &domains, &request);
-        if self.output.output.shows_plans() {
+        if request.options.shows_advice() {
             document.risks = each_failure::risks(
                 FixContext::new(snapshot, request.install),
                 &document,

@@ -236,7 +236,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
             each: each.clone(),
             max_downtime: self.downtime.max_downtime,
             request,
-            searches_fixes: self.output.output.shows_plans(),
+            searches_fixes: request.shows_advice(),
             run_limit: None,
         };
         let changed = change.snapshot.clone();

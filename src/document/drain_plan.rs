@@ -41,6 +41,10 @@ pub struct DrainPlan {
     pub rerun: Option<Rerun>,
     /// The steps, in order.
     pub steps: Vec<PlanStep>,
+    /// The step from which on the plan has not searched for restarts and extra replicas that avoid
+    /// outages; absent if it has searched for all steps.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub first_unsearched_step: Option<usize>,
     /// The time that all steps take; absent if a step has no estimate.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub estimate: Option<TimeEstimate>,

@@ -90,6 +90,7 @@ pub(crate) fn assess(
         });
     }
     let mut steps: Vec<PlanStep> = Vec::new();
+    let mut first_unsearched_step = None;
     let mut collector = FindingCollector::default();
     let mut blocked: Vec<(String, DrainPreflight)> = Vec::new();
     loop {
@@ -125,6 +126,9 @@ pub(crate) fn assess(
             }
             let successors =
                 if can_finish { successors } else { planner.successors_without_budgets(&nodes) };
+            if step_planner.has_skipped_search {
+                first_unsearched_step.get_or_insert(steps.len() + 1);
+            }
             record_findings(&mut collector, judged);
             steps.push(planner.build_step(steps.len() + 1, nodes, (&combined, judged), plan));
             planner.sequence = planner.sequence.advance(successors);
@@ -167,6 +171,7 @@ pub(crate) fn assess(
             .collect(),
         estimate: window::estimate_total_duration(steps.iter().map(|step| step.estimate)),
         steps,
+        first_unsearched_step,
         risks: Vec::new(),
         findings: Findings::new(collector.take_findings(), &request.accept),
         not_assessed: collector.not_assessed(),

@@ -24,11 +24,13 @@ const MIN_CHARGE: usize = 1_000;
 #[derive(Debug)]
 pub(crate) struct StepPlanner {
     budget: usize,
+    /// Whether a step has needed a search after the budget was used up.
+    pub has_skipped_search: bool,
 }
 
 impl StepPlanner {
     pub(crate) fn new() -> Self {
-        Self { budget: MAX_SIMULATED_PODS }
+        Self { budget: MAX_SIMULATED_PODS, has_skipped_search: false }
     }
 
     /// Returns a plan that certainly avoids some outages of the drain that `document` describes,
@@ -44,7 +46,11 @@ impl StepPlanner {
         let harmful = matches!(document.findings.verdict(), Verdict::AtRisk | Verdict::Unsafe);
         let has_outage = document.losses.iter().any(|loss| loss.lowest == 0);
         let is_held = unblocks && document.drain.outcome != DrainOutcome::Finishes;
-        if self.budget == 0 || !harmful || !has_outage && !is_held {
+        if !harmful || !has_outage && !is_held {
+            return None;
+        }
+        if self.budget == 0 {
+            self.has_skipped_search = true;
             return None;
         }
 

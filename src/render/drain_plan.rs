@@ -53,6 +53,16 @@ impl Report for DrainPlan {
 
         let mut hints: Vec<String> =
             self.other_drainers.iter().map(OtherDrainer::describe).collect();
+        if let Some(step) = self.first_unsearched_step {
+            let later = if self.is_automatic {
+                "The run searches again before each drain"
+            } else {
+                "Plan again when you get there"
+            };
+            hints.push(format!(
+                "From step {step} on, this plan did not search for ways to avoid outages. {later}"
+            ));
+        }
         if is_by_hand {
             hints.push("-o markdown writes a checklist with the commands. `drain --exec` runs the plan for you".to_owned());
         }

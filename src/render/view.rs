@@ -120,7 +120,6 @@ mod tests {
     use crate::checks::{leases, pdb, placement};
     use crate::cluster::files;
     use crate::cluster::snapshot::Snapshot;
-    use crate::document::kubectl::CommandBuilder;
     use crate::gpustack::install::{self, Installations};
     use crate::kubernetes::testing::snapshot;
     use crate::render::page::{Page, Report};
@@ -145,14 +144,7 @@ mod tests {
         let Installations::One(install) = install::find(cluster, None, None) else {
             panic!("no install")
         };
-        let request = ViewOptions {
-            accept: Vec::new(),
-            kubectl: CommandBuilder::default(),
-            whole_cluster: false,
-            namespace: None,
-            only: None,
-            rollouts_of: None,
-        };
+        let request = ViewOptions::default();
         let mut document = placement::assess(cluster, Some(&install), &request);
         write_remedies(&mut document.findings, &[], &request.kubectl);
         check("placement", &|wide| document.page(&detail(wide)));

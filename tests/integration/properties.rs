@@ -88,14 +88,7 @@ fn view_documents(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
         Installations::One(install) => Some(install),
         _ => None,
     };
-    let request = results::ViewOptions {
-        accept: Vec::new(),
-        kubectl: CommandBuilder::default(),
-        whole_cluster: true,
-        namespace: None,
-        only: None,
-        rollouts_of: None,
-    };
+    let request = results::ViewOptions { whole_cluster: true, ..Default::default() };
     [
         serde_json::to_value(placement::assess(&snapshot, install, &request)).unwrap(),
         serde_json::to_value(pdb::assess(&snapshot, install, &request)).unwrap(),

@@ -52,14 +52,7 @@ fn view_documents() -> Vec<(&'static str, Value)> {
     let Installations::One(install) = install::find(&cluster, None, None) else {
         panic!("no install")
     };
-    let request = checks::results::ViewOptions {
-        accept: Vec::new(),
-        kubectl: gpustack_ha::document::kubectl::CommandBuilder::default(),
-        whole_cluster: false,
-        namespace: None,
-        only: None,
-        rollouts_of: None,
-    };
+    let request = checks::results::ViewOptions::default();
     let install = Some(&install);
     vec![
         ("placement", json!(checks::placement::assess(&cluster, install, &request))),

@@ -20,6 +20,7 @@ trials! {
     each_drain_does_not_scan_the_namespace_for_each_finding,
     many_pending_pods_do_not_slow_down_a_plan,
     name_output_skips_the_search_for_a_fix,
+    a_long_plan_says_where_its_search_ends,
     the_time_to_lint_values_grows_linearly,
     search_for_a_fix_does_not_retain_cluster_copies,
     each_finding_has_a_fix_for_its_own_workload,
@@ -186,6 +187,18 @@ fn name_output_skips_the_search_for_a_fix() {
         .map(|format| cpu_seconds(preflight_command(4, &[format], &cluster), 1));
     let ratio = names / all;
     assert!(ratio < 0.7, "names take {ratio:.2} times as long as the document");
+}
+
+fn a_long_plan_says_where_its_search_ends() {
+    let cluster = write_cluster(300, 70);
+    let plan = run_to_document(plugin_command(&["drain-plan"], &cluster));
+    let end = plan["firstUnsearchedStep"].as_u64().expect("the end of the search");
+    let steps = plan["steps"].as_array().unwrap().iter();
+    let mut prepared = steps.filter(|step| step["plan"].is_object()).peekable();
+    assert!(prepared.peek().is_some() && prepared.all(|step| step["number"].as_u64() < Some(end)));
+
+    let page = plugin_command(&["drain-plan", "-omarkdown"], &cluster).output().unwrap().stdout;
+    assert!(String::from_utf8(page).unwrap().contains(&format!("From step {end} on")));
 }
 
 fn the_time_to_lint_values_grows_linearly() {

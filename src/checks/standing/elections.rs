@@ -214,7 +214,6 @@ pub(crate) fn why_holder_is_gone(
 mod tests {
     use crate::checks::leases;
     use crate::checks::results::ViewOptions;
-    use crate::document::kubectl::CommandBuilder;
     use crate::gpustack::install::{self, Installations};
     use crate::kubernetes::testing::snapshot;
 
@@ -240,14 +239,7 @@ mod tests {
         let Installations::One(install) = install::find(&cluster, None, None) else {
             panic!("no install")
         };
-        let request = ViewOptions {
-            accept: Vec::new(),
-            kubectl: CommandBuilder::default(),
-            whole_cluster: false,
-            namespace: None,
-            only: None,
-            rollouts_of: None,
-        };
+        let request = ViewOptions::default();
         let doc = leases::assess_with_other_checks(&cluster, Some(&install), &request);
         let codes = doc
             .findings

@@ -192,7 +192,7 @@ impl ReadOnlyCommand for AuditArgs {
             resolve_workloads(snapshot, &built_in, invocation.namespace(), namespace.is_none())?;
         workloads.extend(named.iter().map(workload_ref));
         let lists_values = self.values_to.is_some();
-        let skips_fixes = !self.output.output.shows_plans() && !lists_values;
+        let skips_fixes = !options.shows_advice() && !lists_values;
         let scope = AuditScope { namespace, workloads, skips_fixes, lists_values };
         let evaluator = Evaluator::new(options, installations.single(), self.downtime.max_downtime);
         let document =

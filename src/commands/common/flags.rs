@@ -6,6 +6,7 @@ use std::time::Duration;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 
+use crate::checks::results::AdviceLevel;
 use crate::document::accepted::BY_DESIGN;
 use crate::document::accepted::{AcceptRule, Target};
 use crate::document::codes::Code;
@@ -125,10 +126,14 @@ pub enum Format {
 }
 
 impl Format {
-    /// Returns whether the format shows remediations. Searching for them takes longer than the rest
-    /// of the assessment.
-    pub(crate) fn shows_plans(self) -> bool {
-        !matches!(self, Self::Name | Self::Prometheus)
+    pub(super) fn advice_level(self) -> AdviceLevel {
+        match self {
+            Self::Name | Self::Prometheus => AdviceLevel::None,
+            Self::Table | Self::Wide | Self::Markdown | Self::Html | Self::Github | Self::Sh => {
+                AdviceLevel::Page
+            }
+            Self::Json | Self::Yaml => AdviceLevel::Document,
+        }
     }
 }
 

@@ -282,6 +282,7 @@ pub fn view_options<C: ReadOnlyCommand>(command: &C, connection: &ConnectionFlag
         namespace: connection.namespace.clone(),
         only: None,
         rollouts_of: None,
+        advice: command.common_flags().output.output.advice_level(),
     }
 }
 

@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 
 use crate::checks::impact::conclusion::keep_worst_per_object;
 use crate::checks::impact::requests::RequestCheck;
+use crate::checks::results::AdviceLevel;
 use crate::checks::{object_ref, present, results, rollout, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
@@ -139,7 +140,10 @@ pub(crate) fn assess(
         let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
         repairs::add_risks(&mut risks, to_repair, context, &options.kubectl);
         postpone_inevitable(&mut risks);
-        fixes = fix_list::build(&simulation, &risks);
+        // This evaluates all events again, and no page shows its result.
+        if evaluator.options.advice == AdviceLevel::Document || scope.lists_values {
+            fixes = fix_list::build(&simulation, &risks);
+        }
 
         let in_scope = keys.iter().filter(|key| scope.contains(&workload_ref(key)));
         let mut notes = self_admission::risks(context, in_scope.clone(), &risks, &options.kubectl);

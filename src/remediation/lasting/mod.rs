@@ -79,6 +79,9 @@ pub(crate) fn advise_on_view(
     options: &ViewOptions,
     checks: Option<ViewChecks<'_>>,
 ) -> Vec<Risk> {
+    if !options.shows_advice() {
+        return Vec::new();
+    }
     let SimulatedProblems { mut outcomes, covered: mut problems, covers_release } = simulated;
     let keys: BTreeSet<_> = problems.iter().map(|problem| problem.finding.key()).collect();
     let own = findings.iter().filter(|finding| !keys.contains(&finding.key()));
@@ -98,7 +101,12 @@ pub(crate) fn advise_on_view(
     let context = FixContext::new(snapshot, install);
 
     let mut plan = ReleasePlan::default();
-    if is_simulated && covers_release && findings.iter().any(advises_values) {
+    let has_risk = !problems.is_empty()
+        || !broken.is_empty()
+        || install.is_some_and(|install| {
+            notes::placement_by_chance(snapshot, install, findings, &options.kubectl).is_some()
+        });
+    if is_simulated && covers_release && has_risk && findings.iter().any(advises_values) {
         plan = ReleasePlan::find(snapshot, install, options, &outcomes);
     }
     let mut risks = if is_simulated {

@@ -8,7 +8,6 @@ use crate::cluster::kinds::Kind;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::finding::Verdict;
-use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::health;
 use crate::kubernetes::testing::{snapshot, snapshot_without};
 use crate::what_if::Invocation;
@@ -112,14 +111,7 @@ fn preflight(
     each: Option<Scope>,
     max_downtime: Option<Duration>,
 ) -> RolloutPreflight {
-    let request = ViewOptions {
-        accept: Vec::new(),
-        kubectl: CommandBuilder::default(),
-        whole_cluster: true,
-        namespace: None,
-        only: None,
-        rollouts_of: None,
-    };
+    let request = ViewOptions { whole_cluster: true, ..Default::default() };
     assess(
         snapshot,
         change,
