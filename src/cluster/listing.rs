@@ -331,6 +331,19 @@ impl Listing<Pod> {
     ) -> Arc<V> {
         self.storage.derived.get_or_compute::<F, _>(|| summarize(&self.storage.items))
     }
+
+    /// Returns a fact that depends only on the pod. For a stored pod, it is computed once.
+    pub(crate) fn fact_about<F: Fn(&Pod) -> V + 'static, V: Copy + Send + Sync + 'static>(
+        &self,
+        pod: &Pod,
+        derive: F,
+    ) -> V {
+        let items = &self.storage.items;
+        let Some(index) = items.element_offset(pod) else { return derive(pod) };
+        let facts =
+            self.storage.derived.get_or_compute::<F, _>(|| vec![OnceLock::new(); items.len()]);
+        *facts[index].get_or_init(|| derive(pod))
+    }
 }
 
 fn controller_key<T: Object>(object: &T) -> Option<(&str, &str)> {
@@ -526,6 +539,25 @@ mod tests {
         service.metadata.namespace = namespace.to_owned().into();
         name.clone_into(&mut service.metadata.name);
         service
+    }
+
+    #[test]
+    fn a_fact_follows_the_changes_of_a_pod() {
+        let pod = |phase: &str| {
+            let mut pod = Pod::default();
+            pod.status.phase = phase.into();
+            pod
+        };
+        let is_running = |pods: &Listing<Pod>, pod: &Pod| {
+            pods.fact_about(pod, |pod| pod.status.phase == "Running")
+        };
+        let mut pods = Listing::new(Kind::Pod);
+        pods.replace_all(vec![pod("Running")]);
+        assert!(is_running(&pods, &pods.storage.items[0]));
+        assert!(!is_running(&pods, &pod("Pending")));
+
+        pods.items_mut()[0] = pod("Pending");
+        assert!(!is_running(&pods, &pods.storage.items[0]));
     }
 
     fn ranges(listing: &Listing<Service>) -> [Range<usize>; 4] {

@@ -247,9 +247,11 @@ impl PodClass {
             }),
             DirectOwner::Nobody => owner_chain.is_empty(),
         };
-        let belongs = owner_chain.iter().any(resource)
-            || !self.labels.is_empty() && labels_match(labels, self.labels);
-        direct_owner_matches && belongs && labels_match(labels, self.role)
+        let belongs = || {
+            owner_chain.iter().any(resource)
+                || !self.labels.is_empty() && labels_match(labels, self.labels)
+        };
+        direct_owner_matches && belongs() && labels_match(labels, self.role)
     }
 }
 

@@ -34,13 +34,14 @@ pub(crate) fn identify_operator<'a>(
 ) -> Option<OperatorInfo<'a>> {
     let owner_chain = owners::owner_chain(snapshot, &pod.metadata);
     let labels = &pod.metadata.labels;
-    let entries = OPERATORS
-        .iter()
-        .flat_map(|operator| operator.pods.iter().map(move |class| (*operator, class)));
-    let known = entries.into_iter().find(|(_, class)| {
-        pod.metadata.namespace.starts_with(class.namespace_prefix)
-            && class.matches_pod(&owner_chain, labels)
-    });
+    // Above the direct owner, only a custom resource can change the entry.
+    let known = if owner_chain.iter().skip(1).any(|owner| owner.group().contains('.')) {
+        find_entry(pod, &owner_chain)
+    } else {
+        snapshot
+            .pods
+            .fact_about(pod, |pod| find_entry(pod, owners::direct_owner(&pod.metadata).as_slice()))
+    };
     let labeled_name =
         known.and_then(|(_, class)| labels.get_str(class.name_label)).unwrap_or_default();
     let owning_resource = owning_resource(
@@ -58,6 +59,19 @@ pub(crate) fn identify_operator<'a>(
         name: owning_resource.as_ref().map_or(labeled_name, |resource| resource.name),
         owner_chain,
         owning_resource,
+    })
+}
+
+fn find_entry(
+    pod: &Pod,
+    owner_chain: &[&OwnerReference],
+) -> Option<(&'static Operator, &'static PodClass)> {
+    let mut entries = OPERATORS
+        .iter()
+        .flat_map(|operator| operator.pods.iter().map(move |class| (*operator, class)));
+    entries.find(|(_, class)| {
+        pod.metadata.namespace.starts_with(class.namespace_prefix)
+            && class.matches_pod(owner_chain, &pod.metadata.labels)
     })
 }
 
