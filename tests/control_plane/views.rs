@@ -10,6 +10,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 use crate::cluster::Cluster;
+use crate::fields::{list, text};
 use crate::harness::plugin_binary;
 use crate::state::Expect;
 use crate::{compare, record};
@@ -36,15 +37,16 @@ pub fn run(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
     problems
 }
 
-fn drop_outages_missing_from(live: &Value, files: &mut Value) {
-    let Some(fields) = files.as_object_mut() else { return };
-    match (live["brokenNow"].as_array(), fields.get_mut("brokenNow")) {
-        (Some(known), Some(Value::Array(outages))) => {
-            outages.retain(|outage| known.contains(outage))
-        }
-        _ => {
-            fields.remove("brokenNow");
-        }
+/// Drops the outages of webhooks and aggregated APIs that only the files show.
+fn drop_outages_of_webhooks(live: &Value, files: &mut Value) {
+    const SUBJECTS: [&str; 3] = ["webhook", "aggregated API", "the API server rejects"];
+    let Some(Value::Array(outages)) = files.get_mut("brokenNow") else { return };
+    outages.retain(|outage| {
+        list(&live["brokenNow"]).contains(outage)
+            || !SUBJECTS.iter().any(|subject| text(outage).contains(subject))
+    });
+    if outages.is_empty() {
+        files.as_object_mut().expect("a document").remove("brokenNow");
     }
 }
 
@@ -63,7 +65,7 @@ fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<Str
             (Ok(live), Ok(mut files)) => {
                 // The role of `pdb` does not cover webhooks, so only a file shows their outages.
                 if view == "pdb" {
-                    drop_outages_missing_from(&live, &mut files);
+                    drop_outages_of_webhooks(&live, &mut files);
                 }
                 let (left, right) =
                     (without_volatile_fields(&live), without_volatile_fields(&files));

@@ -17,8 +17,9 @@ use crate::{
     wording,
 };
 
-/// The states on which the laws are checked.
-const LAWS_SAMPLE: OneIn = OneIn { quick: 128, ci: 2 };
+/// The states on which plain `cargo test` checks the laws. The other runs check all states.
+const QUICK_LAW_STATES: [&str; 4] =
+    ["cures-for-a-webhook", "pdb-of-a-job", "clock-is-behind", "volume-with-one-copy"];
 const VARIANTS_SAMPLE: OneIn = OneIn { quick: 64, ci: 1 };
 
 /// The fields of a file's first YAML document that do not describe the cluster.
@@ -114,7 +115,8 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
     if has_nodes && extent.includes(&name, each::SAMPLE) {
         trials.push(Trial::test(format!("each/{name}"), each));
     }
-    if has_nodes && extent.includes(&name, LAWS_SAMPLE) {
+    let has_laws = has_nodes && (extent != Extent::Quick || QUICK_LAW_STATES.contains(&&*name));
+    if has_laws {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("laws/{name}"), move || laws::check(&input)));
     }
@@ -124,15 +126,12 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
             variants::check_lagging_pods(&input)
         }));
     }
-    let has_leases = input.objects.iter().any(|object| object["kind"] == "Lease");
-    if has_nodes
-        && extent.includes(&name, if has_leases { VARIANTS_SAMPLE } else { clocks::SAMPLE })
-    {
+    if has_laws {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("clocks/{name}"), move || clocks::check(&input)));
     }
     let has_budgets = input.objects.iter().any(|object| object["kind"] == "PodDisruptionBudget");
-    if has_nodes && has_budgets && extent.includes(&name, VARIANTS_SAMPLE) {
+    if has_laws && has_budgets {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("protection/{name}"), move || protection::check(&input)));
     }

@@ -10,11 +10,7 @@ use serde_json::{Value, json};
 use crate::fields::{identify, list, text};
 use crate::laws::{ask, for_each_install};
 use crate::runner::Input;
-use crate::sample::OneIn;
 use crate::{fail_on_problems, short_form};
-
-/// The sample of the states without a Lease.
-pub const SAMPLE: OneIn = OneIn { quick: 128, ci: 4 };
 
 const NODE_LEASES: &str = "kube-node-lease";
 const CONTROLLER_MANAGER: &str = "kube-controller-manager";

@@ -83,7 +83,7 @@ fn main() {
 fn seeded_trials(extent: Extent) -> impl Iterator<Item = Trial> {
     let count = match extent {
         Extent::Quick => 0,
-        Extent::Ci => 8,
+        Extent::Ci => 16,
         Extent::All => 32,
     };
     let trial = |seed| Trial::test(format!("laws/seed-{seed}"), move || laws::check_seed(seed));
