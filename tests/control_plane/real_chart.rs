@@ -9,6 +9,7 @@
 pub mod incidents;
 pub mod journey;
 pub mod lasting;
+mod latency;
 mod layouts;
 mod lint;
 pub mod package;
@@ -20,8 +21,8 @@ use std::path::Path;
 use libtest_mimic::Trial;
 
 use crate::harness::{self, Harness};
-use crate::sample;
 use crate::tools::{self, HELM3, HELM4};
+use crate::{sample, switches};
 
 /// The variable that names the Helm binary in the trial's own process.
 pub const HELM_ENV_VAR: &str = "CONTROL_PLANE_REAL_CHART";
@@ -56,6 +57,12 @@ pub fn trials() -> Vec<Trial> {
         trials.push(tools::trial(format!("lasting-{name}"), &[HELM4], move || {
             package::ensure_downloaded()?;
             harness::run_isolated_trial(&[(LASTING_ENV_VAR, Path::new(name))])
+        }));
+    }
+    if switches::ROUND_TRIP.is_on() {
+        trials.push(tools::trial(latency::NAME, &[HELM4], || {
+            package::ensure_downloaded()?;
+            harness::run_isolated_trial(&[(LASTING_ENV_VAR, Path::new(latency::NAME))])
         }));
     }
     trials.extend(lint::trials());

@@ -26,6 +26,7 @@ pub(crate) const REAL_NODES: Switch = Switch("REAL_NODES");
 
 // The benchmarks.
 pub(crate) const BASELINE: Switch = Switch("BASELINE");
+pub(crate) const ROUND_TRIP: Switch = Switch("ROUND_TRIP");
 pub(crate) const CLUSTER: Switch = Switch("CLUSTER");
 
 impl Switch {

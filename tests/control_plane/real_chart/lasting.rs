@@ -19,6 +19,9 @@ pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     if layouts::NAMES.contains(&name.as_ref()) {
         return layouts::run_trial(&name, components);
     }
+    if name == super::latency::NAME {
+        return super::latency::run_trial(components);
+    }
     let (size, start) = name.split_once('-').expect("a size");
     let size: usize = size.parse().expect("a size");
     let nodes: Vec<_> = (1..=size).map(|index| json!({"name": format!("n{index}")})).collect();
