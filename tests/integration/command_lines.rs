@@ -7,7 +7,7 @@ use clap::error::ErrorKind;
 use clap::{Command, Error};
 use gpustack_ha::cli::help;
 
-const PREFIXES: [&str; 3] = ["kubectl gpustack-ha ", "cargo run -q -- ", "cargo run -- "];
+const PREFIXES: [&str; 2] = ["kubectl gpustack-ha ", "cargo run -- "];
 
 /// Values for the placeholders that the parser would reject.
 const PLACEHOLDERS: [(&str, &str); 6] = [

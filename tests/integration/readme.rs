@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::support::switches;
 
 const PICTURE: &str = "docs/answers.svg";
-const EXAMPLE: &str = "cargo run -q -- ";
+const EXAMPLE: &str = "cargo run -- ";
 const COLUMNS: usize = 104;
 /// The size of a character and the margin, in pixels.
 const CHARACTER: usize = 8;
