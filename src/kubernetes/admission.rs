@@ -888,10 +888,10 @@ mod tests {
         assert_eq!(
             affected_requests(&cluster, &hooks),
             [
-                "create or update pods in 2 namespaces (not in gpustack-system, kube-system)",
+                "create or update pods in 2 namespaces (except gpustack-system, kube-system)",
                 "create pods that match kueue.x-k8s.io/queue-name",
                 "create or update workloads.kueue.x-k8s.io, workloads.kueue.x-k8s.io/status",
-                "create or update deployments.apps, statefulsets.apps in 2 namespaces (not in \
+                "create or update deployments.apps, statefulsets.apps in 2 namespaces (except \
                     gpustack-system, kube-system)",
             ]
         );
