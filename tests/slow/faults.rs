@@ -398,7 +398,6 @@ fn explain_rbac_matches_the_listed_resources() {
         ("longhorn.io", "replicas"),
         ("longhorn.io", "settings"),
         ("cluster.x-k8s.io", "machines"),
-        ("networking.k8s.io", "ingresses"),
         ("gateway.networking.k8s.io", "httproutes"),
         ("gateway.networking.k8s.io", "grpcroutes"),
         ("inference.networking.k8s.io", "inferencepools"),
