@@ -37,17 +37,23 @@ pub fn run(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
     problems
 }
 
-/// Drops the outages of webhooks and aggregated APIs that only the files show.
-fn drop_outages_of_webhooks(live: &Value, files: &mut Value) {
+/// Drops the outages of webhooks and aggregated APIs that only the files show. The live answer may name
+/// the component that serves them instead.
+fn drop_outages_of_webhooks(live: &mut Value, files: &mut Value) {
     const SUBJECTS: [&str; 3] = ["webhook", "aggregated API", "the API server rejects"];
-    let Some(Value::Array(outages)) = files.get_mut("brokenNow") else { return };
-    outages.retain(|outage| {
-        list(&live["brokenNow"]).contains(outage)
-            || !SUBJECTS.iter().any(|subject| text(outage).contains(subject))
-    });
-    if outages.is_empty() {
-        files.as_object_mut().expect("a document").remove("brokenNow");
+    let (mut seen, mut expected) = (list(&live["brokenNow"]).to_vec(), Vec::new());
+    let mut dropped = 0;
+    for outage in list(&files["brokenNow"]) {
+        if !seen.contains(outage) && SUBJECTS.iter().any(|word| text(outage).contains(word)) {
+            dropped += 1;
+        } else {
+            expected.push(outage.clone());
+        }
     }
+    if seen.iter().filter(|outage| !expected.contains(outage)).count() <= dropped {
+        seen.retain(|outage| expected.contains(outage));
+    }
+    (live["brokenNow"], files["brokenNow"]) = (seen.into(), expected.into());
 }
 
 fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
@@ -62,10 +68,10 @@ fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<Str
         let live = document(&mut command(cluster, view));
         let files = document(command(cluster, view).arg("-f").arg(captured).arg("--complete"));
         match (live, files) {
-            (Ok(live), Ok(mut files)) => {
+            (Ok(mut live), Ok(mut files)) => {
                 // The role of `pdb` does not cover webhooks, so only a file shows their outages.
                 if view == "pdb" {
-                    drop_outages_of_webhooks(&live, &mut files);
+                    drop_outages_of_webhooks(&mut live, &mut files);
                 }
                 let (left, right) =
                     (without_volatile_fields(&live), without_volatile_fields(&files));
