@@ -218,7 +218,7 @@ async fn read_in_stages(
 
 /// Drops the lists that were tried, and those that a cluster-wide list of the same stage includes.
 fn next_stage(snapshot: &Snapshot, needed: Lists) -> Lists {
-    let mut untried = BTreeSet::from_iter(needed);
+    let mut untried: BTreeSet<(Kind, Scope)> = needed.into_iter().collect();
     untried.retain(|(kind, scope)| !was_tried(snapshot, *kind, scope));
     let stage = untried.iter().filter(|(kind, scope)| {
         *scope == Scope::Cluster || !untried.contains(&(*kind, Scope::Cluster))

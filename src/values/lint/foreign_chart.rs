@@ -7,7 +7,7 @@ use crate::values::schema;
 use super::parent_chart::OPERATOR_SUBCHARTS;
 use super::{ConfiguredChart, Fault, shape};
 
-/// The number of foreign keys from which they are no longer a slip.
+/// Fewer unknown keys than this are treated as typos.
 const MIN_FOREIGN_KEYS: usize = 3;
 
 /// Keys that most charts have, and so do not tell whose values these are.
