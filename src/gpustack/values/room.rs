@@ -1,8 +1,11 @@
 //! Decides whether a node has room for a pod of a component, beside the other new replicas.
 
-use crate::cluster::objects::{Node, Pod, PodSpec};
+use std::cell::{RefCell, RefMut};
+use std::collections::BTreeMap;
+
+use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::scheduling;
+use crate::kubernetes::scheduling::{self, Demand};
 
 use super::Subject;
 
@@ -15,17 +18,48 @@ pub(super) enum Space {
     Full,
 }
 
+/// What the pods of a node request.
+struct Load<'a> {
+    /// The pods that run there, and the replicas that the recommendation has added so far.
+    planned: Demand<'a>,
+    /// The pods of other workloads, and one pod of each component.
+    worst_case: Demand<'a>,
+}
+
 /// The free room of the nodes. It is assumed where pods were not read.
 pub(super) struct Room<'a> {
     pub snapshot: &'a Snapshot,
     subjects: &'a [Subject],
-    /// The replicas that the recommendation has added so far, each with the name of its node.
-    reserved: Vec<(&'a str, &'a PodSpec)>,
+    one_of_each: Demand<'a>,
+    /// The nodes that were asked about, by name. Every component asks about the same ones.
+    loads: RefCell<BTreeMap<&'a str, Load<'a>>>,
 }
 
 impl<'a> Room<'a> {
-    pub(super) const fn new(snapshot: &'a Snapshot, subjects: &'a [Subject]) -> Self {
-        Self { snapshot, subjects, reserved: Vec::new() }
+    pub(super) fn new(snapshot: &'a Snapshot, subjects: &'a [Subject]) -> Self {
+        let mut one_of_each = Demand::default();
+        for subject in subjects {
+            one_of_each.add(&Demand::of_spec(&subject.spec));
+        }
+        Self { snapshot, subjects, one_of_each, loads: RefCell::default() }
+    }
+
+    fn load(&self, node: &'a Node) -> RefMut<'_, Load<'a>> {
+        RefMut::map(self.loads.borrow_mut(), |loads| {
+            loads.entry(&node.metadata.name).or_insert_with(|| self.sum_requests(node))
+        })
+    }
+
+    fn sum_requests(&self, node: &'a Node) -> Load<'a> {
+        let mut load = Load { planned: Demand::default(), worst_case: self.one_of_each.clone() };
+        for pod in self.pods_on(node) {
+            let demand = Demand::of_pod(pod);
+            load.planned.add(&demand);
+            if !self.subjects.iter().any(|subject| subject.owns(pod)) {
+                load.worst_case.add(&demand);
+            }
+        }
+        load
     }
 
     fn pods_on(&self, node: &'a Node) -> impl Iterator<Item = &'a Pod> + use<'a> {
@@ -38,18 +72,11 @@ impl<'a> Room<'a> {
     }
 
     pub(super) fn space(&self, node: &'a Node, subject: &Subject) -> Space {
-        let reserved = self.reserved.iter().filter(|(name, _)| *name == node.metadata.name);
-        let reserved: Vec<&PodSpec> = reserved.map(|(_, spec)| *spec).collect();
-        if !self.runs_replica(node, subject)
-            && !scheduling::has_room(node, self.pods_on(node), &reserved, &subject.spec)
+        let (load, wanted) = (self.load(node), Demand::of_spec(&subject.spec));
+        if !self.runs_replica(node, subject) && !scheduling::has_room(node, &load.planned, &wanted)
         {
-            return Space::Full;
-        }
-
-        let is_component = |pod: &Pod| self.subjects.iter().any(|other| other.owns(pod));
-        let others = self.pods_on(node).filter(|pod| !is_component(pod));
-        let one_of_each: Vec<&PodSpec> = self.subjects.iter().map(|other| &other.spec).collect();
-        if scheduling::has_room(node, others, &one_of_each, &subject.spec) {
+            Space::Full
+        } else if scheduling::has_room(node, &load.worst_case, &wanted) {
             Space::Roomy
         } else {
             Space::Tight
@@ -70,7 +97,7 @@ impl<'a> Room<'a> {
         let free = usable.into_iter().filter(|(_, node)| !self.runs_replica(node, subject));
         let chosen: Vec<_> = free.take(replicas - subject.current.replicas).collect();
         for (_, node) in chosen {
-            self.reserved.push((&node.metadata.name, &subject.spec));
+            self.load(node).planned.add(&Demand::of_spec(&subject.spec));
         }
     }
 }

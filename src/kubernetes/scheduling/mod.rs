@@ -85,7 +85,7 @@ pub use self::topology_spread::{SpreadCounts, spread_counts, violated_spreads};
 pub use self::volume_limits::{csi_driver, pod_csi_drivers};
 pub(crate) use self::volumes::class_of_new_claim;
 pub use self::volumes::{SingleAttachVolume, single_attach_volume, unread_storage_lists};
-pub(crate) use resources_fit::{has_room, is_too_small, nodes_too_small};
+pub(crate) use resources_fit::{Demand, has_room, is_too_small, nodes_too_small};
 
 /// The result of the scheduler's filters for one pod and node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -319,30 +319,42 @@ pub(crate) fn is_too_small(node: &Node, spec: &PodSpec) -> bool {
     !allocatable.is_empty() && requests(spec).iter().any(lacks)
 }
 
-/// Returns whether a node has room for a pod beside the `running` and the `added` ones. An amount
-/// that is not known counts as enough.
-pub(crate) fn has_room<'a>(
-    node: &'a Node,
-    running: impl Iterator<Item = &'a Pod>,
-    added: &[&'a PodSpec],
-    spec: &'a PodSpec,
-) -> bool {
-    let running = running.map(|pod| pod_requests(&pod.spec, Some(&pod.status)));
-    let wanted = pod_requests(spec, None);
-    let (mut total, mut pods) = (wanted.clone(), 1);
-    for requests in running.chain(added.iter().map(|spec| pod_requests(spec, None))) {
-        add_requests(&mut total, &requests);
-        pods += 1;
+/// The requests of some pods, added up.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Demand<'a> {
+    requests: SchedulerAmounts<'a>,
+    pods: i128,
+}
+
+impl<'a> Demand<'a> {
+    pub(crate) fn of_pod(pod: &'a Pod) -> Self {
+        Self { requests: pod_requests(&pod.spec, Some(&pod.status)), pods: 1 }
     }
+
+    pub(crate) fn of_spec(spec: &'a PodSpec) -> Self {
+        Self { requests: pod_requests(spec, None), pods: 1 }
+    }
+
+    pub(crate) fn add(&mut self, other: &Self) {
+        add_requests(&mut self.requests, &other.requests);
+        self.pods += other.pods;
+    }
+}
+
+/// Returns whether a node has room for the `wanted` pods beside the `present` ones. An amount that is
+/// not known counts as enough.
+pub(crate) fn has_room<'a>(node: &Node, present: &Demand<'a>, wanted: &Demand<'a>) -> bool {
+    let mut total = present.clone();
+    total.add(wanted);
 
     let allocatable = parse_allocatable(&node.status.allocatable);
     let exceeds = |name: &str, amount: Option<i128>| {
         let limit = allocatable.get(name).copied().flatten();
         amount.zip(limit).is_some_and(|(amount, limit)| amount > limit)
     };
-    let mut requested = wanted.iter().filter(|(_, amount)| **amount > Some(0));
-    !exceeds("pods", Some(pods))
-        && !requested.any(|(name, _)| exceeds(name, amount_of(&total, name)))
+    let mut requested = wanted.requests.iter().filter(|(_, amount)| **amount > Some(0));
+    !exceeds("pods", Some(total.pods))
+        && !requested.any(|(name, _)| exceeds(name, amount_of(&total.requests, name)))
 }
 
 /// Returns the nodes that are too small for a pod. It checks only one node of each size.
@@ -375,7 +387,9 @@ mod tests {
         let one = pod("{spec: {containers: [{name: c, resources: {requests: {cpu: 1}}}]}}");
         let free = pod("{spec: {containers: [{name: c}]}}");
         let fits = |added: usize, new: &Pod| {
-            has_room(node, [&one].into_iter(), &vec![&*one.spec; added], &new.spec)
+            let mut present = Demand::of_pod(&one);
+            (0..added).for_each(|_| present.add(&Demand::of_spec(&one.spec)));
+            has_room(node, &present, &Demand::of_spec(&new.spec))
         };
         assert_eq!([fits(1, &one), fits(2, &one)], [true, false]);
         assert_eq!([fits(2, &free), fits(3, &free)], [true, false]);
