@@ -323,6 +323,22 @@ mod tests {
     }
 
     #[test]
+    fn only_a_group_member_without_its_own_rule_is_held() {
+        let group = "kueue.x-k8s.io/pod-group-name: train";
+        let member = owned("train-0", "Training", group, "");
+        assert_eq!(holding_pod_group(&pod(&member)), Some("train"));
+
+        let without_group = owned("train-0", "Training", "", "");
+        let without_finalizer = member.replace("kueue.x-k8s.io/managed", "example.com/other");
+        let of_gpustack = owned("llama-x7k2p", "ModelDeployment", group, "");
+        let of_job =
+            member.replace("worker.gpustack.ai/v1alpha1", "batch/v1").replace("Training", "Job");
+        for yaml in [without_group, without_finalizer, of_gpustack, of_job] {
+            assert_eq!(holding_pod_group(&pod(&yaml)), None, "{yaml}");
+        }
+    }
+
+    #[test]
     fn classifies_instance_pods() {
         let pod = pod(&owned(
             "dev",

@@ -223,3 +223,44 @@ fn requests_unadvertised_resource(snapshot: &Snapshot, spec: &PodSpec) -> bool {
     let requests = scheduling::requests(spec);
     requests.iter().any(|(name, count)| *count > 0 && name.contains('/') && !listed(name))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot_without;
+
+    /// Returns the kinds that a drain still needs for one pod with these fields.
+    fn needed_kinds(spec: &str) -> BTreeSet<Kind> {
+        let snapshot = snapshot_without(
+            &[Kind::ServiceAccount, Kind::PersistentVolumeClaim, Kind::ResourceClaim],
+            &format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: web, namespace: app}}, spec: {{nodeName: n1, {spec}}}}}"
+            ),
+        );
+        let (nodes, namespaces) = (["n1".to_owned()], BTreeSet::from(["app".to_owned()]));
+        let flags = DrainFlags { force: true, ..DrainFlags::default() };
+        let drain = Drain { nodes: &nodes, flags: &flags, namespaces: &namespaces };
+        drain.lists(&snapshot).into_iter().map(|(kind, _)| kind).collect()
+    }
+
+    #[test]
+    fn a_kind_is_listed_only_if_an_evicted_pod_refers_to_it() {
+        let plain = needed_kinds("containers: []");
+        for (spec, kind) in [
+            ("serviceAccountName: web", Kind::ServiceAccount),
+            ("runtimeClassName: nvidia", Kind::RuntimeClass),
+            (
+                "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]",
+                Kind::PersistentVolumeClaim,
+            ),
+            ("volumes: [{name: data, csi: {driver: disks}}]", Kind::CsiNode),
+            ("resourceClaims: [{name: gpu}]", Kind::ResourceClaim),
+            (
+                "containers: [{name: main, resources: {requests: {example.com/gpu: 1}}}]",
+                Kind::DeviceClass,
+            ),
+        ] {
+            assert!(!plain.contains(&kind) && needed_kinds(spec).contains(&kind), "{spec}");
+        }
+    }
+}

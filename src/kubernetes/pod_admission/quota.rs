@@ -374,6 +374,21 @@ mod tests {
     }
 
     #[test]
+    fn an_object_count_is_exhausted_unless_its_quota_has_a_scope() {
+        let is_exhausted = |scope: &str, namespace: &str, count: usize| {
+            let snapshot = crate::kubernetes::testing::snapshot(&format!(
+                "{{apiVersion: v1, kind: ResourceQuota, metadata: {{name: q, namespace: app}},
+  spec: {{hard: {{count/replicasets.apps: '3'}}{scope}}}, status: {{used: {{count/replicasets.apps: '2'}}}}}}"
+            ));
+            exhausted_by(&snapshot, namespace, "count/replicasets.apps", count).is_some()
+        };
+        assert!(!is_exhausted("", "app", 1));
+        assert!(is_exhausted("", "app", 2));
+        assert!(!is_exhausted("", "other", 2));
+        assert!(!is_exhausted(", scopes: [BestEffort]", "app", 2));
+    }
+
+    #[test]
     fn a_full_quota_refuses_until_the_old_pod_is_gone() {
         let pod = container("");
         let message = "exceeded quota: q, requested: pods=1, used: pods=2, limited: pods=2";
