@@ -312,6 +312,7 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             names: &nodes::strip_kind_prefixes(&self.nodes),
             each: self.each,
             flags: &flags,
+            probes_webhooks: self.drain.allows_dry_runs(),
         };
         let choose = |snapshot: &Snapshot| self.selected_nodes(snapshot);
         let (reader, mut snapshot, nodes) =

@@ -60,7 +60,12 @@ impl ReadOnlyCommand for StuckArgs {
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         let flags = DrainFlags::default();
-        let query = reading::drain::DrainQuery { names: &[], each: false, flags: &flags };
+        let query = reading::drain::DrainQuery {
+            names: &[],
+            each: false,
+            flags: &flags,
+            probes_webhooks: false,
+        };
         let (reader, mut snapshot, _) =
             reading::drain::read_with_reader(connection, &query, select_held_nodes).await?;
         reader.read(&records::required_lists(&snapshot), &mut snapshot).await?;

@@ -202,7 +202,14 @@ impl ApiReader {
     /// Asks whether the user may create pods in a namespace. Unlike an attempt, this leaves no
     /// forbidden request in the audit log.
     pub(crate) async fn may_create_pods(&self, namespace: &str) -> bool {
-        self.may(json!({"verb": "create", "resource": "pods", "namespace": namespace})).await
+        self.creates_pods_everywhere.get() == Some(&true)
+            || self.may(json!({"verb": "create", "resource": "pods", "namespace": namespace})).await
+    }
+
+    /// Asks for all namespaces at once, so that [`Self::may_create_pods`] usually needs no request.
+    pub(crate) async fn prefetch_pod_permission(&self) {
+        let is_allowed = self.may(json!({"verb": "create", "resource": "pods"})).await;
+        self.creates_pods_everywhere.get_or_init(|| is_allowed);
     }
 
     pub(super) async fn may(&self, attributes: Value) -> bool {

@@ -70,6 +70,8 @@ pub struct ApiReader {
     server_time: OnceLock<(Timestamp, Timestamp)>,
     /// kubeadm's `controlPlaneEndpoint`.
     endpoint: OnceCell<Option<String>>,
+    /// Whether the user may create pods in every namespace, if that was asked.
+    creates_pods_everywhere: OnceLock<bool>,
     created_at: Instant,
     stats: Mutex<Vec<RequestStats>>,
 }
@@ -84,6 +86,7 @@ impl ApiReader {
             server_reached: AtomicBool::new(false),
             server_time: OnceLock::new(),
             endpoint: OnceCell::new(),
+            creates_pods_everywhere: OnceLock::new(),
             created_at: Instant::now(),
             stats: Mutex::default(),
         }

@@ -93,7 +93,12 @@ impl Question {
 
     pub(crate) async fn ask(mut self) -> Result<CurrentPreflight, Failure> {
         let (names, flags) = (nodes::strip_kind_prefixes(&self.request.nodes), &self.request.flags);
-        let query = reading::drain::DrainQuery { names: &names, each: false, flags };
+        let query = reading::drain::DrainQuery {
+            names: &names,
+            each: false,
+            flags,
+            probes_webhooks: false,
+        };
         let choose = |snapshot: &Snapshot| {
             nodes::resolve(&self.request.nodes, self.selector.as_ref(), snapshot)
         };

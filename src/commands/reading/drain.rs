@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use futures::future::OptionFuture;
+
 use crate::checks::present::controllers;
 use crate::cluster::config_maps::{AUTOSCALER_STATUS, KUBEADM_CONFIG};
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -20,7 +22,7 @@ use super::control_plane::read_installer_data;
 use super::drain_lists::{Drain, pods_on, victim_lists};
 use super::{
     add_ons, connect_and_read, fallback_namespace, in_namespaces, print_request_stats,
-    read_in_stages,
+    read_in_stages, webhooks,
 };
 
 /// Returns the RBAC permissions needed to predict a drain.
@@ -98,6 +100,8 @@ pub(crate) struct DrainQuery<'a> {
     pub each: bool,
     /// The `kubectl drain` flags.
     pub flags: &'a DrainFlags,
+    /// Whether a probe of the webhooks follows. Its permission is then requested with the lists.
+    pub probes_webhooks: bool,
 }
 
 /// Reads the objects for a drain. `choose` selects the nodes to drain from a snapshot that contains
@@ -163,6 +167,8 @@ pub(crate) async fn read_with_reader(
     let drain = Drain { nodes: &nodes, flags: &flags, namespaces: &namespaces };
     let has_control_plane = !query.each
         && nodes.iter().any(|node| control_plane::looks_like_control_plane(&snapshot, node));
+    let may_probe =
+        query.probes_webhooks && snapshot.deployments.loaded().iter().any(webhooks::is_probed);
     let lists = add_ons::read_with(&reader, &mut snapshot, |snapshot| {
         let mut lists = drain.lists(snapshot);
         if has_control_plane {
@@ -170,11 +176,11 @@ pub(crate) async fn read_with_reader(
         }
         lists
     });
+    let endpoint = OptionFuture::from(has_control_plane.then(|| reader.control_plane_endpoint()));
+    let permission = OptionFuture::from(may_probe.then(|| reader.prefetch_pod_permission()));
+    tokio::join!(lists, endpoint, permission).0?;
     if has_control_plane {
-        tokio::join!(lists, reader.control_plane_endpoint()).0?;
         read_installer_data(&reader, &mut snapshot).await?;
-    } else {
-        lists.await?;
     }
     if !namespaces.is_empty() {
         read_victims(&reader, &mut snapshot, drain, query.each).await?;

@@ -11,7 +11,7 @@ use crate::checks::join_names;
 use crate::cluster::dry_run_results::WebhookCall;
 use crate::cluster::live::ApiReader;
 use crate::cluster::live::dry_run::DryRunOutcome;
-use crate::cluster::objects::{Pod, Webhook};
+use crate::cluster::objects::{Deployment, Pod, Webhook};
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
 use crate::gpustack::components::ComponentId;
@@ -123,15 +123,20 @@ fn choose_probes(snapshot: &Snapshot, scope: ProbeScope<'_>) -> (Vec<String>, Ve
     (names, probes)
 }
 
+/// Returns whether the probe asks the webhooks of this Deployment.
+pub(super) fn is_probed(deployment: &Deployment) -> bool {
+    matches!(
+        ComponentId::from_deployment(deployment),
+        Some(ComponentId::Kueue | ComponentId::Worker)
+    )
+}
+
 fn probe_for(snapshot: &Snapshot, webhook: &Webhook, removed: Option<&[&Pod]>) -> Option<ProbePod> {
     // A webhook without an endpoint is known to be down.
     let endpoints = serving_pods(snapshot, webhook);
     let server = workloads::workload_key(snapshot, endpoints.first()?)?;
-    let component =
-        ComponentId::from_deployment(snapshot.deployments.find(&server.namespace, &server.name)?)?;
-    if !admission::fails_closed(webhook)
-        || !matches!(component, ComponentId::Kueue | ComponentId::Worker)
-    {
+    let deployment = snapshot.deployments.find(&server.namespace, &server.name)?;
+    if !admission::fails_closed(webhook) || !is_probed(deployment) {
         return None;
     }
 
