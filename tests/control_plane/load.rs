@@ -458,8 +458,17 @@ fn bind_placed_pods(state: &State, api: &Api) {
                 .is_err()
             {
                 nodes.push(node);
+            } else if has_host_port(pod) {
+                // A real kubelet would reject a second pod there, so the scheduler places the others.
+                nodes.retain(|other| *other != node);
             }
         }
         std::thread::sleep(Duration::from_millis(200));
     }
+}
+
+fn has_host_port(pod: &Value) -> bool {
+    let containers = pod["spec"]["containers"].as_array().into_iter().flatten();
+    let mut ports = containers.filter_map(|container| container["ports"].as_array()).flatten();
+    ports.any(|port| port["hostPort"].is_number())
 }
