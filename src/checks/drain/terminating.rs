@@ -64,9 +64,15 @@ fn stuck_pod_finding(
 ) -> Option<Finding> {
     let trace = context.trace;
     let end = trace.final_states.iter().find(|end| stays_terminating(trace, end, index))?;
-    let mut deletion_blockers = candidate.deletion_blockers.iter();
-    let blocker =
-        deletion_blockers.find(|blocker| !end.blocker_clears(&trace.model, index, blocker))?;
+    let blockers = &candidate.deletion_blockers;
+    let first_blocker =
+        blockers.iter().find(|blocker| !end.blocker_clears(&trace.model, index, blocker))?;
+    let pod_group = blockers.iter().find(|blocker| matches!(blocker, DeletionBlocker::PodGroup(_)));
+    // A pod group holds the pod even if Kueue wins its race with the drain.
+    let blocker = match pod_group {
+        Some(pod_group) if certainty != Certainty::Certain => pod_group,
+        _ => first_blocker,
+    };
     let update_hooks = UnavailableWebhooks::new(trace, end, &candidate.removal.update);
     let deletion_hooks = UnavailableWebhooks::new(trace, end, &candidate.removal.termination);
     let (code, why, remedy) = explain_blocker(context, blocker, &update_hooks, &deletion_hooks)?;
