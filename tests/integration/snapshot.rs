@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
+use std::sync::atomic::Ordering;
 
 use crate::support::api_server::{ApiServer, ListRequest, Reply, forbidden_response, is_kind};
 use crate::support::sample;
@@ -219,17 +220,17 @@ fn verbose_output_counts_every_request() {
         &["leases"],
         &["snapshot"],
     ] {
-        server.requests.lock().unwrap().clear();
         let output = run_binary(&[command, &[&kubeconfig, "-v"]].concat());
         let stderr = text(&output.stderr);
-        let lists = server.requests.lock().unwrap().len() as u64;
-        // The test server does not log the request for kubeadm's ConfigMap.
-        let configuration =
-            u64::from(stderr.contains("\n/api/v1/namespaces/kube-system/configmaps"));
+        let received = server.request_count.swap(0, Ordering::Relaxed);
+        let count_logged = |log: &str| log.matches(&server.address).count() as u64;
+        assert_eq!(count_logged(&stderr), received, "{command:?}: {stderr}");
+        // The probe of the webhooks follows the table.
+        let (before_table, _) = stderr.split_once("\nREQUEST ").unwrap();
         assert_eq!(
             request_row(command, &stderr, "in all")[0],
-            lists + 1 + configuration,
-            "{command:?}: the lists and /version: {stderr}"
+            count_logged(before_table),
+            "{command:?}: {stderr}"
         );
         if command[0] != "leases" {
             let all = request_row(command, &stderr, "/api/v1/pods");

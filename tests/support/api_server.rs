@@ -3,6 +3,7 @@
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
 use gpustack_ha::cluster::kinds::Kind;
@@ -36,6 +37,8 @@ pub struct ListRequest {
 pub struct ApiServer {
     pub address: String,
     pub requests: Arc<Mutex<Vec<ListRequest>>>,
+    /// The number of requests of any type. Each has its own connection.
+    pub request_count: Arc<AtomicU64>,
 }
 
 impl ApiServer {
@@ -48,13 +51,16 @@ impl ApiServer {
         let address = format!("http://{}", listener.local_addr().unwrap());
         let requests = Arc::new(Mutex::new(Vec::new()));
         let (log, shared) = (requests.clone(), Arc::new((objects, reply)));
+        let request_count = Arc::new(AtomicU64::new(0));
+        let counter = request_count.clone();
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
+                counter.fetch_add(1, Ordering::Relaxed);
                 let (log, shared) = (log.clone(), shared.clone());
                 std::thread::spawn(move || serve(stream, &shared.0, &shared.1, &log));
             }
         });
-        Self { address, requests }
+        Self { address, requests, request_count }
     }
 
     /// Writes a kubeconfig into `folder` and returns the `--kubeconfig` argument for it.
