@@ -158,6 +158,10 @@ impl Gap {
             Scope::Cluster | Scope::Node(_) => String::new(),
         };
         match missing.kind {
+            // A node failure asks for the PDB of one workload, which blocks nothing there.
+            Kind::PodDisruptionBudget if matches!(self.subjects, GapSubjects::One(_)) => {
+                format!("the PDBs{place} are the recommended ones")
+            }
             Kind::PodDisruptionBudget => format!("no PDB{place} protects {evicted}"),
             Kind::Pod if missing.reason == NotReadReason::OneNode => {
                 "each evicted workload has a Ready pod on another node".to_owned()

@@ -29,6 +29,11 @@ cases:
     findings: [failure-fewer-replicas: info]
     shows: [Replace a node that will not return]
     hides: [kubectl delete node]
+  two replicas are left, so the PDBs need not be read:
+    ask: [node-failure, n1]
+    without: [PodDisruptionBudget]
+    verdict: safe
+    exit: 0
   the audit passes:
     ask: [audit, --accept, by-design]
     verdict: safe

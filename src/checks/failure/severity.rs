@@ -108,7 +108,7 @@ fn loss_finding(
     one_stays_down: bool,
 ) -> Option<Finding> {
     let key = key_of(&row.recovery);
-    let is_timed = row.recovery.includes_startup || is_ready_once_running(context, row);
+    let is_timed = is_timed(context, row);
     let mut impact = facts.adjust(&key, impact(row, is_timed, one_stays_down));
     impact.waits_by_design = advice::waits_by_design(context, &row.recovery);
     let (code, certainty, message) =
@@ -186,6 +186,11 @@ fn describe_outage_end(context: &FailureContext<'_>, row: &WorkloadRecovery) -> 
     }
 }
 
+/// Returns whether the duration of the workload's outage is known.
+fn is_timed(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
+    row.recovery.includes_startup || is_ready_once_running(context, row)
+}
+
 /// Returns whether a new pod is Ready as soon as its containers run, so that little is missing from
 /// a time without its start-up.
 fn is_ready_once_running(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
@@ -251,6 +256,29 @@ pub(super) fn unread_services_gap(
     let missing = context.snapshot.services.in_namespace(&row.namespace).err()?;
     let gap = Gap::unread(format!("whether a Service needs {}", row.name), &missing);
     Some(gap.about(GapSubjects::One(workload_ref(&key_of(row)))).decisive())
+}
+
+/// Returns a gap for a loss that is only a note if the workload has the recommended PDB.
+pub(super) fn unread_budgets_gap(
+    context: &FailureContext<'_>,
+    row: &RecoveryRow,
+    facts: &Circumstances,
+) -> Option<Gap> {
+    let missing = context.snapshot.budgets.in_namespace(&row.recovery.namespace).err()?;
+    if !advice::waits_by_design(context, &row.recovery) {
+        return None;
+    }
+    let key = key_of(&row.recovery);
+    let impact = facts.adjust(&key, impact(row, is_timed(context, row), false));
+    let severity = |waits_by_design| {
+        let grade = WorkloadImpact { waits_by_design, ..impact }.grade(context.max_downtime);
+        grade.map(|grade| grade.severity)
+    };
+    if severity(true) == severity(false) {
+        return None;
+    }
+    let what = format!("whether {} has the recommended PDB", row.recovery.name);
+    Some(Gap::unread(what, &missing).about(GapSubjects::One(workload_ref(&key))).decisive())
 }
 
 fn grade_job(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Grade {
