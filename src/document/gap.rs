@@ -158,7 +158,7 @@ impl Gap {
             Scope::Cluster | Scope::Node(_) => String::new(),
         };
         match missing.kind {
-            // A node failure asks for the PDB of one workload, which blocks nothing there.
+            // In a node failure, a PDB blocks nothing. It only affects the severity.
             Kind::PodDisruptionBudget if matches!(self.subjects, GapSubjects::One(_)) => {
                 format!("the PDBs{place} are the recommended ones")
             }
