@@ -170,8 +170,11 @@ impl Cluster {
         for program in ["server", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
             let log = fs::read_to_string(self.folder.path().join(format!("{program}.log")))
                 .unwrap_or_default();
-            let lines: Vec<&str> =
-                log.lines().filter(|line| line.starts_with(['E', 'F', 'p'])).collect();
+            // The API server logs a failed webhook call only as a warning.
+            let is_error = |line: &&str| {
+                line.starts_with(['E', 'F', 'p']) || line.contains("Failed calling webhook")
+            };
+            let lines: Vec<&str> = log.lines().filter(is_error).collect();
             text.push_str(&format!(
                 "--- {program}\n{}\n",
                 lines[lines.len().saturating_sub(15)..].join("\n")
