@@ -120,6 +120,22 @@ impl MaintenanceTrial<'_> {
         }
     }
 
+    /// Makes the webhooks close each connection. Otherwise the API server calls a terminating pod
+    /// until it exits, and a call that is in progress then really fails.
+    fn disable_webhook_keep_alive(&self) {
+        for kind in ["mutating", "validating"] {
+            let list = format!("/apis/admissionregistration.k8s.io/v1/{kind}webhookconfigurations");
+            for mut configuration in self.api.list(&list) {
+                for webhook in configuration["webhooks"].as_array_mut().into_iter().flatten() {
+                    webhook["clientConfig"]["service"]["path"] = json!("/close");
+                }
+                let path = format!("{list}/{}", str_at(&configuration, "/metadata/name"));
+                let patch = json!({"webhooks": configuration["webhooks"]});
+                self.api.merge_patch(&path, &patch).expect("a webhook configuration");
+            }
+        }
+    }
+
     /// Checks that a drill drains the leader's node, measures the gap until another replica takes
     /// over, and uncordons the node.
     fn test_drill(&self, election: &Election, problems: &mut Vec<String>) {
@@ -127,6 +143,7 @@ impl MaintenanceTrial<'_> {
         if unconfirmed.exit != Some(2) || !unconfirmed.errors.contains("--yes") {
             problems.push(format!("a drill without a terminal: exit {:?}", unconfirmed.exit));
         }
+        self.disable_webhook_keep_alive();
         for seconds in [0, 5, 20] {
             election.set_gap(seconds);
             self.delay_stops();
