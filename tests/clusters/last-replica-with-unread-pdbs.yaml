@@ -20,3 +20,14 @@ cases:
     exit: 3
     notAssessed: [has the recommended PDB]
     shows: [the PDBs are the recommended ones]
+  the loss is accepted, so unread PDBs change nothing:
+    ask: [node-failure, n1, --accept=failure-fewer-replicas]
+    without: [PodDisruptionBudget]
+    verdict: safe
+    exit: 0
+  the loss is accepted only for another workload:
+    ask: [node-failure, n1, --accept=failure-fewer-replicas=other]
+    without: [PodDisruptionBudget]
+    verdict: unknown
+    exit: 3
+    notAssessed: [has the recommended PDB]

@@ -115,7 +115,9 @@ impl<'a> FailureContext<'a> {
         gaps.extend(
             rows.iter().filter_map(|row| severity::unread_services_gap(self, &row.recovery)),
         );
-        gaps.extend(rows.iter().filter_map(|row| severity::unread_budgets_gap(self, row, &facts)));
+        gaps.extend(
+            rows.iter().filter_map(|row| severity::unread_budgets_gap(self, row, &facts, accept)),
+        );
         for id in self.failure.nodes.iter() {
             let node = self.model.placement.node(id);
             if current::has_failed(node.node()) {

@@ -10,6 +10,7 @@ use crate::checks::workload_ref;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
+use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::{Gap, GapSubjects};
@@ -258,11 +259,13 @@ pub(super) fn unread_services_gap(
     Some(gap.about(GapSubjects::One(workload_ref(&key_of(row)))).decisive())
 }
 
-/// Returns a gap for a loss that is only a note if the workload has the recommended PDB.
+/// Returns a gap for a loss that is only a note if the workload has the recommended PDB. An
+/// accepted loss has no gap, because its severity changes no verdict.
 pub(super) fn unread_budgets_gap(
     context: &FailureContext<'_>,
     row: &RecoveryRow,
     facts: &Circumstances,
+    accept: &[AcceptRule],
 ) -> Option<Gap> {
     let missing = context.snapshot.budgets.in_namespace(&row.recovery.namespace).err()?;
     if !advice::waits_by_design(context, &row.recovery) {
@@ -274,7 +277,9 @@ pub(super) fn unread_budgets_gap(
         let grade = WorkloadImpact { waits_by_design, ..impact }.grade(context.max_downtime);
         grade.map(|grade| grade.severity)
     };
-    if severity(true) == severity(false) {
+    let loss = loss_finding(context, row, facts, false);
+    let is_accepted = loss.is_some_and(|loss| accept.iter().any(|rule| rule.matches(&loss)));
+    if is_accepted || severity(true) == severity(false) {
         return None;
     }
     let what = format!("whether {} has the recommended PDB", row.recovery.name);
