@@ -193,3 +193,30 @@ impl Gap {
         Self { decisive: true, ..self }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_condition_for_unread_pdbs_depends_on_the_subjects() {
+        let missing = NotRead {
+            kind: Kind::PodDisruptionBudget,
+            scope: Scope::Namespace("shop".to_owned()),
+            reason: NotReadReason::NotInFiles,
+        };
+        let gap = Gap::unread("which PDBs exist", &missing);
+        assert_eq!(gap.describe_when_harmless("web"), "no PDB in namespace shop protects web");
+
+        let workload = ObjectRef {
+            kind: "Deployment".to_owned(),
+            namespace: Some("shop".to_owned()),
+            name: "web".to_owned(),
+        };
+        let gap = gap.about(GapSubjects::One(workload));
+        assert_eq!(
+            gap.describe_when_harmless("web"),
+            "the PDBs in namespace shop are the recommended ones"
+        );
+    }
+}

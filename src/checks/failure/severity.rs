@@ -259,8 +259,8 @@ pub(super) fn unread_services_gap(
     Some(gap.about(GapSubjects::One(workload_ref(&key_of(row)))).decisive())
 }
 
-/// Returns a gap for a loss that is only a note if the workload has the recommended PDB. An
-/// accepted loss has no gap, because its severity changes no verdict.
+/// Returns a gap if the severity of a loss depends on a PDB that was not read. An accepted loss has
+/// no gap, because its severity does not affect the verdict.
 pub(super) fn unread_budgets_gap(
     context: &FailureContext<'_>,
     row: &RecoveryRow,
