@@ -307,8 +307,8 @@ impl Case {
                 ));
             }
         }
-        if answer.document.is_some() && formats == Formats::JsonAndText {
-            problems.extend(wording::wording_problems(document, &answer.page, &input.objects));
+        for page in answer.pages() {
+            problems.extend(wording::wording_problems(document, page, &input.objects));
         }
         let text = Vec::from_iter(answer.page.split_whitespace()).join(" ");
         let first = text.split(" To do: ").next().unwrap_or_default();

@@ -143,12 +143,8 @@ fn check_against_reality(file: &RecordingFile, formats: Formats) -> Result<(), F
     if answer.exit != default_exit_code(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
     }
-    if formats == Formats::JsonAndText {
-        problems.extend(wording::wording_problems(
-            document,
-            &answer.page,
-            &recording.input.objects,
-        ));
+    for page in answer.pages() {
+        problems.extend(wording::wording_problems(document, page, &recording.input.objects));
     }
     fail_on_problems(problems)
 }
@@ -170,12 +166,11 @@ fn check_wording(recording: &Recording) -> Result<(), Failed> {
     for line in ["--each", "drain-plan", "audit", "verify", "placement -A", "pdb -A", "leases -A"] {
         let arguments: Vec<_> = line.split(' ').chain(["--complete"]).map(str::to_owned).collect();
         let answer = recording.input.run_in_process(&arguments, Formats::JsonAndText)?;
-        let found = wording::wording_problems(
-            answer.require_document()?,
-            &answer.page,
-            &recording.input.objects,
-        );
-        problems.extend(found.iter().map(|problem| format!("{}: {problem}", arguments[0])));
+        for page in answer.pages() {
+            let objects = &recording.input.objects;
+            let found = wording::wording_problems(answer.require_document()?, page, objects);
+            problems.extend(found.iter().map(|problem| format!("{}: {problem}", arguments[0])));
+        }
     }
     fail_on_problems(problems)
 }

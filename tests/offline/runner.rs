@@ -69,8 +69,10 @@ pub struct CommandResult {
     pub exit: i32,
     /// The JSON output, or `None` if there was none.
     pub document: Option<Value>,
-    /// The text output, if it was requested.
+    /// The text output, if it was requested. It is that for objects on standard input.
     pub page: String,
+    /// The text output for objects in a file, if it differs. Only that can offer `values generate`.
+    pub file_page: Option<String>,
     /// Standard error. In-process it holds only the error that ended the command.
     pub errors: String,
 }
@@ -79,6 +81,12 @@ impl CommandResult {
     /// Returns the verdict, or `none` if there is no document.
     pub fn verdict(&self) -> &str {
         self.document.as_ref().and_then(|document| document["verdict"].as_str()).unwrap_or("none")
+    }
+
+    /// Returns each text that a user can get for this answer.
+    pub fn pages(&self) -> impl Iterator<Item = &str> {
+        let pages = std::iter::once(&self.page).chain(&self.file_page);
+        pages.map(String::as_str).filter(|page| !page.is_empty())
     }
 
     /// Returns the document, or an error if there is none.
@@ -214,7 +222,7 @@ impl Input {
             true => String::from_utf8(self.run_binary(arguments, "table", Some(COLUMNS))?.stdout)?,
             false => String::new(),
         };
-        check_invariants(arguments, CommandResult { exit, document, page, errors })
+        check_invariants(arguments, CommandResult { exit, document, page, file_page: None, errors })
     }
 
     /// Runs the binary with `-o format`, as on a terminal of this width.
@@ -306,34 +314,58 @@ fn evaluate<Q: ReadOnlyCommand>(
         Ok(assessed) => assessed,
         Err(failure) => {
             let (exit, errors) = (failure.exit_code.into(), failure.format_error());
-            return Ok(CommandResult { exit, document: None, page: String::new(), errors });
+            let (document, page, file_page) = Default::default();
+            return Ok(CommandResult { exit, document, page, file_page, errors });
         }
     };
-    let (mut json, mut page) = (Vec::new(), Vec::new());
+    let mut json = Vec::new();
     match formats {
         Formats::Verdicts => serde_json::to_writer(&mut json, &document)?,
         _ => output::write(&document, flags.output, &PageOptions::default(), &mut json)?,
     }
+    let (mut page, mut file_page) = (String::new(), None);
     if formats == Formats::JsonAndText {
-        let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
-        let options = PageOptions::default();
-        terminal::write(&document.page(&options), &style, &mut page)?;
-        let mut others = Vec::new();
-        for (name, output) in OTHER_FORMATS {
-            let mut text = Vec::new();
-            let flags = OutputFlags { output, ..flags.output.clone() };
-            output::write(&document, &flags, &options, &mut text)?;
-            others.push((name, String::from_utf8(text)?));
+        page = render(&document, flags.output, &PageOptions::default())?;
+        // `values generate` has no `--with`.
+        if flags.with.is_empty() {
+            let generate_args = Some(vec!["-f cluster.json".to_owned()]);
+            let options = PageOptions { generate_args, ..PageOptions::default() };
+            if default_text(&document, &options)? != page {
+                file_page = Some(render(&document, flags.output, &options)?);
+            }
         }
-        let page = String::from_utf8_lossy(&page);
-        crate::fail_on_problems(crate::screen_laws::format_violations(&page, &others))?;
     }
     Ok(CommandResult {
         exit: pipeline::exit_code(command, &document, verdict).into(),
         document: Some(serde_json::from_slice(&json)?),
-        page: String::from_utf8(page)?,
+        page,
+        file_page,
         errors: String::new(),
     })
+}
+
+/// Returns the default text, and checks that the other formats agree with it.
+fn render(
+    document: &impl Report,
+    flags: &OutputFlags,
+    options: &PageOptions,
+) -> Result<String, Failed> {
+    let page = default_text(document, options)?;
+    let mut others = Vec::new();
+    for (name, output) in OTHER_FORMATS {
+        let mut text = Vec::new();
+        output::write(document, &OutputFlags { output, ..flags.clone() }, options, &mut text)?;
+        others.push((name, String::from_utf8(text)?));
+    }
+    crate::fail_on_problems(crate::screen_laws::format_violations(&page, &others))?;
+    Ok(page)
+}
+
+fn default_text(document: &impl Report, options: &PageOptions) -> Result<String, Failed> {
+    let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
+    let mut text = Vec::new();
+    terminal::write(&document.page(options), &style, &mut text)?;
+    Ok(String::from_utf8(text)?)
 }
 
 /// Checks what must hold for every document.
@@ -356,14 +388,13 @@ fn check_invariants(arguments: &[String], answer: CommandResult) -> Result<Comma
     if let Some(violation) = is_one_answer.then(|| laws::check_risks(document).pop()).flatten() {
         return Err(violation.into());
     }
-    if !answer.page.is_empty() && !arguments.iter().any(|argument| argument == "--by-namespace") {
-        crate::fail_on_problems(crate::screen_laws::violations(document, &answer.page))?;
-    }
-    let has_page = is_one_answer && !answer.page.is_empty();
-    if let Some(hidden) =
-        has_page.then(|| laws::check_nothing_hidden(document, &answer.page).pop()).flatten()
-    {
-        return Err(hidden.into());
+    for page in answer.pages() {
+        if !arguments.iter().any(|argument| argument == "--by-namespace") {
+            crate::fail_on_problems(crate::screen_laws::violations(document, page))?;
+        }
+        if is_one_answer {
+            crate::fail_on_problems(laws::check_nothing_hidden(document, page))?;
+        }
     }
     let mut findings = document["findings"].as_array().into_iter().flatten();
     if schema == "drain-preflight"
