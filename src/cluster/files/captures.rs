@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Condition, Meta, Node, Pod};
+use crate::cluster::objects::{Meta, Node, NodeCondition, Pod};
 use crate::cluster::snapshot::NotReadReason;
 
 /// Number of namespaces in every cluster, including `default`
@@ -266,9 +266,7 @@ fn placeholder_node(name: &str, is_ready: bool) -> Node {
     let mut node = Node::default();
     name.clone_into(&mut node.metadata.name);
     if is_ready {
-        let ready =
-            Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() };
-        node.status.conditions = vec![ready].into();
+        node.status.conditions = vec![NodeCondition::ready()].into();
     }
     node
 }

@@ -37,6 +37,7 @@ struct ManagedSummary {
     removed: Option<u8>,
     cordon: Option<CordonRecord>,
     /// The entries of a workload or a PDB. The first is that of its creator, who owns the selector.
+    /// Only that one has a time, which is the newest of all.
     workload: Vec<Entry>,
     /// The other entries of this plugin, which prove a recorded change.
     own: Vec<Entry>,
@@ -79,6 +80,11 @@ impl ManagedFields {
 
     fn workload(&self) -> Option<(&Entry, &[Entry])> {
         self.0.as_ref()?.workload.split_first()
+    }
+
+    /// Returns when a manager of a workload's spec last wrote to it. Older snapshots lack that.
+    pub(crate) fn last_write(&self) -> Time {
+        self.workload().map(|(creator, _)| creator.time).unwrap_or_default()
     }
 
     /// Returns the pod spec fields, and `strategy`, that were set by managers other than the
@@ -272,11 +278,12 @@ fn workload_entries(mut entries: Vec<Entry>) -> Vec<Entry> {
     if let Some(template) = &mut creator.fields.spec.template {
         *template = FieldSet::default();
     }
+    creator.time = entries.iter().map(|entry| entry.time).max().unwrap_or_default();
     entries.retain(|entry| {
         entry.fields.spec.selector.is_none() && entry.fields.spec != SpecFields::default()
     });
-    entries.insert(0, creator);
     entries.iter_mut().for_each(|it| it.time = Time::default());
+    entries.insert(0, creator);
     entries
 }
 
@@ -380,6 +387,18 @@ mod tests {
         )
         .unwrap();
         assert_eq!(removed(&kept), Some("autoscaling/v2beta2"));
+    }
+
+    #[test]
+    fn keeps_the_time_of_the_last_write_to_a_spec() {
+        let read = |text: &str| serde_json::from_str::<ManagedFields>(text).unwrap();
+        let managed = read(
+            r#"[{"manager": "helm", "time": "2026-01-01T00:00:00Z", "fieldsV1": {"f:spec": {"f:selector": {}, "f:template": {}}}},
+                {"manager": "kubectl-set", "time": "2026-01-02T00:00:00Z", "fieldsV1": {"f:spec": {"f:template": {}}}},
+                {"manager": "controller", "time": "2026-01-03T00:00:00Z", "fieldsV1": {"f:status": {}}}]"#,
+        );
+        assert_eq!(managed.last_write().get().unwrap().to_string(), "2026-01-02T00:00:00Z");
+        assert_eq!(read(&serde_json::to_string(&managed).unwrap()), managed);
     }
 
     #[test]

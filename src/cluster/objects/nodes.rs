@@ -36,8 +36,10 @@ slim! {
     struct NodeStatus {
         /// Total resources that pods can request.
         allocatable: Shared<ResourceList>,
+        /// The same, with the devices that are unhealthy. Older snapshots lack it.
+        capacity: Shared<ResourceList>,
         /// Conditions, including `Ready`.
-        conditions: Shared<Vec<Condition>>,
+        conditions: Shared<Vec<NodeCondition>>,
         addresses: Shared<Vec<NodeAddress>>,
         features: NodeFeatures,
         /// Handlers that the container runtime supports; empty if it does not report them.
@@ -47,6 +49,20 @@ slim! {
         images: Shared<Vec<ContainerImage>>,
         /// Kubelet features that pods may require.
         declared_features: Shared<Vec<String>>,
+    }
+
+    /// A condition of a node.
+    struct NodeCondition {
+        kind as "type": Shared<String>,
+        /// `True`, `False` or `Unknown`.
+        status: Shared<String>,
+        reason: Shared<String>,
+        /// The text is untrusted.
+        message: Shared<String>,
+        /// When the kubelet last reported it.
+        last_heartbeat_time: Time,
+        /// Older snapshots lack it.
+        last_transition_time: Time,
     }
 
     /// Features of a node's container runtime.
@@ -189,6 +205,13 @@ slim! {
     struct NamespaceStatus {
         /// `Active` or `Terminating`.
         phase: String,
+    }
+}
+
+impl NodeCondition {
+    /// Returns the Ready condition of a node that works.
+    pub(crate) fn ready() -> Self {
+        Self { kind: "Ready".into(), status: "True".into(), ..Self::default() }
     }
 }
 

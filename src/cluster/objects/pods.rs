@@ -99,6 +99,8 @@ slim! {
     struct ContainerWaiting {
         /// Such as `CrashLoopBackOff`, `ImagePullBackOff`.
         reason: String,
+        /// The kubelet's explanation. The text is untrusted, and older snapshots lack it.
+        message: String,
     }
 
     /// A status condition.
@@ -110,8 +112,6 @@ slim! {
         reason: Shared<String>,
         /// Human-readable message; untrusted text.
         message: Shared<String>,
-        /// When the kubelet last reported it. Only a node's conditions have it.
-        last_heartbeat_time: Time,
     }
 }
 
@@ -203,7 +203,8 @@ fn is_on_first_start(status: &ContainerStatus) -> bool {
 /// A pod.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Pod {
-    /// Metadata without the UID and the creation time, which no rule reads for a pod.
+    /// Metadata without the UID. It has the creation time only if the pod has no node, because pods
+    /// with equal metadata share it. The status dates any other pod.
     pub metadata: Meta,
     /// The node that the pod is bound to; empty if it is unscheduled.
     pub node_name: Shared<String>,
@@ -380,12 +381,10 @@ impl Serialize for BoundSpec {
 impl<'de> Deserialize<'de> for Pod {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let WrittenPod { metadata, spec, status } = Deserialize::deserialize(deserializer)?;
+        let creation_timestamp =
+            if spec.node_name.is_empty() { metadata.creation_timestamp } else { Time::default() };
         Ok(Self {
-            metadata: Meta::from(ObjectMeta {
-                uid: String::new(),
-                creation_timestamp: Time::default(),
-                ..metadata
-            }),
+            metadata: Meta::from(ObjectMeta { uid: String::new(), creation_timestamp, ..metadata }),
             node_name: spec.node_name,
             spec: spec.spec,
             status: status.into(),

@@ -154,7 +154,7 @@ impl TimedList for TimedConditions {
         let mut list = Vec::with_capacity(written.len());
         for WrittenCondition { kind, status, reason, message, last_transition_time } in written {
             times.record(&kind, &status, last_transition_time);
-            list.push(Condition { kind, status, reason, message, ..Condition::default() });
+            list.push(Condition { kind, status, reason, message });
         }
         Ok(Self { list: list.into(), times })
     }

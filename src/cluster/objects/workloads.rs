@@ -6,7 +6,7 @@ use super::WrittenCondition;
 use super::slim::slim;
 use super::{
     Condition, DigestedTemplate, IntOrPercent, LabelSelector, Meta, PersistentVolumeClaimSpec,
-    PodSpec, ReloaderFacts, SecurityFacts, SelectorOperator, StringMap, TemplateDigest,
+    PodSpec, ReloaderFacts, SecurityFacts, SelectorOperator, StringMap, TemplateDigest, Time,
 };
 
 slim! {
@@ -67,14 +67,31 @@ slim! {
         partition: Option<i64>,
     }
 
-    /// Counts that the workload controllers report.
+    /// The status of a Deployment.
     struct WorkloadStatus {
         replicas: i64,
         ready_replicas: i64,
+        /// The pods that have been Ready for `minReadySeconds`. Older snapshots lack it.
+        available_replicas: i64,
         /// The pods with the current template. Older snapshots lack it.
         updated_replicas: i64,
         /// The generation that this status was computed for.
         observed_generation: i64,
+        /// Older snapshots lack them.
+        conditions: Vec<DeploymentCondition>,
+    }
+
+    /// A condition of a Deployment.
+    struct DeploymentCondition {
+        /// `Available`, `Progressing` or `ReplicaFailure`.
+        kind as "type": Shared<String>,
+        status: Shared<String>,
+        reason: Shared<String>,
+        /// The text is untrusted.
+        message: String,
+        /// For `Progressing`, the last time at which the rollout advanced.
+        last_update_time: Time,
+        last_transition_time: Time,
     }
 
     /// A ReplicaSet, or a ReplicationController read as one.
@@ -118,6 +135,8 @@ slim! {
         persistent_volume_claim_retention_policy: ClaimRetentionPolicy,
         /// `RollingUpdate` (also when empty) or `OnDelete`.
         update_strategy: DeploymentStrategy,
+        /// Older snapshots lack it.
+        min_ready_seconds: i64,
     }
 
     /// The retention policy for the claims of a StatefulSet's pods.
@@ -140,6 +159,10 @@ slim! {
         update_revision: String,
         /// Pods of the current revision.
         current_replicas: i64,
+        /// The pods that exist. The API server always writes it, but older snapshots lack it.
+        replicas: Option<i64>,
+        /// Older snapshots lack it.
+        observed_generation: i64,
     }
 
     /// A template for a per-pod PVC.
@@ -163,6 +186,8 @@ slim! {
         number_ready: i64,
         /// Number of those nodes whose pod has the current template.
         updated_number_scheduled: i64,
+        /// Older snapshots lack it.
+        observed_generation: i64,
     }
 
     /// The spec of a DaemonSet.
@@ -171,6 +196,8 @@ slim! {
         template via DigestedTemplate: PodTemplate,
         /// `RollingUpdate` (also when empty) or `OnDelete`.
         update_strategy: DeploymentStrategy,
+        /// Older snapshots lack it.
+        min_ready_seconds: i64,
     }
 
     /// A Job.

@@ -32,6 +32,7 @@ messages! {
         1 "name": Text,
         3 "namespace": Text,
         7 "generation": Number,
+        8 "creationTimestamp": Time,
         9 "deletionTimestamp": Time,
         11 "labels": Map(&Text),
         12 "annotations": Map(&Text),
@@ -410,6 +411,7 @@ messages! {
     }
     WAITING = ContainerStateWaiting {
         1 "reason": Text,
+        2 "message": Text,
     }
     LIST_META = ListMeta {
         3 "continue": Text,

@@ -10,7 +10,7 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use foldhash::{HashMap, HashSet};
 
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{Condition, LabelSelector, Node, Pod};
+use crate::cluster::objects::{LabelSelector, Node, NodeCondition, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::cache::Cache;
 use crate::kubernetes::label_index::LabelIndex;
@@ -129,8 +129,7 @@ pub struct Placement<'a> {
 static PLACEHOLDER_NODE: LazyLock<Node> = LazyLock::new(|| {
     let mut node = Node::default();
     "another node".clone_into(&mut node.metadata.name);
-    let ready = Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() };
-    node.status.conditions = vec![ready].into();
+    node.status.conditions = vec![NodeCondition::ready()].into();
     node
 });
 

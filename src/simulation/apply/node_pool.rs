@@ -2,7 +2,7 @@
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
+use crate::cluster::objects::{CsiNode, Node, NodeCondition, Pod};
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement};
 use crate::kubernetes::taints::{self, LEAVING_TAINT};
@@ -36,11 +36,7 @@ pub(crate) fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]
     let kept = old.spec.taints.iter().filter(|taint| !taints::is_temporary(&taint.key));
     node.spec.taints = kept.cloned().collect::<Vec<_>>().into();
     let others = old.status.conditions.iter().filter(|condition| condition.kind != "Ready");
-    let ready = Condition {
-        kind: "Ready".to_owned().into(),
-        status: "True".to_owned().into(),
-        ..Condition::default()
-    };
+    let ready = NodeCondition::ready();
     node.status.conditions = others.cloned().chain([ready]).collect::<Vec<_>>().into();
     snapshot.objects.nodes.upsert_all(vec![node]);
     if let Some(drivers) = snapshot.csi_nodes.find("", &old.metadata.name) {

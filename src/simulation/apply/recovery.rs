@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::{Condition, Pod};
+use crate::cluster::objects::{Condition, NodeCondition, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
@@ -19,7 +19,7 @@ pub(crate) fn recover(
     let mut new = old.clone();
     let revived =
         names.iter().filter_map(|name| old.nodes.find("", name)).cloned().map(|mut node| {
-            node.status.conditions = vec![ready_condition()].into();
+            node.status.conditions = vec![NodeCondition::ready()].into();
             node.spec.taints.retain(|taint| !nodes::CONDITION_TAINTS.contains(&taint.key.as_str()));
             node
         });

@@ -164,8 +164,7 @@ impl Workload {
     pub(crate) fn counts_crashing_pods(&self) -> bool {
         let counts_at_once = match self {
             Self::Deployment(it) => it.spec.min_ready_seconds == 0,
-            // Its `minReadySeconds` is not read, so the worse case is assumed.
-            Self::DaemonSet(_) => self.surges(),
+            Self::DaemonSet(set) => set.spec.min_ready_seconds == 0 && self.surges(),
             Self::StatefulSet(_) | Self::Groups(_) => false,
         };
         counts_at_once && startup::is_ready_once_started(&self.template().spec)
