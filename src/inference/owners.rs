@@ -136,7 +136,7 @@ impl InferredControllers {
                     desired_number_scheduled: count,
                     number_ready: count_ready(pods),
                     updated_number_scheduled: count,
-                    ..Default::default()
+                    ..DaemonSetStatus::default()
                 },
             }),
             Kind::Job => self.jobs.push(Job {
@@ -293,7 +293,7 @@ fn infer_stateful_set(
         update_revision: update.to_owned(),
         // Assume the default partition of 0.
         current_replicas: 0,
-        ..Default::default()
+        ..StatefulSetStatus::default()
     });
     // A claim from a volume claim template is named `<volume>-<pod>`.
     let is_template_claim = |volume: &str, claim: &str| {

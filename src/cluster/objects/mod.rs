@@ -79,6 +79,7 @@ pooled!(
     ResourceRequirements,
     SecurityContext,
     Vec<Condition>: shrink_to_fit,
+    Vec<NodeCondition>: shrink_to_fit,
     Vec<Container>: shrink_to_fit,
     Vec<ContainerImage>: shrink_to_fit,
     Vec<ContainerPort>: shrink_to_fit,

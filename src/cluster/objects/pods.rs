@@ -117,7 +117,7 @@ slim! {
 
 impl Pod {
     /// Returns whether the condition of type `kind` is `True`.
-    fn has_condition(&self, kind: &str) -> bool {
+    pub(crate) fn has_condition(&self, kind: &str) -> bool {
         self.status
             .conditions
             .iter()
