@@ -93,6 +93,7 @@ fn compare_replicas(snapshot: &Snapshot, key: &WorkloadKey, reported: i64) -> Op
         ));
     }
 
+    let created = pods.len();
     pods.retain(|pod| !pod.is_finished() && !pod.metadata.is_terminating());
     let desired = workloads::desired_replicas(snapshot, key)?;
     let owner = owner_name(pods.first()?)?;
@@ -103,8 +104,15 @@ fn compare_replicas(snapshot: &Snapshot, key: &WorkloadKey, reported: i64) -> Op
         .replica_sets
         .find(&key.namespace, owner)
         .is_some_and(|set| set.spec.replicas == Some(desired));
+    // So does a StatefulSet whose own status lacks them.
+    let reports_missing = snapshot.stateful_sets.find(&key.namespace, owner).is_some_and(|set| {
+        let reported = set.status.replicas.and_then(|count| usize::try_from(count).ok());
+        reported.is_some_and(|count| (pods.len()..=created).contains(&count))
+            && set.status.observed_generation >= set.metadata.generation
+    });
     let desired = usize::try_from(desired).ok()?;
-    if desired == pods.len() || !is_settled || is_trying {
+    if desired == pods.len() || !is_settled || is_trying || reports_missing && desired > pods.len()
+    {
         return None;
     }
     Some(format!(

@@ -176,6 +176,15 @@ pub(crate) fn format_minutes(minutes: u64) -> String {
     }
 }
 
+/// Formats how long something has lasted, in minutes, hours or days.
+pub(crate) fn format_age(seconds: i64) -> String {
+    match seconds {
+        ..6000 => format!("{} min", seconds.max(0) / 60),
+        6000..172_800 => format!("{} h", (seconds + 1800) / 3600),
+        _ => format!("{} days", seconds / 86_400),
+    }
+}
+
 /// Returns the names of workloads. Where two are equal, it adds the namespace, and then the kind.
 pub(crate) fn distinct_names<'k>(keys: impl IntoIterator<Item = &'k WorkloadKey>) -> Vec<String> {
     let keys: Vec<&WorkloadKey> = keys.into_iter().collect();

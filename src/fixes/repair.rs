@@ -106,6 +106,18 @@ pub(crate) fn undo_rollout(
     Ok(PlanAction::UndoRollout(key.into()))
 }
 
+/// Resumes a paused Deployment.
+///
+/// # Errors
+/// Fails if its owner reverts that.
+pub(crate) fn resume_rollout(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+) -> Result<PlanAction, Blocker> {
+    Owner::of_workload(context, key).cost_of_editing("paused")?;
+    Ok(kubectl(["rollout", "resume", &key.kubectl_ref(), "-n", &key.namespace]))
+}
+
 /// Sets a label in the pod template of a Deployment.
 ///
 /// # Errors

@@ -1,15 +1,16 @@
 //! Finds why an existing pod does not work, and tells a stuck pod from one that is starting.
+//! `simulation::health` builds the state of a whole workload from that.
 //!
 //! The waiting reasons are those of `pkg/kubelet/images/types.go` and
 //! `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
 use crate::cluster::objects::Meta;
-use crate::cluster::objects::{ContainerStatus, Node, Pod};
+use crate::cluster::objects::{Condition, ContainerStatus, ContainerWaiting, Node, Pod, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::crash_loops;
 
 use super::host_ports::{self, BoundPort};
-use super::{clock, probes, startup};
+use super::{clock, probes, scheduling, startup};
 
 /// The time that any pod may take to start or to stop. It is the default `progressDeadlineSeconds`.
 pub(crate) const MIN_PATIENCE_SECONDS: u32 = 600;
@@ -27,7 +28,7 @@ pub(crate) enum PodFault<'a> {
         container: &'a str,
     },
     Config {
-        reason: &'a str,
+        container: &'a str,
     },
     HostPort,
     Crash {
@@ -36,6 +37,7 @@ pub(crate) enum PodFault<'a> {
     NodeDown {
         node: &'a str,
     },
+    /// The scheduler has found no node, or has not bound the pod for longer than a start takes.
     Unschedulable,
     /// It has not been Ready for longer than a start takes.
     Unready,
@@ -108,16 +110,16 @@ pub(crate) fn fault<'a>(
         return clock::has_passed(snapshot, None, end)?.then_some(PodFault::Terminating);
     }
     if pod.node().is_none() {
-        let mut conditions = pod.status.conditions.iter();
-        let is_refused = conditions.any(|condition| condition.reason == "Unschedulable");
-        return is_refused.then_some(PodFault::Unschedulable);
+        let is_refused = scheduling_failure(pod).is_some_and(|why| why.reason == "Unschedulable");
+        let is_forgotten = !is_queued(pod) && is_overdue(snapshot, pod, 0) == Some(true);
+        return (is_refused || is_forgotten).then_some(PodFault::Unschedulable);
     }
 
-    if let Some((container, _)) = find_waiting(pod, &IMAGE_ERRORS) {
+    if let Some(container) = find_waiting(pod, &IMAGE_ERRORS) {
         return Some(PodFault::Image { container });
     }
-    if let Some((_, reason)) = find_waiting(pod, &CONFIG_ERRORS) {
-        return Some(PodFault::Config { reason });
+    if let Some(container) = find_waiting(pod, &CONFIG_ERRORS) {
+        return Some(PodFault::Config { container });
     }
     if taken_host_port(snapshot, pod).is_some() {
         return Some(PodFault::HostPort);
@@ -128,6 +130,90 @@ pub(crate) fn fault<'a>(
         return Some(PodFault::Crash { container: &status.name });
     }
     (is_overdue(snapshot, pod, peer_seconds) == Some(true)).then_some(PodFault::Unready)
+}
+
+/// Returns the condition in which a scheduler says why a pod has no node.
+pub(crate) fn scheduling_failure(pod: &Pod) -> Option<&Condition> {
+    let mut conditions = pod.status.conditions.iter();
+    conditions.find(|condition| condition.kind == "PodScheduled" && condition.status != "True")
+}
+
+/// Returns whether a pod waits on purpose. Batch schedulers such as Volcano keep their queue as
+/// unschedulable pods. A pod without a condition shows that its scheduler has not seen it.
+pub(crate) fn is_queued(pod: &Pod) -> bool {
+    let is_marked =
+        scheduling::other_scheduler(&pod.spec).is_some() && !pod.status.conditions.is_empty();
+    pod.node().is_none() && (scheduling::is_gated(&pod.spec) || is_marked)
+}
+
+/// The step of its start that a pod with a node has not passed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StartStep<'a> {
+    /// The init container with this name runs.
+    Init(&'a str),
+    Waiting(&'a ContainerWaiting),
+    /// The container with this name runs, and is not ready.
+    Probe(&'a str),
+    /// The readiness gate with this condition is closed.
+    Gate(&'a str),
+    /// Its kubelet has reported no container that is not ready.
+    Unreported,
+}
+
+pub(crate) fn start_step(pod: &Pod) -> StartStep<'_> {
+    let Some(status) = crash_loops::unfinished_containers(pod).find(|status| !status.ready) else {
+        let gates = pod.spec.readiness_gates.iter().map(|gate| gate.condition_type.as_str());
+        let mut closed = gates.filter(|gate| !pod.has_condition(gate));
+        return match closed.next() {
+            Some(gate) if pod.status.phase == "Running" => StartStep::Gate(gate),
+            _ => StartStep::Unreported,
+        };
+    };
+    match &status.state.waiting {
+        Some(waiting) => StartStep::Waiting(waiting),
+        None if is_init_container(pod, &status.name) => StartStep::Init(&status.name),
+        None => StartStep::Probe(&status.name),
+    }
+}
+
+/// Returns whether a container has to finish before the others start. A sidecar does not.
+pub(crate) fn is_init_container(pod: &Pod, name: &str) -> bool {
+    let mut containers = pod.spec.init_containers.iter();
+    containers.any(|spec| spec.name == name && spec.restart_policy.as_deref() != Some("Always"))
+}
+
+/// Returns why the container with this name does not run.
+pub(crate) fn waiting_state<'a>(pod: &'a Pod, container: &str) -> Option<&'a ContainerWaiting> {
+    statuses(pod).find(|status| status.name == container)?.state.waiting.as_ref()
+}
+
+/// Returns the second since which a pod has not been Ready.
+fn unready_since(pod: &Pod) -> Option<i64> {
+    let times = pod.status.times;
+    if let Some(second) = times.unready {
+        return Some(second.get().into());
+    }
+    // Older snapshots lack that time. Only a Pending pod is known to have never been Ready.
+    if pod.status.phase != "Pending" {
+        return None;
+    }
+    // A simulated replacement carries the times of its predecessor, which was Ready.
+    let scheduled = times.scheduled.filter(|_| times.ready.is_none());
+    let written = pod.status.start_time.get().or(pod.metadata.creation_timestamp.get());
+    written.map(|time| time.as_second()).or(scheduled.map(|second| second.get().into()))
+}
+
+/// Returns for how long a pod has not been Ready, or has been past its grace period.
+pub(crate) fn seconds_unready(snapshot: &Snapshot, pod: &Pod) -> Option<i64> {
+    let deadline = pod.metadata.deletion_timestamp.get().map(|time| time.as_second());
+    let since = deadline.or_else(|| unready_since(pod))?;
+    Some(clock::now_on(snapshot, pod.node())?.as_second() - since)
+}
+
+/// Returns whether a pod has not been Ready for this long. Without a date, nothing shows that.
+pub(crate) fn has_been_unready_for(snapshot: &Snapshot, pod: &Pod, seconds: u32) -> bool {
+    let end = unready_since(pod).map(|since| since + i64::from(seconds));
+    end.and_then(|end| clock::has_passed(snapshot, pod.node(), end)) == Some(true)
 }
 
 /// Returns a finalizer that has held a pod for minutes after the end of its grace period.
@@ -164,7 +250,7 @@ fn find_unexplained_restarts<'a>(
 
     let is_looping = match status.times.running_since.get() {
         Some(start) => {
-            let deadline = unready_since + start_patience(pod, peer_seconds);
+            let deadline = unready_since + start_patience(&pod.spec, peer_seconds);
             start.as_second() > unready_since && clock::has_passed(snapshot, pod.node(), deadline)?
         }
         // An older snapshot has no state for a container that has exited.
@@ -191,13 +277,8 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
         return Some(false);
     }
 
-    let since: i64 = match pod.status.times.unready {
-        Some(second) => second.get().into(),
-        // Older snapshots lack that time. Only a Pending pod is known to have never been Ready.
-        None if pod.status.phase == "Pending" => pod.status.start_time.get()?.as_second(),
-        None => return None,
-    };
-    let patience = start_patience(pod, peer_seconds);
+    let since = unready_since(pod)?;
+    let patience = start_patience(&pod.spec, peer_seconds);
     // A startup probe counts from the start of its container, and ends once it has passed
     // (`pkg/kubelet/prober/worker.go`).
     let deadlines = unready.iter().map(|status| {
@@ -215,11 +296,10 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
 }
 
 /// Returns the seconds that the probes and the peers of a pod allow for its start.
-fn start_patience(pod: &Pod, peer_seconds: u32) -> i64 {
-    let limits =
-        pod.spec.all_containers().filter_map(probes::start_limit).map(|(_, seconds)| seconds);
+pub(crate) fn start_patience(spec: &PodSpec, peer_seconds: u32) -> i64 {
+    let limits = spec.all_containers().filter_map(probes::start_limit).map(|(_, seconds)| seconds);
     limits
-        .chain([peer_seconds, startup::initial_delay(&pod.spec)])
+        .chain([peer_seconds, startup::initial_delay(spec)])
         .fold(MIN_PATIENCE_SECONDS, u32::max)
         .into()
 }
@@ -228,11 +308,11 @@ fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
     pod.status.init_container_statuses.iter().chain(pod.status.container_statuses.iter())
 }
 
-/// Returns the first container that waits for one of these reasons, and its reason.
-fn find_waiting<'a>(pod: &'a Pod, reasons: &[&str]) -> Option<(&'a str, &'a str)> {
+/// Returns the first container that waits for one of these reasons.
+fn find_waiting<'a>(pod: &'a Pod, reasons: &[&str]) -> Option<&'a str> {
     statuses(pod).find_map(|status| {
         let reason = status.state.waiting.as_ref()?.reason.as_str();
-        reasons.contains(&reason).then_some((status.name.as_str(), reason))
+        reasons.contains(&reason).then_some(status.name.as_str())
     })
 }
 
@@ -392,14 +472,46 @@ mod tests {
     }
 
     #[test]
+    fn the_first_container_that_is_not_ready_tells_the_step() {
+        let waits = "state: {waiting: {reason: ContainerCreating}}";
+        let step = |status: &str| {
+            let cluster = unready_for(1, "", status);
+            format!("{:?}", start_step(cluster.pods.find("n", "p").unwrap()))
+        };
+        assert!(step(waits).contains("ContainerCreating"));
+        assert_eq!(step(""), r#"Probe("c")"#);
+        assert_eq!(step("ready: true"), "Unreported");
+    }
+
+    #[test]
+    fn a_pod_without_a_node_is_dated_by_its_creation_unless_it_is_queued() {
+        let marked = "conditions: [{type: PodScheduled, status: 'False'}]";
+        for (spec, status, minute, is_stuck) in [
+            ("", "", 9, false),
+            ("", "", 11, true),
+            ("schedulerName: volcano", "", 11, true),
+            ("schedulerName: volcano", marked, 11, false),
+            ("schedulingGates: [{name: queue}]", "", 11, false),
+        ] {
+            let mut cluster = snapshot(&format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: n, creationTimestamp: \
+                    '2026-01-01T00:00:00Z'}}, spec: {{{spec}}}, status: {{phase: Pending, {status}}}}}"
+            ));
+            cluster.observed_at = format!("2026-01-01T00:{minute:02}:00Z").parse().ok();
+            let expected = is_stuck.then_some(PodFault::Unschedulable);
+            assert_eq!(fault_in(&cluster, 0), expected, "{spec} {status} {minute}");
+        }
+    }
+
+    #[test]
     fn container_errors_count_at_once() {
-        let (container, reason) = ("c", "CreateContainerConfigError");
+        let container = "c";
         for (status, expected) in [
             ("state: {waiting: {reason: ErrImagePull}}", Some(PodFault::Image { container })),
             ("state: {waiting: {reason: CrashLoopBackOff}}", Some(PodFault::Crash { container })),
             (
                 "state: {waiting: {reason: CreateContainerConfigError}}",
-                Some(PodFault::Config { reason }),
+                Some(PodFault::Config { container }),
             ),
             ("restartCount: 5, state: {terminated: {}}", Some(PodFault::Crash { container })),
             ("restartCount: 5, state: {running: {startedAt: '2026-01-01T00:00:01Z'}}", None),

@@ -6,14 +6,16 @@ use crate::cluster::objects::{Node, Pod};
 use crate::document::finding::{Advice, Finding, ObjectRef, Remedy};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::{Fault, Origin};
-use crate::document::phrasing::{describe_nodes, singular_or_plural};
+use crate::document::phrasing::{describe_nodes, format_age, singular_or_plural};
 use crate::document::risk::Cause;
 use crate::fixes::{lasting, repair, scale};
 use crate::kubernetes::crash_loops;
-use crate::kubernetes::health::{self, PodFault};
+use crate::kubernetes::health::{self, PodFault, StartStep};
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::diagnosis::WorkloadState;
+
+const MAX_QUOTED_CHARACTERS: usize = 240;
 
 pub(super) struct RootCause {
     pub fault: Fault,
@@ -28,6 +30,8 @@ pub(super) struct RootCause {
     /// Whether no time shows if it is stuck or only starting, as in older snapshots.
     pub is_undated: bool,
     pub is_isolated: bool,
+    /// Whether a change of the workload's template may repair it.
+    pub is_in_template: bool,
     pub evidence: Option<String>,
     pub advice: Advice,
 }
@@ -35,6 +39,15 @@ pub(super) struct RootCause {
 /// Returns a step in words, with a command that shows more.
 pub(super) fn inspect(facts: &ClusterFacts<'_>, text: impl Into<String>, args: &[&str]) -> Remedy {
     Remedy::new(text).with_command(facts.kubectl.read_only_script(args.iter().copied()))
+}
+
+/// Shortens a message of Kubernetes to one line.
+pub(super) fn quote(message: &str) -> String {
+    let line = message.lines().next().unwrap_or_default().trim().trim_end_matches('.');
+    match line.char_indices().nth(MAX_QUOTED_CHARACTERS) {
+        Some((end, _)) => format!("{}...", &line[..end]),
+        None => line.to_owned(),
+    }
 }
 
 impl RootCause {
@@ -52,6 +65,10 @@ impl RootCause {
             is_stuck: true,
             is_undated: false,
             is_isolated: false,
+            is_in_template: matches!(
+                fault,
+                Fault::Image | Fault::Config | Fault::Crash | Fault::Unready
+            ),
             evidence: None,
             advice: advice.into(),
         }
@@ -111,22 +128,6 @@ impl RootCause {
         Self::in_workload(state, Fault::ScaledToZero, "is scaled to 0", advice)
     }
 
-    pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&str>) -> Self {
-        let remedy = inspect(
-            state.facts,
-            format!("fix what rejects the pods of {}", state.key.name),
-            &["get", "events", "-n", &state.key.namespace, "--field-selector=reason=FailedCreate"],
-        );
-        // The start of the message only names the rejected pod.
-        let reason = error
-            .map(|error| error.split_once(" is forbidden: ").map_or(error, |(_, reason)| reason));
-        let predicate = reason.map_or_else(
-            || "has not created its pods".to_owned(),
-            |reason| format!("cannot create its pods ({reason})"),
-        );
-        Self::in_workload(state, Fault::NotCreated, predicate, remedy)
-    }
-
     pub(super) fn missing_from_files(state: &WorkloadState<'_, '_>) -> Self {
         let remedy = Remedy::new(
             "capture the cluster again, or omit --complete if the files lack some pods",
@@ -134,28 +135,20 @@ impl RootCause {
         Self::in_workload(state, Fault::NotCreated, "has no pod in the files", remedy)
     }
 
-    /// Returns the cause of a workload whose pods the kubelet does not admit.
-    pub(super) fn rejected(state: &WorkloadState<'_, '_>, pod: &Pod) -> Self {
-        let node = pod.node().unwrap_or("its node");
-        let remedy = describe_pod(
-            state.facts,
-            format!("fix what makes {node} reject the pods of {}", state.key.name),
-            pod,
-        );
-        let predicate =
-            format!("is rejected by the kubelet of {node} ({})", pod.status.reason.as_str());
-        let evidence = Some(pod.status.message.to_string()).filter(|message| !message.is_empty());
-        Self { evidence, ..Self::in_workload(state, Fault::Rejected, predicate, remedy) }
-    }
-
-    pub(super) fn pressure(state: &WorkloadState<'_, '_>, node: &Node, condition: &str) -> Self {
+    /// `symptom` is a predicate of the workload, such as `has a Pending pod`.
+    pub(super) fn pressure(
+        state: &WorkloadState<'_, '_>,
+        symptom: &str,
+        node: &Node,
+        condition: &str,
+    ) -> Self {
         let name = node.metadata.name.as_str();
         let remedy = inspect(
             state.facts,
             format!("end the {condition} of {name}"),
             &["describe", "node", name],
         );
-        let predicate = format!("has a Pending pod, because {name} has {condition}");
+        let predicate = format!("{symptom}, because {name} has {condition}");
         Self {
             subject: state.key.name.clone(),
             ..Self::new(Fault::NodePressure, object_ref("Node", "", name), predicate, remedy)
@@ -163,10 +156,8 @@ impl RootCause {
     }
 
     /// Returns the cause of a workload whose pods show no fault.
-    pub(super) fn starting(state: &WorkloadState<'_, '_>) -> Self {
+    pub(super) fn starting(state: &WorkloadState<'_, '_>, pod: Option<&Pod>) -> Self {
         let (facts, key) = (state.facts, &state.key);
-        let pod =
-            state.pods.iter().find(|pod| !facts.is_ready(pod) && !pod.metadata.is_terminating());
         let (predicate, remedy) = match pod {
             Some(pod) => {
                 let text = "wait for its pod, or fix what keeps it from becoming Ready";
@@ -196,10 +187,11 @@ impl RootCause {
             PodFault::Crash { container } => {
                 let exit = crash_loops::find(facts.snapshot, pod)
                     .and_then(crash_loops::describe_last_exit);
-                let predicate = exit.map_or_else(
-                    || "crash-loops".to_owned(),
-                    |exit| format!("crash-loops ({exit})"),
-                );
+                let mut predicate = "crash-loops".to_owned();
+                if health::is_init_container(pod, container) {
+                    predicate.push_str(&format!(" in init container {container}"));
+                }
+                predicate.extend(exit.map(|exit| format!(" ({exit})")));
                 return Self::in_workload(
                     state,
                     Fault::Crash,
@@ -215,21 +207,22 @@ impl RootCause {
                 let step = format!("correct the image of {name}, or its access to the registry");
                 (Fault::Image, format!("cannot pull {image}"), step)
             }
-            PodFault::Config { reason } => (
-                Fault::Config,
-                format!("cannot start a container ({reason})"),
-                format!("fix the configuration of {name}, such as a missing Secret"),
-            ),
-            PodFault::Unschedulable => (
-                Fault::Unschedulable,
-                "has a pod that fits on no node".to_owned(),
-                format!("fix what keeps the pod of {name} Pending"),
-            ),
-            PodFault::Unready => (
-                Fault::Unready,
-                "has a pod that does not become Ready".to_owned(),
-                format!("fix what keeps the pod of {name} from becoming Ready"),
-            ),
+            PodFault::Config { container } => {
+                let why = health::waiting_state(pod, container).map(|waiting| {
+                    quote(if waiting.message.is_empty() {
+                        &waiting.reason
+                    } else {
+                        &waiting.message
+                    })
+                });
+                (
+                    Fault::Config,
+                    format!("cannot start a container ({})", why.unwrap_or_default()),
+                    format!("create what is missing, or fix the configuration of {name}"),
+                )
+            }
+            PodFault::Unschedulable => return super::pending::cause(state, pod, true),
+            PodFault::Unready => return Self::unready(state, pod),
             PodFault::Terminating => (
                 Fault::Terminating,
                 "has a pod that stays Terminating".to_owned(),
@@ -244,13 +237,53 @@ impl RootCause {
         Self::in_workload(state, fault, predicate, describe_pod(facts, step, pod))
     }
 
+    /// Returns the cause of a pod that shows no error, and has not become Ready.
+    fn unready(state: &WorkloadState<'_, '_>, pod: &Pod) -> Self {
+        let (facts, (namespace, name)) = (state.facts, pod.key());
+        let seconds = health::seconds_unready(facts.snapshot, pod);
+        let age =
+            seconds.map(|seconds| format!(" for {}", format_age(seconds))).unwrap_or_default();
+        let logs = |step: String, container: &str| {
+            inspect(facts, step, &["logs", name, "-n", namespace, "-c", container, "--tail=50"])
+        };
+        let events = || describe_pod(facts, format!("fix what the events of {name} report"), pod);
+
+        let (predicate, remedy) = match health::start_step(pod) {
+            StartStep::Init(container) => (
+                format!("has waited{age} for init container {container}"),
+                logs(format!("fix what init container {container} of {name} waits for"), container),
+            ),
+            StartStep::Waiting(waiting) => {
+                let mut predicate = format!("has been in {}{age}", waiting.reason);
+                if !waiting.message.is_empty() {
+                    predicate.push_str(&format!(" ({})", quote(&waiting.message)));
+                }
+                (predicate, events())
+            }
+            StartStep::Probe(container) => (
+                format!("runs, but has not passed its readiness probe{age}"),
+                logs(
+                    format!("fix what makes container {container} of {name} fail that probe"),
+                    container,
+                ),
+            ),
+            StartStep::Gate(gate) => (
+                format!("has waited{age} for its readiness gate {gate}"),
+                describe_pod(facts, "repair the controller that sets that gate", pod),
+            ),
+            StartStep::Unreported => (format!("has not been Ready{age}"), events()),
+        };
+        let cause = Self::in_workload(state, Fault::Unready, predicate, remedy);
+        Self { subject: format!("pod {name}"), ..cause }
+    }
+
     fn host_port(state: &WorkloadState<'_, '_>, pod: &Pod) -> Self {
         let (facts, key) = (state.facts, &state.key);
         let taken = health::taken_host_port(facts.snapshot, pod);
         // In a rollout, the old pod holds the port only until it has stopped.
         let Some((port, holder)) = taken.filter(|(_, holder)| !holder.metadata.is_terminating())
         else {
-            return Self::starting(state);
+            return Self::starting(state, Some(pod));
         };
 
         let node = pod.node().unwrap_or_default();
@@ -299,7 +332,7 @@ impl RootCause {
     }
 }
 
-fn describe_pod(facts: &ClusterFacts<'_>, text: impl Into<String>, pod: &Pod) -> Remedy {
+pub(super) fn describe_pod(facts: &ClusterFacts<'_>, text: impl Into<String>, pod: &Pod) -> Remedy {
     let (namespace, name) = pod.key();
     inspect(facts, text, &["describe", "pod", name, "-n", namespace])
 }

@@ -1,7 +1,8 @@
 //! Finds current faults and their causes, for the views, `verify`, `audit`, `stuck` and the opening
 //! of each prediction.
 //!
-//! `diagnosis` follows a workload to its root cause, and `cause` words each cause and its repair.
+//! `simulation::health` says whether a workload is stuck, and `diagnosis` follows that to its root cause.
+//! `cause`, `pending`, `missing` and `outdated` word the causes and their repairs.
 //! The other modules are standing checks that report one kind of symptom each. Their findings carry
 //! an [`Origin`](crate::document::origin::Origin), by which `remediation` groups them.
 
@@ -12,7 +13,10 @@ pub(super) mod clocks;
 pub(crate) mod controllers;
 mod diagnosis;
 pub(super) mod leases;
+mod missing;
 pub(super) mod nodes;
+mod outdated;
+mod pending;
 pub(super) mod restarts;
 pub(crate) mod workloads;
 

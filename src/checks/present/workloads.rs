@@ -1,14 +1,11 @@
 //! Workloads that lack working pods: `workload-down`, `replicas-not-ready`, `stuck-terminating`.
 
-use std::collections::BTreeSet;
 use std::slice;
 
 use crate::catalog::replicas::Replicas;
 use crate::checks::standing::facts::ClusterFacts;
-use crate::checks::{new_finding, object_ref, saturating_i64, workload_ref};
-use crate::cluster::objects::DaemonSet;
+use crate::checks::{new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Pod, WorkloadKind};
-use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
@@ -17,8 +14,8 @@ use crate::document::placement::ReplicaState;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::models;
 use crate::kubernetes::health::{self, PodFault};
-use crate::kubernetes::scheduling::{Decision, NodeConstraints, could_ever_run};
-use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::health::WorkloadPods;
 
 use super::cause::RootCause;
 use super::diagnosis::WorkloadState;
@@ -41,50 +38,13 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 pub(crate) fn check_daemon_sets(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for set in facts.daemon_sets() {
-        let key = WorkloadKey::new("DaemonSet", &set.metadata.namespace, &set.metadata.name);
-        let mut pods = workloads::pods_of(facts.snapshot, &key);
-        let rejections = pods.iter().filter(|pod| health::was_rejected(pod)).count();
-        pods.retain(|pod| !pod.is_finished());
-        // A rejected pod shows that the DaemonSet has tried, however new it is.
-        let missing = if pods.is_empty() && rejections > 0 {
-            set.status.desired_number_scheduled
-        } else {
-            count_missing_daemons(facts.snapshot, set, &pods)
-        };
-        pods.retain(|pod| facts.node_of(pod).is_some_and(|node| node.is_ready()));
-        let mut state = WorkloadState::new(facts, &key, pods, None);
-        state.desired += missing;
+        let workload = WorkloadPods::of_daemon_set(facts.snapshot, set);
+        let state = WorkloadState { facts, workload };
         findings.extend(report(&state, false));
         findings.extend(restarts::report(&state));
         findings.extend(cut_off_models(&state));
     }
     findings
-}
-
-/// Counts the pods that a DaemonSet has had time to create, and that do not exist.
-fn count_missing_daemons(snapshot: &Snapshot, set: &DaemonSet, pods: &[&Pod]) -> i64 {
-    let found = saturating_i64(pods.len());
-    let missing = set.status.desired_number_scheduled.saturating_sub(found);
-    let has_all_pods = snapshot.has_whole_lists()
-        && snapshot.pods.in_namespace(&set.metadata.namespace).is_ok()
-        && set.status.number_ready <= found;
-    if missing <= 0
-        || !has_all_pods
-        || set.metadata.is_terminating()
-        || health::is_new(snapshot, &set.metadata)
-    {
-        return 0;
-    }
-
-    let occupied: BTreeSet<&str> = pods.iter().filter_map(|pod| pod.node()).collect();
-    let constraints = NodeConstraints::from_spec(&set.spec.template.spec);
-    let empty = snapshot.nodes.loaded().iter().filter(|node| {
-        node.is_ready()
-            && !occupied.contains(node.metadata.name.as_str())
-            && !health::is_new(snapshot, &node.metadata)
-            && could_ever_run(snapshot, node, &constraints) == Decision::Fits
-    });
-    missing.min(saturating_i64(empty.count()))
 }
 
 /// Reports the models that run only behind stuck workers of GPUStack.
@@ -175,7 +135,7 @@ pub(crate) fn explain_missing_standby(
 
 /// Pods that are only starting are reported if the workload `has_replica_count`.
 fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding> {
-    let WorkloadState { key, ready, desired, .. } = state;
+    let WorkloadPods { key, ready, desired, .. } = &state.workload;
     // An application at 0 replicas was turned off on purpose. `backends` checks its callers.
     if *desired == 0 && !(has_replica_count && state.is_part_of_gpustack()) {
         return Vec::new();
@@ -185,7 +145,7 @@ fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding
     let message = if ready < desired {
         format!("{} is {ready}/{desired} Ready", key.name)
     } else {
-        format!("{} has a stuck pod", key.name)
+        state.describe_stall()
     };
     let mut degraded = describe(state, Code::ReplicasNotReady, Severity::AtRisk, message);
     if !cause.is_stuck {
@@ -259,7 +219,7 @@ fn describe(
             ));
         }
     }
-    let missing = state.desired.saturating_sub(saturating_i64(state.pods.len()));
+    let missing = state.count_missing();
     if missing > 0 {
         finding.evidence.push(format!("{missing} not created"));
     } else if state.desired == 0 {

@@ -13,7 +13,7 @@ pub(super) mod default_tolerations;
 pub(crate) mod injected;
 pub(crate) mod last_attempt;
 mod limit_range;
-pub(super) mod pod_security;
+pub(crate) mod pod_security;
 pub(super) mod policies;
 mod priority;
 pub(crate) mod quota;

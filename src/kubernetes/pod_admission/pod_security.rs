@@ -104,6 +104,16 @@ pub(crate) fn is_enforced(snapshot: &Snapshot, namespace: &str) -> bool {
     Policy::of_namespace(snapshot, namespace).is_some()
 }
 
+/// Returns the level that a namespace enforces, and the first part of a new pod that violates it.
+pub(crate) fn violation(
+    snapshot: &Snapshot,
+    new: &NewPod<'_, '_>,
+) -> Option<(String, &'static str)> {
+    let facts = new.template.map(|template| template.metadata.security).unwrap_or_default();
+    let policy = Policy::of_namespace(snapshot, new.pod.namespace)?;
+    Some((policy.level.to_string(), policy.first_violation(new.pod.spec, facts)?))
+}
+
 /// Returns an obstacle if the spec violates the namespace's enforced level.
 pub(crate) fn obstacle(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<AdmissionObstacle> {
     let (namespace, spec) = (new.pod.namespace, new.pod.spec);

@@ -65,7 +65,7 @@ pub(crate) fn pinned(model: &Pod, node: &str) -> Pod {
 }
 
 /// Returns the node that a DaemonSet's pod runs on or waits for.
-pub(super) fn target_node(pod: &Pod) -> Option<&str> {
+pub(crate) fn target_node(pod: &Pod) -> Option<&str> {
     pod.node().or_else(|| {
         let affinity = &pod.spec.affinity.node_affinity;
         let required = affinity.required_during_scheduling_ignored_during_execution.as_ref()?;

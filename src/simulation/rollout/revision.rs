@@ -1,12 +1,14 @@
 //! Tells which of a workload's pods have its current template.
 
+use std::collections::BTreeMap;
+
 use crate::cluster::objects::{DaemonSet, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::stateful_set::{self, Revision};
 use crate::kubernetes::workloads::{self, replica_set};
 use crate::simulation::apply::rollout::same_template;
 
-use super::Workload;
+use super::{REVISION_HASH, Workload};
 
 /// The label with the generation of the DaemonSet that created a pod.
 const TEMPLATE_GENERATION: &str = "pod-template-generation";
@@ -17,7 +19,10 @@ pub(crate) fn split_by_revision<'p>(
     workload: &Workload,
     pods: &[&'p Pod],
 ) -> (Vec<&'p Pod>, Vec<&'p Pod>) {
-    let newest = pods.iter().filter_map(|pod| generation(pod)).max();
+    let daemon_revision = match workload {
+        Workload::DaemonSet(set) => current_daemon_revision(set, pods),
+        _ => None,
+    };
     pods.iter().partition(|pod| {
         replica_set::is_active(pod)
             && match workload {
@@ -28,7 +33,10 @@ pub(crate) fn split_by_revision<'p>(
                 Workload::StatefulSet(set) => {
                     stateful_set::has_revision(set, Revision::Update, pod)
                 }
-                Workload::DaemonSet(set) => is_current_daemon_pod(set, pod, newest),
+                Workload::DaemonSet(set) => {
+                    set.status.updated_number_scheduled >= set.status.desired_number_scheduled
+                        || daemon_revision.is_some_and(|current| revision_of(pod) == Some(current))
+                }
                 Workload::Groups(_) => false,
             }
     })
@@ -38,9 +46,25 @@ fn generation(pod: &Pod) -> Option<i64> {
     pod.metadata.labels.get_str(TEMPLATE_GENERATION)?.parse().ok()
 }
 
-/// ControllerRevisions are not read, so the status and the generations of the pods decide.
-fn is_current_daemon_pod(set: &DaemonSet, pod: &Pod, newest: Option<i64>) -> bool {
+fn revision_of(pod: &Pod) -> Option<&str> {
+    let labels = &pod.metadata.labels;
+    labels.get_str(REVISION_HASH).or(labels.get_str(TEMPLATE_GENERATION))
+}
+
+/// ControllerRevisions are not read. The current one has as many pods as the status reports, and is
+/// otherwise the newest. After a rollback, it is not the newest.
+fn current_daemon_revision<'p>(set: &DaemonSet, pods: &[&'p Pod]) -> Option<&'p str> {
     let updated = set.status.updated_number_scheduled;
-    updated >= set.status.desired_number_scheduled
-        || updated > 0 && newest.is_some() && generation(pod) == newest
+    if updated == 0 || updated >= set.status.desired_number_scheduled {
+        return None;
+    }
+    let mut revisions: BTreeMap<&str, (i64, Option<i64>)> = BTreeMap::new();
+    for pod in pods {
+        let (count, newest) = revisions.entry(revision_of(pod)?).or_default();
+        *count += 1;
+        *newest = generation(pod).max(*newest);
+    }
+    let best =
+        revisions.into_iter().max_by_key(|(_, (count, newest))| (*count == updated, *newest));
+    best.map(|(revision, _)| revision)
 }

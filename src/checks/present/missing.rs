@@ -1,0 +1,151 @@
+//! Names why a workload lacks pods, or lacks pods of its current template.
+
+use crate::cluster::objects::{DeploymentCondition, Node, Pod};
+use crate::document::finding::Remedy;
+use crate::document::origin::Fault;
+use crate::kubernetes::health;
+use crate::kubernetes::new_pod::{self, NewPod};
+use crate::kubernetes::pod_admission::quota::QuotaUsage;
+use crate::kubernetes::pod_admission::{self, pod_security};
+use crate::kubernetes::scheduling::IncomingPod;
+use crate::kubernetes::workloads;
+
+use super::cause::{RootCause, describe_pod, inspect, quote};
+use super::diagnosis::WorkloadState;
+
+/// A reason for which the API server rejects the pods of a template, and the step that ends it.
+struct Obstacle {
+    why: String,
+    step: String,
+}
+
+fn describe_workload(state: &WorkloadState<'_, '_>, step: impl Into<String>) -> Remedy {
+    inspect(state.facts, step, &["describe", &state.key.kubectl_ref(), "-n", &state.key.namespace])
+}
+
+/// Drops the start of an API server's message, which only names the rejected object.
+fn reason_in(message: &str) -> String {
+    quote(message.split_once(" is forbidden: ").map_or(message, |(_, reason)| reason))
+}
+
+/// Returns the cause of missing pods. `error` is what a ReplicaSet has recorded. The other
+/// controllers write only Events, so admission is evaluated for them.
+pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&str>) -> RootCause {
+    let (pods, obstacle) = (name_missing_pods(state), admission_obstacle(state));
+    let why = error.map(reason_in).or(obstacle.as_ref().map(|obstacle| obstacle.why.clone()));
+    if why.is_none()
+        && let Some((node, condition)) = first_under_pressure(state.empty_nodes())
+    {
+        return RootCause::pressure(state, "lacks a pod", node, condition);
+    }
+
+    let name = &state.key.name;
+    let (predicate, step) = match why {
+        Some(why) => (
+            format!("cannot create {pods} ({why})"),
+            format!("fix what rejects the pods of {name}"),
+        ),
+        None => {
+            (format!("has not created {pods}"), format!("fix what the events of {name} report"))
+        }
+    };
+    let remedy = match (obstacle, error) {
+        (Some(obstacle), _) => describe_workload(state, obstacle.step),
+        // Its ReplicaSet has the events.
+        (None, _) if state.deployment().is_some() => {
+            let selector = "--field-selector=reason=FailedCreate";
+            inspect(state.facts, step, &["get", "events", "-n", &state.key.namespace, selector])
+        }
+        (None, _) => describe_workload(state, step),
+    };
+    RootCause::in_workload(state, Fault::NotCreated, predicate, remedy)
+}
+
+fn name_missing_pods(state: &WorkloadState<'_, '_>) -> String {
+    if let Some(set) = state.stateful_set() {
+        let ordinals =
+            (0..state.desired).map(|offset| set.spec.ordinals.start.saturating_add(offset));
+        let mut names = ordinals.map(|ordinal| format!("{}-{ordinal}", state.key.name));
+        if let Some(name) =
+            names.find(|name| state.pods.iter().all(|pod| pod.metadata.name != *name))
+        {
+            return name;
+        }
+    }
+    match state.empty_nodes().as_slice() {
+        [node] => format!("its pod for {}", node.metadata.name),
+        _ => "its pods".to_owned(),
+    }
+}
+
+fn admission_obstacle(state: &WorkloadState<'_, '_>) -> Option<Obstacle> {
+    let (snapshot, key) = (state.snapshot, &state.key);
+    let (name, namespace) = (&key.name, key.namespace.as_str());
+    let template = workloads::pod_template(snapshot, key)?;
+    let spec = pod_admission::apply_mutations(snapshot, namespace, &template.spec);
+    let pod = IncomingPod { namespace, labels: &template.metadata.labels, spec: &spec };
+    let new = NewPod::replacement(snapshot, key, pod, &[]);
+    let admission = new_pod::admit(snapshot, &new);
+
+    let exceeded = admission.quotas.iter().find_map(|quota| {
+        Some((quota.name(), quota.rejection_message(&QuotaUsage::zero(), &admission.charge)?))
+    });
+    if let Some((quota, message)) = exceeded {
+        let step = format!("raise quota {quota}, or free some of it");
+        return Some(Obstacle { why: reason_in(&message), step });
+    }
+    // The missing pods show that the namespace is not exempt.
+    if let Some((level, violation)) = pod_security::violation(snapshot, &new) {
+        return Some(Obstacle {
+            why: format!("PodSecurity enforces {level}, and the pod has {violation}"),
+            step: format!(
+                "make the pods of {name} meet that level, or lower it for namespace {namespace}"
+            ),
+        });
+    }
+    let why = reason_in(&admission.refusal?);
+    Some(Obstacle { why, step: format!("fix what rejects the pods of {name}") })
+}
+
+fn first_under_pressure<'n>(
+    nodes: impl IntoIterator<Item = &'n Node>,
+) -> Option<(&'n Node, &'static str)> {
+    nodes.into_iter().find_map(|node| Some((node, health::pressure(node)?)))
+}
+
+/// Returns the cause of a workload whose pods the kubelet does not admit.
+pub(super) fn rejected(state: &WorkloadState<'_, '_>, pod: &Pod) -> RootCause {
+    let evidence = Some(pod.status.message.to_string()).filter(|message| !message.is_empty());
+    if let Some((node, condition)) = first_under_pressure(state.facts.node_of(pod)) {
+        let cause = RootCause::pressure(state, "has a rejected pod", node, condition);
+        return RootCause { evidence, ..cause };
+    }
+
+    let node = pod.node().unwrap_or("its node");
+    let step = format!("fix what makes {node} reject the pods of {}", state.key.name);
+    let remedy = describe_pod(state.facts, step, pod);
+    let predicate =
+        format!("is rejected by the kubelet of {node} ({})", pod.status.reason.as_str());
+    RootCause { evidence, ..RootCause::in_workload(state, Fault::Rejected, predicate, remedy) }
+}
+
+pub(super) fn rollout_failed(
+    state: &WorkloadState<'_, '_>,
+    condition: &DeploymentCondition,
+) -> RootCause {
+    let mut predicate = format!("reports {}", condition.reason.as_str());
+    if !condition.message.is_empty() {
+        predicate.push_str(&format!(" ({})", reason_in(&condition.message)));
+    }
+    let step = format!("fix what {} reports, or undo its last change", state.key.name);
+    RootCause::in_workload(state, Fault::NotCreated, predicate, describe_workload(state, step))
+}
+
+pub(super) fn not_updated(state: &WorkloadState<'_, '_>) -> RootCause {
+    let step = format!(
+        "check that kube-controller-manager runs, and fix what the events of {} report",
+        state.key.name
+    );
+    let predicate = "has a change that its controller has not carried out";
+    RootCause::in_workload(state, Fault::NotCreated, predicate, describe_workload(state, step))
+}
