@@ -405,7 +405,13 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         } else {
             let mut document = preflight::assess(snapshot, installations, &request);
             if options.shows_advice() {
-                remediation::attach_plans(&mut document, snapshot, installations, &request);
+                remediation::attach_plans(
+                    &mut document,
+                    snapshot,
+                    installations,
+                    &request,
+                    remediation::Purpose::Review,
+                );
             }
             document.other_drainers =
                 drainer_flag::predict_other_drainers(snapshot, installations, &request, self.by);

@@ -94,7 +94,13 @@ impl ReadOnlyCommand for StuckArgs {
         let _progress = ProgressLine::new("simulating the drains", Instant::now());
         let document =
             stuck::assess(snapshot, installations, request, &selected, |drain, request| {
-                remediation::attach_plans(drain, snapshot, installations, request);
+                remediation::attach_plans(
+                    drain,
+                    snapshot,
+                    installations,
+                    request,
+                    remediation::Purpose::Review,
+                );
             });
         let verdict = document.findings.verdict();
         Ok((document, verdict))

@@ -1,6 +1,6 @@
 //! Findings, and the verdict that follows from them.
 
-use super::phrasing::abbreviated_sentence_list;
+use super::phrasing::{abbreviated_sentence_list, capitalize_clause};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -403,6 +403,15 @@ impl Finding {
             self.statement.take().map_or_else(|| Statement::new(&self.message), |own| *own);
         self.message = format!("{}: {why}", self.message);
         self.with_statement(statement.because(why.to_string()))
+    }
+
+    /// Adds a sentence to the cause, such as the fault behind it.
+    pub(crate) fn add_cause(&mut self, clause: &str) {
+        let sentence = format!(". {}", capitalize_clause(clause));
+        self.message.push_str(&sentence);
+        if let Some(why) = self.statement.as_mut().and_then(|statement| statement.why.as_mut()) {
+            why.push_str(&sentence);
+        }
     }
 
     /// Makes the same edit in the message and in the effect.

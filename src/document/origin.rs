@@ -63,6 +63,8 @@ pub struct Origin {
     pub workloads: Vec<ObjectRef>,
     /// Whether the fault is confined to an application that nothing depends on.
     pub is_isolated: bool,
+    /// Whether its workload has fewer Ready pods than replicas. Otherwise only a rollout is stuck.
+    pub lacks_ready_pods: bool,
     /// Whether the finding is only a prediction that holds until the repair.
     pub is_consequence: bool,
 }

@@ -251,7 +251,9 @@ fn ready_count_to_wait_for(
     let ready = i64::try_from(pods.len() - unready.len()).unwrap_or(i64::MAX);
     if *kind == WorkloadKind::StatefulSet {
         let desired = stateful_set::desired_replicas(snapshot.stateful_sets.find(namespace, name)?);
-        let broken = unready.iter().any(|pod| !pod.is_starting());
+        let broken = unready
+            .iter()
+            .any(|pod| !pod.is_creating_containers() || health::fault(snapshot, pod, 0).is_some());
         return (broken && ready < desired).then_some(ready);
     }
     let Deployment { spec, status, .. } = snapshot.deployments.find(namespace, name)?;

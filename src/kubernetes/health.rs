@@ -15,7 +15,7 @@ use super::{clock, probes, scheduling, startup};
 /// The time that any pod may take to start or to stop. It is the default `progressDeadlineSeconds`.
 pub(crate) const MIN_PATIENCE_SECONDS: u32 = 600;
 
-pub(super) const IMAGE_ERRORS: [&str; 4] =
+const IMAGE_ERRORS: [&str; 4] =
     ["ErrImageNeverPull", "ErrImagePull", "ImagePullBackOff", "InvalidImageName"];
 
 const CONFIG_ERRORS: [&str; 3] =
@@ -130,6 +130,17 @@ pub(crate) fn fault<'a>(
         return Some(PodFault::Crash { container: &status.name });
     }
     (is_overdue(snapshot, pod, peer_seconds) == Some(true)).then_some(PodFault::Unready)
+}
+
+/// Returns a crash loop or a failed pull, even if the pod is Ready at this moment or its node is silent.
+pub(crate) fn start_error<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<PodFault<'a>> {
+    if let Some(status) = crash_loops::find(snapshot, pod) {
+        return Some(PodFault::Crash { container: &status.name });
+    }
+    if pod.metadata.is_terminating() {
+        return None;
+    }
+    find_waiting(pod, &IMAGE_ERRORS).map(|container| PodFault::Image { container })
 }
 
 /// Returns the condition in which a scheduler says why a pod has no node.
@@ -270,10 +281,7 @@ pub(crate) fn was_rejected(pod: &Pod) -> bool {
 /// Returns whether a pod has not been Ready for longer than its probes and its peers allow for a
 /// start, or `None` if the times are not known.
 pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> Option<bool> {
-    let unready: Vec<&ContainerStatus> =
-        crash_loops::unfinished_containers(pod).filter(|status| !status.ready).collect();
-    // A pod is never Ready again once one of its containers has finished, as a step of a Tekton task does.
-    if unready.is_empty() && pod.status.container_statuses.iter().any(|status| !status.ready) {
+    if has_finished_container(pod) {
         return Some(false);
     }
 
@@ -281,7 +289,8 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
     let patience = start_patience(&pod.spec, peer_seconds);
     // A startup probe counts from the start of its container, and ends once it has passed
     // (`pkg/kubelet/prober/worker.go`).
-    let deadlines = unready.iter().map(|status| {
+    let unready = crash_loops::unfinished_containers(pod).filter(|status| !status.ready);
+    let deadlines = unready.map(|status| {
         let start =
             status.times.running_since.get().map_or(since, |start| start.as_second().max(since));
         let has_probe =
@@ -293,6 +302,12 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
         }
     });
     clock::has_passed(snapshot, pod.node(), deadlines.max().unwrap_or(since + patience))
+}
+
+/// Returns whether only finished containers keep a pod from being Ready, as a step of a Tekton task does.
+pub(crate) fn has_finished_container(pod: &Pod) -> bool {
+    crash_loops::unfinished_containers(pod).all(|status| status.ready)
+        && pod.status.container_statuses.iter().any(|status| !status.ready)
 }
 
 /// Returns the seconds that the probes and the peers of a pod allow for its start.
@@ -358,6 +373,17 @@ pub(crate) fn pressure(node: &Node) -> Option<&'static str> {
         .iter()
         .find(|(key, _)| node.spec.taints.iter().any(|taint| taint.key == *key))?;
     Some(condition)
+}
+
+/// Returns whether a node has reported `NetworkUnavailable` for longer than its routes take. Its pods
+/// stay Ready, because their probes come from its own kubelet.
+pub(crate) fn lacks_network(snapshot: &Snapshot, node: &Node) -> bool {
+    let mut conditions = node.status.conditions.iter();
+    let since = conditions
+        .find(|condition| condition.kind == "NetworkUnavailable" && condition.status == "True")
+        .and_then(|condition| condition.last_transition_time.get());
+    let end = since.map(|since| since.as_second() + i64::from(MIN_PATIENCE_SECONDS));
+    end.and_then(|end| clock::has_passed(snapshot, None, end)) == Some(true)
 }
 
 /// Returns whether an object was created so recently that its pods may still be missing.

@@ -5,8 +5,6 @@
 
 use crate::cluster::objects::{Deployment, Lease, Pod, PodSpec, ReadinessGate};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::crash_loops;
-use crate::kubernetes::health::IMAGE_ERRORS;
 use crate::kubernetes::leases::{self, HolderFormat};
 
 /// Prefixes of known gate conditions, each with the Deployment that sets it
@@ -85,22 +83,6 @@ fn waiting_reasons(pod: &Pod) -> impl Iterator<Item = &str> {
         pod.status.container_statuses.iter().chain(pod.status.init_container_statuses.iter());
     let waiting = statuses.filter_map(|status| status.state.waiting.as_ref());
     waiting.filter(|_| !pod.metadata.is_terminating()).map(|it| it.reason.as_str())
-}
-
-/// Returns why a new pod may fail, if no pod of its template is Ready, and one of them crashes or
-/// cannot pull its image.
-pub(crate) fn failing_template(snapshot: &Snapshot, template_pods: &[&Pod]) -> Option<String> {
-    if template_pods.iter().any(|pod| pod.is_ready() && crash_loops::find(snapshot, pod).is_none())
-    {
-        return None;
-    }
-    template_pods.iter().find_map(|pod| {
-        let reason = match crash_loops::find(snapshot, pod) {
-            Some(_) => "a crash loop",
-            None => waiting_reasons(pod).find(|reason| IMAGE_ERRORS.contains(reason))?,
-        };
-        Some(format!("it has the image of {}, which is in {reason}", pod.metadata.name))
-    })
 }
 
 /// Returns the Lease that a workload's pods seem to need in order to be Ready: its holder is the

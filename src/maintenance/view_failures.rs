@@ -107,6 +107,7 @@ impl Failures {
         all.outages = covered_outages(&all.outcomes, components, control_plane);
 
         all.faults = Faults::new(&view.findings);
+        all.faults.claim_unrepaired(&mut all.outages);
         if let Some(repaired) = all.faults.repair(snapshot) {
             let mut affected = all.outcomes.keys().cloned().collect();
             all.faults.retain_affected(snapshot, &mut affected);

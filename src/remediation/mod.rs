@@ -18,6 +18,7 @@
 //!
 //! [`write_remedies`] then derives the remedy of each finding.
 
+mod broken_members;
 mod change;
 mod commands;
 mod cures;
@@ -46,3 +47,4 @@ pub(crate) use plans::{
     drop_extra_pod_fixes,
 };
 pub use remedies::write_remedies;
+pub(crate) use search::Purpose;

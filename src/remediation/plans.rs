@@ -44,7 +44,7 @@ use crate::remediation::risks::notes;
 
 use super::change::Change;
 use super::problem::{self, Problems};
-use super::search::{Evaluation, Goal, Search};
+use super::search::{Evaluation, Goal, Purpose, Search};
 use super::{commands, cures, helm_values, operator, reasons, summary, write_remedies};
 
 /// Number of seeds with which a plan is simulated. Each seed may place new pods on other nodes.
@@ -66,10 +66,13 @@ pub(crate) fn attach_plans(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,
+    purpose: Purpose,
 ) -> Option<DrainRequest> {
-    let drain = search_and_attach_plans(document, snapshot, installations, request, true);
+    let drain = search_and_attach_plans(document, snapshot, installations, request, purpose);
     super::missing_nodes::advise(document, snapshot, installations, request);
-    attach_risks(document, FixContext::new(snapshot, installations.single()), &request.kubectl);
+    let context = FixContext::new(snapshot, installations.single());
+    super::broken_members::advise(&mut document.findings, context, &request.kubectl);
+    attach_risks(document, context, &request.kubectl);
     write_remedies(&mut document.findings, &document.risks, &request.kubectl);
     drain
 }
@@ -94,7 +97,7 @@ pub(crate) fn attach_plans_for_run(
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) {
-    search_and_attach_plans(document, snapshot, installations, request, false);
+    search_and_attach_plans(document, snapshot, installations, request, Purpose::Run);
 }
 
 fn search_and_attach_plans(
@@ -102,7 +105,7 @@ fn search_and_attach_plans(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,
-    may_restart: bool,
+    purpose: Purpose,
 ) -> Option<DrainRequest> {
     // A safe drain needs no plan. An unknown verdict needs the missing data first.
     if matches!(document.findings.verdict(), Verdict::Safe | Verdict::Unknown) {
@@ -123,13 +126,13 @@ fn search_and_attach_plans(
         return None;
     }
     let mut search = Search::new(snapshot, installations, request);
-    search.may_restart = may_restart;
+    search.set_purpose(purpose);
     search.cache_unchanged_drain_result(document);
     let mut plans = search_plans(document, search, installations, &problems);
     if plans.is_empty() && problems.unfinished > 0 && webhooks_may_refuse_eviction(document) {
         let permissive = assume_webhooks_allow(snapshot, request);
         let mut search = Search::new(&permissive, installations, request);
-        search.may_restart = may_restart;
+        search.set_purpose(purpose);
         plans = search_plans(document, search, installations, &problems);
         if plans.is_empty() {
             plans.extend(unchanged_plan_after_search(&permissive, installations, request));
@@ -349,7 +352,7 @@ pub(crate) fn attach_to_drain_plan(
             ..request.clone()
         };
         let mut document = preflight::assess(snapshot, installations, &node_request);
-        attach_plans(&mut document, snapshot, installations, &node_request);
+        attach_plans(&mut document, snapshot, installations, &node_request, Purpose::Step);
         let node = &blocked.node;
         let text = match document.ways.first() {
             Some(plan) => format!("for {node}, {}", plan::join_steps(plan)),

@@ -46,6 +46,8 @@ pub(crate) fn advise_on_rollouts(
     snapshot: &Snapshot,
     kubectl: &CommandBuilder,
 ) {
+    let context = FixContext::new(snapshot, None);
+    super::broken_members::advise(&mut document.findings, context, kubectl);
     let event = EventInfo::new(EventKind::Rollout, &[]);
     let problems = causes::problems(snapshot, event, document.findings.clone());
     let occasion =

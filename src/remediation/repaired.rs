@@ -11,7 +11,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Severity};
+use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::{Fault, Origin};
 use crate::document::risk::Cause;
@@ -157,6 +157,25 @@ impl Faults {
         }
     }
 
+    /// Blames the faults whose repair cannot be simulated. Their workload has pods that are Pending or
+    /// missing, and the same obstacle stops any new pod.
+    pub(crate) fn claim_unrepaired<'p>(&self, problems: impl IntoIterator<Item = &'p mut Problem>) {
+        let mut by_workload: BTreeMap<&ObjectRef, Vec<&Finding>> = BTreeMap::new();
+        for finding in self.0.iter().filter(|finding| finding.affects_verdict()) {
+            let Some(origin) = finding.origin.as_deref() else { continue };
+            if matches!(origin.fault, Fault::Unschedulable | Fault::NotCreated | Fault::Rejected) {
+                by_workload.entry(&origin.object).or_default().push(finding);
+            }
+        }
+        for problem in problems.into_iter().filter(|problem| !problem.needs_repair()) {
+            if let Some(faults) = by_workload.get(&problem.subject)
+                && follows_from(problem, faults)
+            {
+                blame(problem, faults[0]);
+            }
+        }
+    }
+
     /// Prefers a fault of the problem's own workload or node to one that can affect any.
     fn find_culprit(&self, problem: &Problem) -> Option<&Finding> {
         let counted = self.0.iter().filter(|finding| finding.affects_verdict());
@@ -204,6 +223,33 @@ impl Faults {
             }
         }
         repaired
+    }
+}
+
+/// Returns whether a problem follows from the pods that these findings of its workload miss.
+fn follows_from(problem: &Problem, faults: &[&Finding]) -> bool {
+    let is_short = faults
+        .iter()
+        .any(|fault| fault.origin.as_ref().is_some_and(|origin| origin.lacks_ready_pods));
+    match (problem.code, problem.cause) {
+        (Code::RolloutStalls | Code::SurgePortCollision | Code::ReplicaNeverReady, _) => true,
+        // A PDB that never allows an eviction has no such finding, and keeps its own fix.
+        (Code::PdbBlocksDrain, _) => faults
+            .iter()
+            .any(|fault| fault.code == Code::PdbHoldsPods && fault.object == problem.object),
+        (Code::LocalData, _) => false,
+        (_, Cause::NoRoom | Cause::SpreadCountsFailedNode) => is_short,
+        // Any other cause, such as a shared node, holds with all pods, too.
+        (
+            Code::QuorumLost
+            | Code::ReplacementNotCreated
+            | Code::SingleReplica
+            | Code::FailureFewerReplicas
+            | Code::FailureOutage
+            | Code::FailureStaysDown,
+            Cause::Other(_),
+        ) => is_short,
+        _ => false,
     }
 }
 

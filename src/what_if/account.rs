@@ -22,7 +22,7 @@ use crate::document::gap::Gap;
 use crate::document::helm_values::ReleaseRef;
 use crate::document::rollout::ChangeSummary;
 use crate::kubernetes::inference_pools;
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 use crate::simulation::apply::store_all;
 use crate::simulation::rollout::Rollout;
@@ -402,6 +402,39 @@ impl Account {
         }
         self.effects.deletions.append(&mut found);
         self.needs.extend(remaining.needs);
+    }
+
+    /// Returns whether the change writes a Secret or a ConfigMap that a workload names. Snapshots drop
+    /// those names, so it takes the workload's manifest, or an error of its kubelet.
+    pub(super) fn changes_config_of(&self, snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+        let mut written = self.compared.iter().filter(|config| {
+            matches!(config.key.kind.as_str(), "Secret" | "ConfigMap")
+                && config.key.namespace == key.namespace
+                && !config.new.is_null()
+                && config
+                    .old
+                    .whole()
+                    .is_none_or(|old| secrets::entries(old) != secrets::entries(&config.new))
+        });
+        written.any(|config| {
+            let is_needed = self.needs.iter().any(|(user, need)| {
+                user == key
+                    && need.id.kind == config.key.kind.as_str()
+                    && need.id.name == config.key.name
+            });
+            is_needed
+                || workloads::pods_of(snapshot, key).iter().any(|pod| {
+                    let statuses = pod
+                        .status
+                        .container_statuses
+                        .iter()
+                        .chain(&pod.status.init_container_statuses);
+                    let mut errors = statuses.filter_map(|status| status.state.waiting.as_ref());
+                    errors.any(|error| {
+                        error.message.split(['"', ' ', '/']).any(|word| word == config.key.name)
+                    })
+                })
+        })
     }
 
     /// Adds the Secrets and ConfigMaps that the workloads need, and that the change lacks.

@@ -233,6 +233,7 @@ impl<'a> Staging<'a> {
             rollout.missing = missing.map(|(_, why)| why.clone());
             let doubt = self.account.may_miss.iter().find(|(key, _)| *key == rollout.key());
             rollout.may_miss = doubt.map(|(_, why)| why.clone());
+            rollout.changes_config = self.account.changes_config_of(self.original, &rollout.key());
         }
 
         let mut fields = self.assess_fields(&rollouts);

@@ -3,7 +3,6 @@
 use crate::cluster::objects::{OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health;
-use crate::kubernetes::readiness;
 use crate::kubernetes::selectors;
 
 use super::entry::{BudgetEntry, CustomResource, DrainReaction, Operator, labels_match};
@@ -181,7 +180,7 @@ impl<'a> ManagedBudget<'a> {
             let node = peer.node().and_then(|name| self.snapshot.nodes.find("", name));
             let is_cordoned = node.is_some_and(|node| node.spec.unschedulable);
             is_cordoned && peer.node() != primary.node()
-                || readiness::failing_template(self.snapshot, &[peer]).is_some()
+                || health::start_error(self.snapshot, peer).is_some()
         };
         (!peers.is_empty() && peers.iter().all(is_unusable)).then_some(peers)
     }

@@ -1,7 +1,7 @@
 //! PodDisruptionBudget checks: `pdb-blocks-drain`, `pdb-status-uncomputable`, `pdb-overlap`,
 //! `pdb-stale` and `eviction-bypasses-budget`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{CheckContext, DrainCheck, operators};
 use crate::catalog::operators as operator_catalog;
@@ -18,14 +18,16 @@ use crate::fixes::repair;
 use crate::fixes::{self, Fix};
 use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::eviction::{self, EvictionResponse};
+use crate::kubernetes::health;
 use crate::kubernetes::pdb_analysis::{self, BestCase};
 use crate::kubernetes::scheduling;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::simulation::eviction::ids::{BudgetId, CandidateId};
-use crate::simulation::eviction::model::{Budget, Workload};
+use crate::simulation::eviction::model::Budget;
 use crate::simulation::eviction::state::{PodFate, ReplacementStage, RunState, TerminationGrace};
 use crate::simulation::eviction::trace::{FinalState, Trace};
 use crate::simulation::frequency::Frequency;
+use crate::simulation::health::WorkloadPods;
 
 pub(super) const CHECKS: &[DrainCheck] = &[
     check_blocking_budgets,
@@ -194,6 +196,10 @@ fn blocking_budget_finding(
     let mut message = format!("PDB {name} ({}) {problem}", format_threshold(budget));
     if let Some(why) = never_ready.filter(|_| !never_allows && !timed_out) {
         message.push_str(&format!(", as {}", why.reason));
+    } else if blocks == Frequency::Sometimes && !timed_out {
+        let mut controllers = entry.controllers.iter().map(|id| &trace.model.controllers[*id]);
+        let doubt = controllers.find_map(|controller| controller.doubt.as_ref());
+        message.extend(doubt.map(|why| format!(". That may fail, as {why}")));
     }
     let finding = build_finding(Code::PdbBlocksDrain, message).with_evidence(evidence);
     let finding = match timed_out {
@@ -406,6 +412,16 @@ fn blocking_budget_remedy(
         .iter()
         .find(|node| !trace.model.nodes.contains(node))
         .map(|node| trace.model.placement.node(node).name());
+    let lacking = workloads_lacking_members(context, entry);
+    // A cordon that keeps a member Pending has its own advice.
+    let is_broken = |workload: &&WorkloadPods<'_>| {
+        workload.has_stuck_member()
+            && (cordoned.is_none() || workload.pods.iter().all(|pod| pod.node().is_some()))
+    };
+    if let Some(workload) = lacking.iter().find(is_broken) {
+        return repair_members_remedy(context, workload).into();
+    }
+
     match scale_to {
         _ if never_allows && has_integer_minimum && info.is_some() => info
             .and_then(|info| operators::add_replica_remedy(context.kubectl, &info))
@@ -441,10 +457,14 @@ fn blocking_budget_remedy(
         _ if one_at_a_time => context.one_by_one_remedy().into(),
         // Relaxing the PDB would lose one Ready pod per eviction, so repair the cause instead.
         _ if let Some(why) = unready => context.repair_remedy(why).into(),
+        // No extra replica stands in for the pod of a StatefulSet.
+        _ if let Some(set) = lacking.iter().find(|own| own.stateful_set().is_some()) => {
+            repair_members_remedy(context, set).into()
+        }
         _ if entry.others.iter().all(|pod| pod.healthy) => {
             relax_budget_remedy(context, index, end, rejected)
         }
-        _ => fix_unready_pods_remedy(entry, workload)
+        _ => Remedy::new("get the other pods of this PDB Ready, then check again")
             .with_command(
                 context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"]),
             )
@@ -452,15 +472,33 @@ fn blocking_budget_remedy(
     }
 }
 
-/// Advises getting the PDB's other pods Ready when they have used up its disruptions.
-///
-/// An extra replica cannot substitute for a StatefulSet's pod, so that repair takes precedence over
-/// other fixes.
-fn fix_unready_pods_remedy(budget: &Budget<'_>, workload: Option<&Workload<'_>>) -> Remedy {
-    if workload.is_none_or(|workload| workload.key.kind != WorkloadKind::StatefulSet) {
-        return Remedy::new("get the other pods of this PDB Ready, then check again");
-    }
-    Remedy::repair(format!("get {} Ready", join_names(&unready_pod_names(budget))))
+/// Returns the workloads of a PDB that have fewer Ready pods than replicas.
+fn workloads_lacking_members<'a>(
+    context: &CheckContext<'a>,
+    budget: &Budget<'_>,
+) -> Vec<WorkloadPods<'a>> {
+    let model = &context.trace.model;
+    let ids: BTreeSet<_> =
+        budget.candidates.iter().filter_map(|id| model.candidates[*id].workload).collect();
+    let short = ids.into_iter().map(|id| &model.workloads[id]).filter(|workload| {
+        workload.fully_read
+            && !workload.has_groups
+            && workload.desired > Some(workload.ready_before)
+    });
+    short.map(|workload| WorkloadPods::find(context.snapshot, &workload.key)).collect()
+}
+
+/// Advises the repair of the members that have used up a PDB's disruptions. A looser PDB would take
+/// a working one down, too.
+fn repair_members_remedy(context: &CheckContext<'_>, workload: &WorkloadPods<'_>) -> Remedy {
+    let key = &workload.key;
+    let unready = workload.pods.iter().filter(|pod| !health::is_serving(context.snapshot, pod));
+    let names: Vec<String> = unready.map(|pod| pod.metadata.name.clone()).collect();
+    let members =
+        if names.is_empty() { format!("all pods of {}", key.name) } else { join_names(&names) };
+    let show =
+        context.kubectl.read_only_script(["get", "pods", "-n", &key.namespace, "-o", "wide"]);
+    Remedy::repair(format!("get {members} Ready")).with_command(show)
 }
 
 /// Returns the names of the PDB's unready pods on other nodes.

@@ -41,6 +41,9 @@ pub(super) fn workload_issues(
     // A known cause makes the outage last, so it explains more than the number of replicas does.
     let mut unexplained = never_ready_issue(context, index, entry);
     let explained = unexplained.take_if(|issue| issue.min_severity > Severity::Info);
+    let mut untried = untried_template_issue(context, index, &entry.key);
+    let is_doubted = trace.model.controllers_of(index).any(|controller| controller.doubt.is_some());
+    let doubted = untried.take_if(|_| is_doubted);
     let all = [
         replacement_frequency(trace, index, |_, replacement| {
             replacement_crashes(trace, replacement, false)
@@ -67,9 +70,10 @@ pub(super) fn workload_issues(
         .map(|frequency| scheduling_gate_issue(context, index, entry, frequency)),
         readiness_gate_controller_issue(context, index, entry),
         explained,
+        doubted,
         no_standby_issue(context, index, entry, leaders),
         no_ready_pod_issue(context, index, entry),
-        untried_template_issue(context, index, &entry.key),
+        untried,
         unexplained,
     ];
     all.into_iter().flatten().collect()
@@ -340,7 +344,7 @@ fn why_no_ready_pod(trace: &Trace<'_>, workload: WorkloadId) -> &'static str {
     }
 }
 
-/// Detects a replacement that is created from a template that has never produced a Ready pod.
+/// Detects a replacement whose template has never produced a Ready pod, or has a stuck one.
 fn untried_template_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
@@ -356,6 +360,9 @@ fn untried_template_issue(
         })
     });
     let frequency = unless_never(untried)?;
+    if let Some(why) = trace.model.controllers_of(index).find_map(|own| own.doubt.as_ref()) {
+        return Some(stuck_peer_issue(context, key, frequency, why));
+    }
     let why = match context.snapshot.is_inferred(Kind::StatefulSet, &key.namespace, &key.name) {
         true => "its newer revision has no Ready pod",
         false => "no pod has run its new template yet",
@@ -382,6 +389,30 @@ fn untried_template_issue(
         ]))
         .into(),
     })
+}
+
+/// Describes a replacement that may fail as its workload does now. What the workload loses by that
+/// decides the severity.
+fn stuck_peer_issue(
+    context: &CheckContext<'_>,
+    key: &WorkloadKey,
+    frequency: Frequency,
+    why: &str,
+) -> WorkloadIssue {
+    let effect = format!("the replacement of {} may not become Ready", key.name);
+    WorkloadIssue {
+        code: Code::ReplicaNeverReady,
+        frequency,
+        min_severity: Severity::Info,
+        message: format!("{effect}: {why}"),
+        statement: Some(Statement::new(effect).because(why)),
+        evidence: vec![
+            "nothing shows that the fault is confined to the pod that has it".to_owned(),
+        ],
+        remedy: Remedy::repair(format!("repair {}", key.name))
+            .with_command(get_pods_command(context, key))
+            .into(),
+    }
 }
 
 /// Detects replacements that will not become Ready, either for a known reason or because no current

@@ -271,6 +271,9 @@ fn explain_scheduled_pod(
         (.., Some((claim, _))) => {
             explain(Cause::VolumeAttached, format!("the volume of claim {claim} stays attached"))
         }
+        _ if let Some(why) = &controller.doubt => {
+            explain(Cause::NotRunning, format!("its replacement may not become Ready, as {why}"))
+        }
         _ => explain(Cause::NotRunning, "its replacement does not become Ready"),
     }
 }

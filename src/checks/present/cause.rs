@@ -30,6 +30,7 @@ pub(super) struct RootCause {
     /// Whether no time shows if it is stuck or only starting, as in older snapshots.
     pub is_undated: bool,
     pub is_isolated: bool,
+    pub lacks_ready_pods: bool,
     /// Whether a change of the workload's template may repair it.
     pub is_in_template: bool,
     pub evidence: Option<String>,
@@ -65,6 +66,7 @@ impl RootCause {
             is_stuck: true,
             is_undated: false,
             is_isolated: false,
+            lacks_ready_pods: false,
             is_in_template: matches!(
                 fault,
                 Fault::Image | Fault::Config | Fault::Crash | Fault::Unready
@@ -81,7 +83,7 @@ impl RootCause {
         advice: impl Into<Advice>,
     ) -> Self {
         let cause = Self::new(fault, workload_ref(&state.key), predicate, advice);
-        Self { is_isolated: state.is_isolated(), ..cause }
+        Self { is_isolated: state.is_isolated(), lacks_ready_pods: !state.is_complete(), ..cause }
     }
 
     pub(super) fn node_down(facts: &ClusterFacts<'_>, node: &str) -> Self {
@@ -325,6 +327,7 @@ impl RootCause {
             object: self.object.clone(),
             workloads: workloads.iter().map(workload_ref).collect(),
             is_isolated: self.is_isolated,
+            lacks_ready_pods: self.lacks_ready_pods,
             is_consequence: false,
         }));
         finding.evidence.extend(self.evidence.clone());

@@ -7,7 +7,7 @@ use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::finding::{Advice, Certainty, Finding, Severity};
 use crate::document::origin::Fault;
 use crate::document::phrasing::singular_or_plural;
 use crate::document::placement::ReplicaState;
@@ -118,6 +118,13 @@ pub(crate) fn outage(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<Find
     let message = format!("{} has no Ready pod now", key.name);
     let finding = describe(&state, Code::ReplicasNotReady, Severity::AtRisk, message);
     Some(state.cause()?.explain(finding, slice::from_ref(key)))
+}
+
+/// Returns why a workload is stuck, as a clause, and the step that repairs it.
+pub(crate) fn repair_of(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<(String, Advice)> {
+    let state = WorkloadState { facts, workload: WorkloadPods::against_spec(facts.snapshot, key) };
+    let cause = state.cause().filter(|cause| cause.is_stuck)?;
+    Some((cause.describe(None), cause.advice))
 }
 
 /// Rewords the finding about a leader without a standby, if its other replicas are stuck.

@@ -182,7 +182,10 @@ Stall::Webhook(name, _) => {
         Stall::UnreadyPod(pod) => {
             format!("repair {pod} first, or delete it once the template has changed")
         }
+        Stall::Broken(_) => "repair the workload first, or change its template".to_owned(),
+        Stall::Terminating(pod) => format!("find out why the kubelet cannot stop {pod}"),
         Stall::Paused => "resume it".to_owned(),
+        Stall::Deleted => "let its deletion finish, and then create it again".to_owned(),
     }
 }
 
@@ -387,12 +390,19 @@ impl Assessment<'_> {
             advice_for_cause(self.fixes(), &rollout.workload, stall, &self.options.request.kubectl)
                 .or_else(|| fix.and_then(|_| self.return_of_dead_nodes(stall)))
                 .or_else(|| fix.map(|fix| self.remedy(rollout, fix)));
-        Some(finding.with_remedy(advice.unwrap_or_else(|| Remedy::new(manual).into())))
+        if *stall == Stall::Deleted {
+            // Only a user who names the workload, or changes it, expects a rollout.
+            let is_asked = self.options.each.is_none() && !self.restarts_each;
+            finding.severity = if is_asked { Severity::AtRisk } else { Severity::Info };
+        }
+        let manual =
+            if stall.awaits_repair() { Remedy::repair(manual) } else { Remedy::new(manual) };
+        Some(finding.with_remedy(advice.unwrap_or_else(|| manual.into())))
     }
 
     /// Advises on a new pod that does not run while nodes are down. A patch would only stop its old one.
     fn return_of_dead_nodes(&self, stall: &Stall) -> Option<Advice> {
-        if !matches!(stall, Stall::NotRunning(_)) {
+        if !matches!(stall, Stall::NotRunning(_) | Stall::Broken(_)) {
             return None;
         }
         let down: Vec<_> =

@@ -99,6 +99,8 @@ struct Assessment<'a> {
     requests: RequestCheck<'a>,
     options: &'a Options<'a>,
     releases: &'a [HelmRun],
+    /// Whether an audit restarts every workload.
+    restarts_each: bool,
     /// The namespace and name of each Service behind a webhook or an API that loses its endpoints.
     unserved: BTreeSet<(String, String)>,
     /// The nodes from which the change removes GPUStack's worker.
@@ -185,6 +187,7 @@ pub(crate) fn assess_separately(
     let mut simulator = Simulator::new(Placement::new(snapshot));
     simulator.run_limit = options.run_limit;
     let mut assessment = Assessment::new(snapshot, snapshot, &simulator, options);
+    assessment.restarts_each = true;
     let mut results = Vec::new();
     for key in keys {
         assessment.add_group(Vec::from_iter(Rollout::restart(snapshot, key)));
@@ -269,6 +272,7 @@ impl<'a> Assessment<'a> {
             requests: RequestCheck::new(original),
             options,
             releases,
+            restarts_each: false,
             unserved,
             lost_workers: BTreeSet::new(),
             rows,

@@ -130,9 +130,9 @@ impl Pod {
         self.has_condition("Ready")
     }
 
-    /// Returns whether the pod is scheduled and its containers are about to start for the first
-    /// time.
-    pub fn is_starting(&self) -> bool {
+    /// Returns whether the pod is scheduled and its containers have yet to start for the first time.
+    /// That may last for hours, so it does not show that the pod is healthy.
+    pub(crate) fn is_creating_containers(&self) -> bool {
         self.status.phase == "Pending"
             && self.node().is_some()
             && !self.metadata.is_terminating()
@@ -196,8 +196,15 @@ impl ContainerStatus {
 
 /// Returns whether a container has never restarted, and is not waiting because of an error.
 fn is_on_first_start(status: &ContainerStatus) -> bool {
-    let reason = status.state.waiting.as_ref().map_or("", |waiting| waiting.reason.as_str());
-    status.restart_count == 0 && matches!(reason, "" | "ContainerCreating" | "PodInitializing")
+    status.restart_count == 0
+        && status.state.waiting.as_ref().is_none_or(ContainerWaiting::is_ordinary)
+}
+
+impl ContainerWaiting {
+    /// Returns whether every container waits for this reason at its start.
+    pub(crate) fn is_ordinary(&self) -> bool {
+        matches!(self.reason.as_str(), "" | "ContainerCreating" | "PodInitializing")
+    }
 }
 
 /// A pod.

@@ -44,7 +44,13 @@ impl ExecutablePlan {
         let installations = install::find(&assumed, release, namespace);
 
         let mut document = document.clone();
-        let drain = remediation::attach_plans(&mut document, &assumed, &installations, request)?;
+        let drain = remediation::attach_plans(
+            &mut document,
+            &assumed,
+            &installations,
+            request,
+            remediation::Purpose::Execution,
+        )?;
         let plan = document.ways.into_iter().next().filter(|plan| {
             !plan.before.is_empty() || plan.drain_command != document.drain_command
         })?;

@@ -24,6 +24,7 @@ pub(super) fn assess(
     let findings = findings_in_scope(evaluator, snapshot, scope);
     let faults = Faults::new(&findings);
     let mut problems = events::problems(snapshot, &Event::View, findings);
+    faults.claim_unrepaired(outcomes.values_mut().flatten());
     let Some(repaired) = faults.repair(snapshot) else { return problems };
 
     let mut affected = outcomes.keys().cloned().collect();

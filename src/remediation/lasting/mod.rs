@@ -27,7 +27,7 @@ use crate::remediation::repaired::Faults;
 use crate::remediation::repairs;
 
 use super::risks::text::{MANY_EVENTS, Occasion};
-use super::risks::{causes, notes, postpone_inevitable};
+use super::risks::{causes, lead_with_faults, notes, postpone_inevitable};
 use super::{proposed, write_remedies};
 use events::{Depth, Evaluator, Event, Outcomes, ViewChecks};
 use proof::Simulation;
@@ -89,6 +89,7 @@ pub(crate) fn advise_on_view(
     let evaluator = Evaluator { view: checks, ..Evaluator::new(options, install, None) };
     let is_simulated = checks.is_some() && snapshot.pods.loaded().len() <= MAX_PODS_OF_VIEW;
     let faults = Faults::new(findings);
+    faults.claim_unrepaired(&mut standing);
     if is_simulated && let Some(repaired) = faults.repair(snapshot) {
         let (after, _) =
             evaluator.evaluate(&repaired, &BTreeSet::from([Event::View]), Depth::Quick);
@@ -118,6 +119,7 @@ pub(crate) fn advise_on_view(
         proposed::risks_of_table(context, &problems, MANY_EVENTS, &options.kubectl)
     };
     repairs::add_risks(&mut risks, &broken, context, &options.kubectl);
+    lead_with_faults(&mut risks);
     postpone_inevitable(&mut risks);
     write_remedies(findings, &risks, &options.kubectl);
     if let Some(install) = install {

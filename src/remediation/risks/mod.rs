@@ -260,6 +260,28 @@ pub(crate) fn sort(risks: &mut Vec<Risk>) {
             if tier == Tier::BrokenNow { risk.lead().and_then(symptom_rank) } else { None };
         Reverse((tier, symptom, risk.severity))
     });
+
+    // The fault of a workload stands above any other risk of that workload.
+    for position in 0..risks.len() {
+        let fault = &risks[position];
+        let is_of_same_workload = |risk: &Risk| {
+            !risk.is_present()
+                && risk.severity != Severity::Unknown
+                && risk.workloads.iter().any(|workload| fault.workloads.contains(workload))
+        };
+        if fault.is_present()
+            && let Some(first) = risks[..position].iter().position(is_of_same_workload)
+        {
+            risks[first..=position].rotate_right(1);
+        }
+    }
+}
+
+/// Moves all that is broken now above the predictions. Only an audit ranks an application that
+/// nothing depends on by its severity.
+pub(crate) fn lead_with_faults(risks: &mut [Risk]) {
+    let deciding = risks.iter().take_while(|risk| risk.severity == Severity::Unknown).count();
+    risks[deciding..].sort_by_key(|risk| !risk.is_present());
 }
 
 /// Moves the risks that no change removes to the end of their severity, so that a list starts with

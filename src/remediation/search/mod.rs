@@ -38,6 +38,7 @@ use crate::kubernetes::health;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::health::WorkloadPods;
 
 use super::change::{Change, NamespacedName, with_change, without_change};
 use super::modified_cluster::ClusterBuilder;
@@ -74,6 +75,19 @@ pub(super) enum Goal {
     FewestChanges,
 }
 
+/// The use of a plan, which limits its changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// A person reviews it, as the second choice after a repair.
+    Review,
+    /// `drain` runs it. It never loosens the PDB of a quorum that lacks a member.
+    Execution,
+    /// It is for one node of `drain-plan`. It loosens no PDB of a workload with a stuck member.
+    Step,
+    /// The same, before a run over a whole pool, which would evict a restarted pod again.
+    Run,
+}
+
 /// The result of simulating the drain with a set of changes.
 #[derive(Debug)]
 pub(super) struct Evaluation {
@@ -98,8 +112,8 @@ pub(super) struct Search<'a> {
     evaluations: BTreeMap<(bool, Vec<Change>), Option<Rc<Evaluation>>>,
     /// Changes that cannot be applied, each with the reason.
     pub impossible: BTreeMap<Change, String>,
-    /// Whether a restart is a candidate. False before a run over a whole pool, which would evict
-    /// the moved pod again from its new node.
+    purpose: Purpose,
+    /// Whether a restart is a candidate.
     pub may_restart: bool,
     /// Workloads whose outage is `info` or accepted, and so justifies no change.
     tolerated: BTreeSet<WorkloadKey>,
@@ -125,12 +139,17 @@ impl<'a> Search<'a> {
             installations,
             evaluations: BTreeMap::new(),
             impossible: BTreeMap::new(),
+            purpose: Purpose::Review,
             may_restart: true,
             tolerated: BTreeSet::new(),
             only_extra_pods: false,
             quick: false,
             simulated_pods: 0,
         }
+    }
+
+    pub(super) fn set_purpose(&mut self, purpose: Purpose) {
+        (self.purpose, self.may_restart) = (purpose, purpose != Purpose::Run);
     }
 
     /// Seeds the cache with the existing result of the unchanged drain.
@@ -380,10 +399,23 @@ impl<'a> Search<'a> {
             options.extend(missing.map(|missing| Change::Scale(workload.clone(), missing)));
         }
         let name = |budget: &String| -> NamespacedName { (namespace.to_owned(), budget.clone()) };
+        let pods = workload.map(|key| WorkloadPods::find(self.clusters.base, key));
+        let is_degraded_quorum = pods.as_ref().is_some_and(WorkloadPods::is_degraded_quorum);
+        if self.purpose != Purpose::Review && is_degraded_quorum {
+            return options;
+        }
+        if let [budget] = budgets
+            && similar_rows().all(|row| self.is_pod_stuck_unready(row))
+        {
+            options.push(Change::EvictUnready(name(budget)));
+        }
+        if matches!(self.purpose, Purpose::Step | Purpose::Run)
+            && pods.is_some_and(|pods| pods.has_stuck_member())
+        {
+            return options;
+        }
+
         if let [budget] = budgets {
-            if similar_rows().all(|row| self.is_pod_stuck_unready(row)) {
-                options.push(Change::EvictUnready(name(budget)));
-            }
             options.push(Change::RelaxBudget(name(budget), 1));
             let all = similar_rows().filter(|row| row.action != PodAction::Keep).count();
             if all > 1 {

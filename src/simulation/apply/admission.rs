@@ -93,6 +93,8 @@ pub(crate) enum TerminationBlocker {
     /// A finalizer that cannot be removed now, and the reason.
     StuckFinalizer(String, String),
     NodePlugin(PluginOutage),
+    /// Its grace period has long ended, although it has no finalizer and its kubelet answers.
+    Overdue,
 }
 
 /// Returns what may keep a deleted pod from going away in the cluster as it is.
@@ -104,6 +106,12 @@ pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<Term
         return Some(TerminationBlocker::NodePlugin(outage));
     }
     let meta = &pod.metadata;
+    if meta.is_terminating()
+        && meta.finalizers.is_empty()
+        && health::fault(snapshot, pod, 0) == Some(health::PodFault::Terminating)
+    {
+        return Some(TerminationBlocker::Overdue);
+    }
     // Kueue may release the pods of a group only when their Workload is deleted.
     let may_stay = tenants::holding_pod_group(pod).is_some()
         || health::overdue_finalizer(snapshot, pod).is_some()
@@ -139,6 +147,7 @@ pub(crate) fn check_termination(snapshot: &Snapshot, pod: &Pod) -> Result<(), St
             format!("its pods may stay Terminating: they have the finalizer {name}")
         }
         Some(TerminationBlocker::StuckFinalizer(_, why)) => why,
+        Some(TerminationBlocker::Overdue) => format!("{} stays Terminating", pod.metadata.name),
         Some(TerminationBlocker::NodePlugin(outage)) => {
             format!("a pod may stay Terminating, as {outage}")
         }

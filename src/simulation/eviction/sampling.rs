@@ -454,7 +454,7 @@ fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> RunState<'a> {
         model.candidates.iter().any(|candidate| candidate.removal.eviction_webhook.is_some())
             && chooser.pick_bool();
     state.new_templates_fail =
-        model.controllers.iter().any(|controller| controller.template_untried)
+        model.controllers.iter().any(|controller| controller.may_stay_unready())
             && chooser.pick_bool();
     state.retries_restarted_pods = model.may_retry_restarted_pod() && chooser.pick_bool();
     // Creation order matters if a quota cannot fit all replacements.

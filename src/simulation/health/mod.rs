@@ -3,9 +3,10 @@
 //! A workload that is short of its spec is stuck, unless something shows that it is starting or waits
 //! on purpose. So a fault that has no name here is still a fault. A pod that exists is judged by its
 //! own times. `progress` dates the pods that are missing or outdated, and `daemon_sets` counts the
-//! pods that a DaemonSet should have.
+//! pods that a DaemonSet should have. `new_pods` says what all that shows about the next pod.
 
 mod daemon_sets;
+mod new_pods;
 mod progress;
 
 use crate::catalog::operators;
@@ -19,6 +20,8 @@ use crate::kubernetes::{clock, startup};
 
 /// The number of recent rejections by a kubelet that show a loop. A reboot leaves one or two.
 const MIN_REJECTIONS: usize = 3;
+
+const MIN_QUORUM_SIZE: i64 = 3;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Health<'a> {
@@ -84,6 +87,14 @@ impl<'a> WorkloadPods<'a> {
         Self::new(snapshot, key, pods, workloads::desired_replicas(snapshot, key))
     }
 
+    /// Like [`Self::find`], but a DaemonSet has the count of the nodes that should run it.
+    pub(crate) fn against_spec(snapshot: &'a Snapshot, key: &WorkloadKey) -> Self {
+        match snapshot.daemon_sets.find(&key.namespace, &key.name) {
+            Some(set) if key.kind == WorkloadKind::DaemonSet => Self::of_daemon_set(snapshot, set),
+            _ => Self::find(snapshot, key),
+        }
+    }
+
     /// Without a `desired` count, the pods that are not terminating are desired.
     pub(crate) fn new(
         snapshot: &'a Snapshot,
@@ -132,6 +143,18 @@ impl<'a> WorkloadPods<'a> {
             (None, None) if !self.is_complete() => Health::Starting(Progress::Changing),
             (None, None) => self.symptom_of_rollout().map_or(Health::Healthy, Health::Stuck),
         }
+    }
+
+    /// Returns whether it lacks a Ready pod that does not come by itself.
+    pub(crate) fn has_stuck_member(&self) -> bool {
+        !self.is_complete() && matches!(self.health(), Health::Stuck(_))
+    }
+
+    /// Returns whether it is a StatefulSet that may need a majority, and a member is stuck or missing.
+    pub(crate) fn is_degraded_quorum(&self) -> bool {
+        self.key.kind == WorkloadKind::StatefulSet
+            && self.desired >= MIN_QUORUM_SIZE
+            && (self.count_missing() > 0 || self.has_stuck_member())
     }
 
     /// Returns whether it has as many Ready pods as it should. A rollout may still be stuck.

@@ -114,7 +114,11 @@ impl<'a> GroupModel<'a> {
     pub(super) fn assess_part(&self, plan: &'a Plan<'a>, part: &'a Plan<'a>) -> Prospects<'a> {
         let (rollout, dry_runs) = (part.rollout, &self.snapshot().dry_runs);
         let key = plan.rollout.owner();
-        let peers: Vec<&Pod> = part.existing_pods().collect();
+        let mut peers: Vec<&Pod> = part.existing_pods().collect();
+        // The change may supply what the failing pods lack.
+        if rollout.changes_config {
+            peers.retain(|pod| pod.is_ready());
+        }
         let mut dry_run =
             dry_runs.new_pod(&key.kind, &key.namespace, &key.name, rollout.workload.template());
         if rollout.keeps_template() {

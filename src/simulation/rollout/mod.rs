@@ -293,7 +293,10 @@ impl<'a> Simulator<'a> {
                 && it.never_ready.is_none()
                 && it.plan.old.iter().all(|pod| health::is_serving(model.snapshot(), pod))
         };
-        !rollout.workload.is_paused() && model.rollouts.iter().all(is_healthy) && model.is_roomy()
+        !rollout.workload.is_paused()
+            && !rollout.workload.metadata().is_terminating()
+            && model.rollouts.iter().all(is_healthy)
+            && model.is_roomy()
     }
 
     /// Simulates rollouts once, and returns the result of each with the pods that it ends with,

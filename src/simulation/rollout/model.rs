@@ -1,6 +1,6 @@
 //! The static input of all runs: the cluster, and the pods that take part.
 
-use std::cell::RefCell;
+use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
@@ -22,17 +22,18 @@ use crate::kubernetes::admission;
 use crate::kubernetes::api_extensions::{self, Extension};
 use crate::kubernetes::cache::Cache;
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
-use crate::kubernetes::health;
+use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::host_ports::{self, BoundPort};
-use crate::kubernetes::new_pod::{Prospects, Stage};
+use crate::kubernetes::new_pod::{Admission, Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::scheduling::{
     self, Decision, IncomingPod, NodeConstraints, NodeSet, Placement, PreparedPod,
 };
 use crate::kubernetes::webhook_failures::{self, CallFailure};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
-use crate::kubernetes::{node_plugins, preemption, probes, readiness, runnability, startup};
+use crate::kubernetes::{node_plugins, preemption, probes, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
+use crate::simulation::health::WorkloadPods;
 
 use super::admission::{Interception, counts};
 use super::plan::{MAX_REPLICAS, Plan, Rollout, Strategy, Workload};
@@ -177,15 +178,28 @@ impl<'a> Simulator<'a> {
                     || !node_of(pod).is_some_and(|node| health::is_joining(snapshot, node))
             });
         }
-        pods.retain(|pod| !pod.is_finished() && !is_leaving(snapshot, pod));
+        // These controllers wait until the object of a finished pod has been removed.
+        let waits_for_removal = key.kind != WorkloadKind::Deployment;
+        pods.retain(|pod| {
+            if pod.is_finished() {
+                waits_for_removal && stays_terminating(snapshot, pod)
+            } else {
+                !is_leaving(snapshot, pod)
+            }
+        });
         pods
     }
+}
+
+fn stays_terminating(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.metadata.is_terminating() && health::fault(snapshot, pod, 0) == Some(PodFault::Terminating)
 }
 
 fn is_leaving(snapshot: &Snapshot, pod: &Pod) -> bool {
     pod.metadata.is_terminating()
         && pod.metadata.finalizers.is_empty()
         && snapshot.is_kubelet_responsive(pod)
+        && !stays_terminating(snapshot, pod)
 }
 
 /// Returns the called Services whose endpoints are known.
@@ -256,6 +270,8 @@ pub(super) struct StartConditions {
 pub(super) enum ReadinessDoubt {
     /// They may fail for this reason.
     Failing(String),
+    /// The same, because the workload is broken now.
+    Broken(String),
     /// A probe newly allows less time than the old pods took, which this describes.
     ShortProbe(String),
     /// Only the holder of the Lease with this name is Ready.
@@ -273,6 +289,8 @@ pub(super) struct PodModel<'a> {
     pub part: usize,
     /// Whether the pod exists before the rollout.
     pub exists: bool,
+    /// Whether it exists, and is expected to become Ready on its node.
+    pub is_starting: bool,
     /// What may keep the pod's name or node taken after its deletion.
     pub termination_blocker: Option<TerminationBlocker>,
     /// The `ReadWriteOnce` claims that the pod writes to, and that no two pods share yet.
@@ -333,19 +351,28 @@ impl<'a> GroupModel<'a> {
         let written_by = |pod: &Pod| {
             exclusive.iter().copied().filter(|it| pod.spec.writes_to_claim(it)).collect()
         };
+        let snapshot = self.snapshot();
+        let workload = LazyCell::new(|| {
+            WorkloadPods::new(snapshot, &plan.rollout.key(), plan.existing_pods().collect(), None)
+        });
+        let is_starting = |pod: &Pod| !health::has_worked(pod) && workload.is_starting(pod);
         for pod in &plan.old {
-            let may_wait = waits_for_deletion || !pod.spec.resource_claims.is_empty();
+            let may_wait = waits_for_deletion
+                || !pod.spec.resource_claims.is_empty()
+                || pod.metadata.is_terminating();
             let blocker = (may_wait && !self.simulator.room_only)
                 .then(|| termination_blocker(self.snapshot(), pod));
             let blocker = blocker.flatten().filter(|blocker| match blocker {
                 TerminationBlocker::DeadNode => false,
                 // A Deployment waits for a pod that has not reached a final phase.
                 TerminationBlocker::NodePlugin(outage) => waits_for_deletion || outage.holds_room(),
+                TerminationBlocker::Overdue => true,
                 _ => waits_for_deletion,
             });
             let target = daemon_set::target_node(pod).filter(|_| is_daemon_set);
             self.pods.push(PodModel {
                 termination_blocker: blocker,
+                is_starting: is_starting(pod),
                 exclusive_claims: written_by(pod),
                 pinned: target.and_then(|node| placement.node_id(node)),
                 prepared: pod
@@ -374,6 +401,7 @@ impl<'a> GroupModel<'a> {
                 updated: true,
                 part,
                 exists: existing.contains(&pod.key()),
+                is_starting: existing.contains(&pod.key()) && is_starting(pod),
                 exclusive_claims: written_by(pod),
                 pinned: *pinned,
                 prepared: Some(prepared),
@@ -423,9 +451,11 @@ impl<'a> GroupModel<'a> {
 
         let never_ready =
             never_ready.map(|cause| cause.reason).or_else(|| part.rollout.missing.clone());
+        let placement = &self.simulator.placement;
+        let doubt = || readiness_doubt(placement, part, &admission);
+        rollout.doubt = rollout.doubt.take().or_else(doubt);
         rollout.refusal = rollout.refusal.take().or(admission.refusal);
         rollout.never_ready = rollout.never_ready.take().or(never_ready);
-        rollout.doubt = rollout.doubt.take().or_else(|| readiness_doubt(self.snapshot(), part));
         rollout.starts[index].obstacles = obstacles;
         rollout.webhooks.extend(self.interceptions(&admission.requests));
         self.add_unmodeled(plan, part);
@@ -455,6 +485,7 @@ impl<'a> GroupModel<'a> {
             updated: false,
             part: 0,
             exists: true,
+            is_starting: false,
             termination_blocker: None,
             exclusive_claims: Vec::new(),
             pinned: None,
@@ -604,7 +635,12 @@ impl<'a> GroupModel<'a> {
     }
 }
 
-fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoubt> {
+fn readiness_doubt(
+    placement: &Placement<'_>,
+    plan: &Plan<'_>,
+    admission: &Admission<'_>,
+) -> Option<ReadinessDoubt> {
+    let snapshot = placement.snapshot();
     if let Some(why) = &plan.rollout.may_miss {
         return Some(ReadinessDoubt::Failing(why.clone()));
     }
@@ -621,17 +657,11 @@ fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoub
         return Some(ReadinessDoubt::ShortProbe(why));
     }
 
-    // Another image may well be the repair.
-    let workload = &plan.rollout.workload;
-    if pods.iter().any(|pod| !pod.is_ready() || pod.status.has_restarted())
-        && images(previous).eq(images(workload))
-    {
-        let (current, _) = revision::split_by_revision(snapshot, previous, &pods);
-        if let Some(why) = readiness::failing_template(snapshot, &current) {
-            return Some(ReadinessDoubt::Failing(why));
-        }
+    if let Some(why) = doubt_from_present(placement, plan, admission) {
+        return Some(ReadinessDoubt::Broken(why));
     }
 
+    let workload = &plan.rollout.workload;
     let templates = [previous.template(), workload.template()];
     let election = LeaderOnly::in_rollout(
         snapshot,
@@ -640,6 +670,42 @@ fn readiness_doubt(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<ReadinessDoub
         workload.replicas().unwrap_or(1),
     )?;
     Some(ReadinessDoubt::NeedsLease(election.lease_name().map(str::to_owned)))
+}
+
+/// Returns why the new pods may fail as the workload does now.
+fn doubt_from_present(
+    placement: &Placement<'_>,
+    plan: &Plan<'_>,
+    admission: &Admission<'_>,
+) -> Option<String> {
+    let (snapshot, rollout) = (placement.snapshot(), plan.rollout);
+    let (key, previous) = (rollout.key(), rollout.previous.as_ref()?);
+    let pods: Vec<&Pod> = plan.existing_pods().collect();
+    // Another template, or another Secret, may well be the repair.
+    let is_unchanged = rollout.keeps_template() && !rollout.changes_config;
+
+    if pods.iter().any(|pod| !pod.is_ready() || pod.status.has_restarted()) {
+        let (current, _) = revision::split_by_revision(snapshot, previous, &pods);
+        let workload = WorkloadPods::new(snapshot, &key, pods, None);
+        let keeps_images =
+            images(previous).eq(images(&rollout.workload)) && !rollout.changes_config;
+        let persists = |fault: PodFault<'_>| {
+            is_unchanged || keeps_images && matches!(fault, PodFault::Image { .. })
+        };
+        let mut doubt = workload.doubt_from_errors(&current, persists);
+        if is_unchanged {
+            doubt = doubt.or_else(|| workload.doubt_from_peers(placement, &current, |_| true));
+        }
+        if doubt.is_some() {
+            return doubt;
+        }
+    }
+
+    // The status does not know of replicas that the change adds.
+    if !is_unchanged || rollout.workload.replicas() > previous.replicas() {
+        return None;
+    }
+    WorkloadPods::against_spec(snapshot, &key).doubt_from_missing_pods(admission)
 }
 
 fn images(workload: &Workload) -> impl Iterator<Item = &str> {

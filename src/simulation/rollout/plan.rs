@@ -79,6 +79,8 @@ pub(crate) struct Rollout {
     pub missing: Option<String>,
     /// The same, if a hook or an edit by hand may supply it.
     pub may_miss: Option<String>,
+    /// Whether the change writes a Secret or a ConfigMap that the template names.
+    pub changes_config: bool,
     /// The Job or the Pod that a new workload of one replica stands for.
     pub hook: Option<WorkloadKey>,
 }
@@ -97,6 +99,7 @@ pub(crate) enum Strategy {
         unavailable: usize,
     },
     OnDelete,
+    /// The workload is paused, or is being deleted.
     Paused,
     /// No pod is replaced.
     ScaleUp,
@@ -226,6 +229,7 @@ impl Rollout {
             deleted_by,
             missing,
             may_miss,
+            changes_config: false,
             hook: None,
         }
     }
@@ -268,7 +272,11 @@ impl Rollout {
             (Workload::Groups(set), _) => set.resolved_strategy(),
             _ if !self.replaces_pods() => Strategy::ScaleUp,
             _ if self.deleted_by.is_some() => Strategy::Recreate,
-            _ if self.workload.is_paused() => Strategy::Paused,
+            // The controller of a deleted workload only updates its status
+            // (`pkg/controller/deployment/deployment_controller.go`, syncDeployment).
+            _ if self.workload.is_paused() || self.workload.metadata().is_terminating() => {
+                Strategy::Paused
+            }
             (Workload::Deployment(it), _) => {
                 surge::fenceposts(it).map_or(Strategy::Recreate, |(surge, unavailable)| {
                     Strategy::Rolling { surge: count(surge), unavailable: count(unavailable) }

@@ -518,15 +518,14 @@ impl<'a> GroupRun<'a> {
     }
 }
 
-fn initial_state(model: &GroupModel<'_>, PodModel { pod, exists, .. }: &PodModel<'_>) -> PodState {
+fn initial_state(model: &GroupModel<'_>, own: &PodModel<'_>) -> PodState {
+    let PodModel { pod, exists, is_starting, .. } = own;
     let phase = match pod.node() {
         _ if !exists => Phase::Planned,
         _ if pod.metadata.is_terminating() => Phase::Terminating,
         _ if health::is_serving(model.snapshot(), pod) => Phase::Ready,
         None => Phase::Pending,
-        Some(_) if pod.is_starting() && model.snapshot().is_kubelet_responsive(pod) => {
-            Phase::Starting
-        }
+        Some(_) if *is_starting => Phase::Starting,
         Some(_) => Phase::Unready,
     };
     PodState {

@@ -57,6 +57,8 @@ pub(crate) enum Stall {
     Webhook(String, Stage),
     /// A new pod has a node, but does not become Ready for this reason.
     NotRunning(String),
+    /// A new pod may fail for this reason, as the workload does now.
+    Broken(String),
     /// A probe restarts a new container before it is up, which this describes.
     ShortProbe(String),
     /// A new pod is Ready only once it holds the Lease with this name, which an old pod keeps.
@@ -74,6 +76,8 @@ pub(crate) enum Stall {
         /// Why it is not removed. `None` if its controller is unknown.
         why: Option<String>,
     },
+    /// This old pod is long past its grace period, and nothing shows why.
+    Terminating(String),
     /// A CSI or DRA plugin that is down keeps an old pod Terminating.
     NodePlugin {
         pod: String,
@@ -82,6 +86,7 @@ pub(crate) enum Stall {
     /// The controller waits for this old pod to become Ready.
     UnreadyPod(String),
     Paused,
+    Deleted,
 }
 
 /// A pod that binds a host port which a new pod needs.
@@ -140,6 +145,7 @@ impl fmt::Display for Stall {
                 )
             }
             Self::NotRunning(why) => write!(out, "a new pod does not become Ready ({why})"),
+            Self::Broken(why) => write!(out, "a new pod may not become Ready ({why})"),
             Self::FailingWebhook(failure) => write!(out, "{failure}"),
             Self::ShortProbe(why) => write!(out, "{why}"),
             Self::NeedsLease(None) => write!(out, "only the leader becomes Ready"),
@@ -159,7 +165,11 @@ impl fmt::Display for Stall {
                 write!(out, "{pod} stays Terminating while {outage}")
             }
             Self::UnreadyPod(pod) => write!(out, "it waits for {pod} to be Ready"),
+            Self::Terminating(pod) => {
+                write!(out, "it waits for {pod}, which is Terminating long after its grace period")
+            }
             Self::Paused => write!(out, "it is paused"),
+            Self::Deleted => write!(out, "it is being deleted, so its controller replaces no pod"),
         }
     }
 }
@@ -168,6 +178,11 @@ impl Stall {
     /// Returns whether a pod crash-loops on a port that only other new pods hold.
     pub(super) fn is_crash_loop_among_new_pods(&self) -> bool {
         matches!(self, Self::HostPort { crashes: true, holders } if holders.iter().all(|it| it.pod.is_none()))
+    }
+
+    /// Returns whether the stall ends once the workload, which is broken now, is repaired.
+    pub(crate) fn awaits_repair(&self) -> bool {
+        matches!(self, Self::Broken(_) | Self::UnreadyPod(_) | Self::Terminating(_))
     }
 
     /// Returns the facts behind the stall that its message leaves out.
@@ -205,7 +220,8 @@ impl GroupRun<'_> {
             return None;
         }
         if rollout.plan.strategy == Strategy::Paused {
-            return Some(Stall::Paused);
+            let is_deleted = rollout.plan.rollout.workload.metadata().is_terminating();
+            return Some(if is_deleted { Stall::Deleted } else { Stall::Paused });
         }
         let name = |pod: usize| self.model.pods[pod].pod.metadata.name.clone();
         let old_in =
@@ -247,6 +263,7 @@ impl GroupRun<'_> {
             TerminationBlocker::NodePlugin(outage) => {
                 (is_worst || !outage.may_end()).then_some(Stall::NodePlugin { pod, outage })
             }
+            TerminationBlocker::Overdue => Some(Stall::Terminating(pod)),
             TerminationBlocker::DeadNode => None,
         }
     }
@@ -255,6 +272,7 @@ impl GroupRun<'_> {
     fn doubted_readiness(&self, rollout: &RolloutModel<'_>) -> Option<Stall> {
         match rollout.doubt.as_ref().filter(|_| self.luck == Luck::Worst)? {
             ReadinessDoubt::Failing(why) => Some(Stall::NotRunning(why.clone())),
+            ReadinessDoubt::Broken(why) => Some(Stall::Broken(why.clone())),
             ReadinessDoubt::ShortProbe(why) => Some(Stall::ShortProbe(why.clone())),
             ReadinessDoubt::NeedsLease(lease) => {
                 let pods = &self.pods[rollout.old.start..rollout.new.end];
@@ -417,7 +435,10 @@ impl GroupRun<'_> {
             return Some(Stall::NotRunning(why));
         }
         let holders = self.port_holders(index, node, false);
-        (self.doubted_readiness(rollout).filter(|_| pod.updated))
+        let is_doubted =
+            pod.updated || is_new && matches!(rollout.doubt, Some(ReadinessDoubt::Broken(_)));
+        let doubt = if is_doubted { self.doubted_readiness(rollout) } else { None };
+        doubt
             .or_else(|| self.volume_blocker(index, node))
             .or_else(|| (!holders.is_empty()).then_some(Stall::HostPort { crashes: true, holders }))
             .or_else(|| self.webhook_blocker(index, Stage::Status))

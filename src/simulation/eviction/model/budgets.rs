@@ -11,6 +11,8 @@ use crate::kubernetes::eviction::{self, Allowance};
 use crate::kubernetes::health;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::SYNCS_ALL_MATCHING_PDBS;
+use crate::kubernetes::workloads;
+use crate::simulation::health::WorkloadPods;
 
 use super::super::ids::{BudgetId, CandidateId, ControllerId, WorkloadId};
 use super::pod_templates::PodTemplates;
@@ -167,10 +169,16 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
             let mut other = to_budget_pod(pod);
             other.healthy &= is_reachable;
             entry.others.push(other);
-            if pod.is_starting() && is_reachable {
+            if pod.is_creating_containers() && is_reachable && self.is_starting(pod) {
                 entry.starting.push(&pod.metadata.name);
             }
         }
+    }
+
+    fn is_starting(&self, pod: &Pod) -> bool {
+        let snapshot = self.scope.snapshot;
+        let key = workloads::workload_key(snapshot, pod);
+        key.is_none_or(|key| WorkloadPods::find(snapshot, &key).is_starting(pod))
     }
 
     /// Returns the unread data that prevents recomputing the PDB's status, if any.

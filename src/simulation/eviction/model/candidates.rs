@@ -9,6 +9,7 @@ use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::cache::address_of;
+use crate::kubernetes::clock;
 use crate::kubernetes::drain::{self, DrainFlags, DrainRefusal, FilterResult, KeepReason};
 use crate::kubernetes::eviction;
 use crate::kubernetes::scheduling::Placement;
@@ -168,8 +169,8 @@ impl<'a> DrainScope<'a> {
 
     /// Returns whether the pod's deletion timestamp has passed.
     pub(super) fn is_overdue(&self, pod: &Pod) -> bool {
-        // If the files have no capture time, the current time is an upper bound for it.
-        let now = || self.snapshot.observed_at.unwrap_or_else(Timestamp::now);
+        // If nothing dates the files, the current time is an upper bound for their capture.
+        let now = || clock::now(self.snapshot).unwrap_or_else(Timestamp::now);
         pod.metadata.deletion_timestamp.get().is_some_and(|end| now() > end)
     }
 

@@ -100,6 +100,8 @@ pub struct Controller<'a> {
     pub becomes_ready: bool,
     /// Why a replacement will not become Ready even though existing pods are.
     pub never_ready: Option<NeverReady>,
+    /// Why a replacement may fail as the workload does now.
+    pub doubt: Option<String>,
     /// The controllers that have to run for a replacement to pass its readiness gates.
     pub gate_setters: Vec<GateController>,
     /// Whether the next pod uses a template that no pod has run yet.
@@ -126,6 +128,11 @@ impl Controller<'_> {
     /// Marks it as unknown whether a replacement is created, with the reason.
     fn mark_unknown(&mut self, why: String) {
         (self.replacement_unknown, self.why_not_replaced) = (true, Some(why));
+    }
+
+    /// Returns whether runs differ in whether a replacement becomes Ready.
+    pub(crate) fn may_stay_unready(&self) -> bool {
+        self.template_untried || self.doubt.is_some()
     }
 
     /// Returns whether the template sets `nodeName`, which bypasses the scheduler.

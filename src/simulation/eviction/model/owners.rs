@@ -25,6 +25,8 @@ use crate::kubernetes::workloads::{
 };
 use crate::kubernetes::{host_ports, preemption, readiness};
 
+use crate::simulation::health::WorkloadPods;
+
 use super::super::baseline::WorkloadPod;
 use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};
 use super::owners::readiness::NeverReady;
@@ -108,6 +110,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             self.assess_replacement(index, &controller);
         controller.obstacles = obstacles;
         controller.never_ready = never_ready.or(controller.never_ready);
+        controller.doubt = self.doubt_about_replacement(index, &controller, &admission);
         self.admissions.add(admission);
 
         let uncertain = controller.single_attach_claims.iter().find(|(_, certain)| !certain);
@@ -385,6 +388,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             preempts: pod.spec.preemption_policy.as_deref() != Some("Never"),
             becomes_ready: pod.is_ready(),
             never_ready: if assumed || template.is_none() { None } else { failing.clone() },
+            doubt: None,
             gate_setters: Vec::new(),
             template_untried: assumed && failing.is_some()
                 || self
@@ -514,11 +518,46 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         new_pod::assess(&self.scope.placement, &new)
     }
 
+    /// Returns why a replacement may fail as the workload does now.
+    fn doubt_about_replacement(
+        &self,
+        candidate: CandidateId,
+        controller: &Controller<'a>,
+        admission: &Admission<'a>,
+    ) -> Option<String> {
+        let Candidate { pod, owner, .. } = &self.scope.candidates[candidate];
+        let (snapshot, baseline) = (self.scope.snapshot, &self.scope.baseline);
+        let key = owner.workload_key(&pod.metadata.namespace)?;
+        let groups = baseline.workload_pods(&key);
+        let members = groups.iter().flat_map(|group| &group.pods);
+        let ready: i64 = members.clone().map(|member| i64::from(member.ready)).sum();
+        let is_healthy = members.clone().all(|member| member.ready)
+            && owner.workload_desired_replicas() <= Some(ready);
+        // The pods of a Job need not become Ready.
+        if is_healthy || controller.template.is_none() || matches!(owner, Owner::Job(_)) {
+            return None;
+        }
+
+        let workload = WorkloadPods::find(snapshot, &key);
+        let peers = self.pods_with_next_template(owner, pod).unwrap_or_else(|| {
+            let pods = workload.pods.iter().copied();
+            pods.filter(|peer| workloads::same_template(pod, peer)).collect()
+        });
+        let is_replaced = |peer: &Pod| peer.key() == pod.key();
+        let of_peers = workload.doubt_from_peers(&baseline.placement, &peers, is_replaced);
+        if workload.count_missing() == 0 {
+            return of_peers;
+        }
+        of_peers.or_else(|| workload.doubt_from_missing_pods(admission))
+    }
+
     /// Returns why a StatefulSet's next pod will not become Ready during a stalled rollout, where
     /// pods of the same template have started but none is Ready.
     fn failing_rollout(&self, owner: &Owner<'_>, pod: &Pod) -> Option<NeverReady> {
         let same_revision = self.pods_with_next_template(owner, pod)?;
-        let started = same_revision.iter().filter(|pod| pod.node().is_some() && !pod.is_starting());
+        let started = same_revision
+            .iter()
+            .filter(|pod| pod.node().is_some() && !pod.is_creating_containers());
         let unready = started.clone().find(|pod| !pod.is_ready())?;
         (!started.clone().any(|pod| pod.is_ready())).then(|| NeverReady {
             reason: format!("it has the template of {}, which is not Ready", unready.metadata.name),

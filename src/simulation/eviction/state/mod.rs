@@ -339,7 +339,7 @@ impl<'a> RunState<'a> {
     /// Returns whether a controller's new pods become Ready once they run.
     pub(crate) fn becomes_ready(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let controller = &model.controllers[controller];
-        controller.becomes_ready && !(self.new_templates_fail && controller.template_untried)
+        controller.becomes_ready && !(self.new_templates_fail && controller.may_stay_unready())
     }
 
     /// Returns whether a replacement is Ready, given enough time.

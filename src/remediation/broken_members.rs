@@ -1,0 +1,48 @@
+//! Gives a prediction that waits for a broken workload the cause and the repair of that fault.
+//!
+//! The checks of drains and rollouts only name the pod, because they run many times in a search.
+
+use std::cell::LazyCell;
+
+use crate::checks::present;
+use crate::checks::standing::facts::ClusterFacts;
+use crate::document::audit::EventKind;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Remedy, RemedyTiming};
+use crate::document::findings::Findings;
+use crate::document::kubectl::CommandBuilder;
+use crate::fixes::FixContext;
+
+use super::remedies;
+use super::risks::causes::{self, EventInfo};
+
+fn awaits_repair(finding: &Finding) -> bool {
+    matches!(finding.code, Code::PdbBlocksDrain | Code::ReplicaNeverReady | Code::RolloutStalls)
+        && finding.remedy.timing == RemedyTiming::First
+        && finding.fix.is_none()
+}
+
+pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: &CommandBuilder) {
+    let snapshot = context.snapshot;
+    let facts =
+        LazyCell::new(|| ClusterFacts::new(snapshot, context.installs.first(), kubectl, false));
+    let event = EventInfo::new(EventKind::CurrentState, &[]);
+
+    let mut all = findings.take();
+    for finding in all.iter_mut().filter(|finding| awaits_repair(finding)) {
+        let key = causes::workload_key(&causes::problem(snapshot, event, finding.clone()).subject);
+        let Some((why, advice)) = present::workloads::repair_of(&facts, &key) else { continue };
+        let repair = match &advice.fix {
+            Some(fix) => remedies::from_fix(fix, kubectl),
+            None => advice.remedy,
+        };
+
+        let text = match finding.code {
+            Code::PdbBlocksDrain => format!("{}: {}", finding.remedy.text, repair.text),
+            _ => repair.text.clone(),
+        };
+        finding.remedy = Remedy { text, timing: RemedyTiming::First, ..repair };
+        finding.add_cause(&why);
+    }
+    findings.extend(all);
+}

@@ -1,0 +1,176 @@
+//! Takes the pods of a workload as evidence about its next pod.
+//!
+//! A stuck pod shows that another pod of its template may fail, too. That is only a doubt: the
+//! simulations try both outcomes. It takes longer to arise than a fault, because a kubelet retries.
+
+use crate::cluster::objects::{ContainerStatus, Pod, Time};
+use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::crash_loops;
+use crate::kubernetes::health::{self, PodFault, StartStep};
+use crate::kubernetes::new_pod::Admission;
+use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
+
+use super::{Health, Symptom, WorkloadPods};
+
+/// The time that a pod with an accelerator gets for its image and its model.
+const MODEL_PATIENCE_SECONDS: u32 = 3600;
+
+/// The restarts whose back-offs add up to ten minutes. Each crash resets the time of a pod without a probe.
+const RESTARTS_IN_TEN_MINUTES: i64 = 6;
+
+impl WorkloadPods<'_> {
+    /// Returns whether a pod that has a node, and is not Ready, is expected to become Ready.
+    pub(crate) fn is_starting(&self, pod: &Pod) -> bool {
+        let snapshot = self.snapshot;
+        if pod.node().is_none()
+            || pod.metadata.is_terminating()
+            || !snapshot.is_kubelet_responsive(pod)
+        {
+            return false;
+        }
+        let peer_seconds = self.peer_seconds();
+        let has_time = match health::fault(snapshot, pod, peer_seconds) {
+            Some(PodFault::Unready) => is_loading_model(snapshot, pod),
+            Some(_) => false,
+            None => {
+                pod.is_creating_containers()
+                    || health::is_overdue(snapshot, pod, peer_seconds) == Some(false)
+                        && !health::has_finished_container(pod)
+            }
+        };
+        has_time && (pod.is_creating_containers() || self.ready_leader().is_none())
+    }
+
+    /// Returns why a new pod may fail like one of `peers`, which have its template. `inherits` says
+    /// whether it gets the disks of a peer, or the node of a DaemonSet's pod.
+    pub(crate) fn doubt_from_peers(
+        &self,
+        placement: &Placement<'_>,
+        peers: &[&Pod],
+        inherits: impl Fn(&Pod) -> bool,
+    ) -> Option<String> {
+        let mut unready = peers.iter().filter(|pod| !health::is_serving(self.snapshot, pod));
+        unready.find_map(|pod| {
+            let fault = self.lasting_fault(placement, pod)?;
+            let has_own_place = self.daemon_set().is_some() || self.has_own_disk();
+            // No disk explains a wrong image or a missing Secret.
+            let may_be_local =
+                has_own_place && !matches!(fault, PodFault::Image { .. } | PodFault::Config { .. });
+            let is_refuted = peers.iter().any(|peer| {
+                is_steady(self.snapshot, peer) && peer.status.start_time > created(pod)
+            });
+            let counts = has_own_place && inherits(pod) || !may_be_local && !is_refuted;
+            counts.then(|| describe(pod, fault))
+        })
+    }
+
+    /// Returns why a new pod may fail, if no pod of its template is Ready, and one has an error that
+    /// `counts`. It does so however new it is.
+    pub(crate) fn doubt_from_errors(
+        &self,
+        peers: &[&Pod],
+        counts: impl Fn(PodFault<'_>) -> bool,
+    ) -> Option<String> {
+        if peers.iter().any(|pod| is_steady(self.snapshot, pod)) {
+            return None;
+        }
+        peers.iter().find_map(|pod| {
+            let fault = health::start_error(self.snapshot, pod)?;
+            counts(fault).then(|| describe(pod, fault))
+        })
+    }
+
+    /// Returns why a new pod may not be created, if pods are missing and `admission` does not say why.
+    pub(crate) fn doubt_from_missing_pods(&self, admission: &Admission<'_>) -> Option<String> {
+        if admission.refusal.is_some() || admission.exceeded_quota(1).is_some() {
+            return None;
+        }
+        let name = &self.key.name;
+        match self.health() {
+            Health::Stuck(Symptom::NotCreated(None)) => {
+                Some(format!("{name} has not created its missing pods"))
+            }
+            Health::Stuck(Symptom::Rejected(pod)) => Some(format!(
+                "the kubelet of {} has rejected {}",
+                pod.node_name.as_str(),
+                pod.metadata.name
+            )),
+            Health::Stuck(Symptom::RolloutFailed(_) | Symptom::NotUpdated) => {
+                Some(format!("the last rollout of {name} has not finished"))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the fault of a pod that has failed for long, unless its node or the scheduler's
+    /// filters explain it. The simulations model those themselves.
+    fn lasting_fault<'p>(&self, placement: &Placement<'_>, pod: &'p Pod) -> Option<PodFault<'p>> {
+        let snapshot = self.snapshot;
+        let node = pod.node().and_then(|name| snapshot.nodes.find("", name));
+        let is_node_impaired = node.is_some_and(|node| {
+            health::is_down(node)
+                || health::pressure(node).is_some()
+                || health::lacks_network(snapshot, node)
+        });
+        if pod.metadata.is_terminating() || health::is_queued(pod) || is_node_impaired {
+            return None;
+        }
+
+        let fault = health::fault(snapshot, pod, self.peer_seconds())?;
+        let has_lasted = health::has_been_unready_for(snapshot, pod, health::MIN_PATIENCE_SECONDS);
+        let counts = match fault {
+            PodFault::Image { .. } | PodFault::Config { .. } => has_lasted,
+            PodFault::Crash { .. } => has_lasted || has_crashed_for_long(snapshot, pod),
+            PodFault::Unready => !is_loading_model(snapshot, pod) && self.ready_leader().is_none(),
+            PodFault::Unschedulable => {
+                let is_unseen = health::scheduling_failure(pod).is_none();
+                let fits =
+                    scheduling::fits_anywhere(placement, &IncomingPod::from_pod(pod), is_unseen);
+                has_lasted && fits
+            }
+            PodFault::HostPort | PodFault::NodeDown { .. } | PodFault::Terminating => false,
+        };
+        counts.then_some(fault)
+    }
+
+    fn has_own_disk(&self) -> bool {
+        self.stateful_set().is_some_and(|set| !set.spec.volume_claim_templates.is_empty())
+    }
+}
+
+/// Returns whether a pod is Ready, and not only between two crashes.
+fn is_steady(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.is_ready() && crash_loops::find(snapshot, pod).is_none()
+}
+
+fn created(pod: &Pod) -> Time {
+    pod.status.start_time.max(pod.metadata.creation_timestamp)
+}
+
+fn has_crashed_for_long(snapshot: &Snapshot, pod: &Pod) -> bool {
+    crash_loops::find(snapshot, pod)
+        .is_some_and(|status| status.restart_count >= RESTARTS_IN_TEN_MINUTES)
+}
+
+/// Returns whether a pod with an accelerator shows no error, and is within its time to load.
+fn is_loading_model(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let shows_error = pod.status.restart_count() >= ContainerStatus::MIN_LOOP_RESTARTS
+        || matches!(health::start_step(pod), StartStep::Waiting(waiting) if !waiting.is_ordinary());
+    let mut requests = scheduling::requests(&pod.spec).into_iter();
+    !shows_error
+        && requests.any(|(name, count)| count > 0 && is_accelerator(&name))
+        && !health::has_been_unready_for(snapshot, pod, MODEL_PATIENCE_SECONDS)
+}
+
+/// Names a stuck pod and its fault, as a clause about a new pod.
+fn describe(pod: &Pod, fault: PodFault<'_>) -> String {
+    let state = match (fault, health::start_step(pod)) {
+        (PodFault::Crash { .. }, _) => "crash-loops".to_owned(),
+        (PodFault::Unschedulable, _) => "stays Pending".to_owned(),
+        (_, StartStep::Waiting(waiting)) => format!("is in {}", waiting.reason),
+        (_, StartStep::Init(container)) => format!("waits for init container {container}"),
+        _ => "stays unready".to_owned(),
+    };
+    format!("it has the template of {}, which {state}", pod.metadata.name)
+}
