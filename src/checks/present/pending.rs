@@ -15,7 +15,7 @@ use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::{
     self, Constraint, Decision, IncomingPod, NodeConstraints, Obstacle, Rejection,
 };
-use crate::kubernetes::{autoscaling, health, host_ports, selectors};
+use crate::kubernetes::{autoscaling, control_plane, health, host_ports, selectors};
 use crate::simulation::rollout::daemon_set;
 
 use super::cause::{RootCause, describe_pod, quote};
@@ -167,6 +167,8 @@ impl<'a> PendingPod<'_, '_, 'a> {
             }
         }
 
+        let selected = nodes.len();
+        self.drop_nodes_of_peers(&mut nodes);
         let rejections = self.rejections(&nodes)?;
         let constraint = Constraint::deciding(&rejections)?;
         let outside = match &constraint {
@@ -189,7 +191,40 @@ impl<'a> PendingPod<'_, '_, 'a> {
             let step = lasting::scheduling_step(context, &self.state.key, obstacle);
             Reason { why: constraint.describe("no node"), step }
         };
-        outside.or_else(|| Some(Explanation::InTemplate(specific().unwrap_or_else(general))))
+        if outside.is_some() {
+            return outside;
+        }
+
+        let mut reason = specific().unwrap_or_else(general);
+        if nodes.len() < selected {
+            reason.why.push_str(", and its replicas may not share a node");
+            if constraint == Constraint::Taints {
+                reason.step.insert_str(0, "add a node, or ");
+            }
+        }
+        Some(Explanation::InTemplate(reason))
+    }
+
+    /// A pod that avoids its peers was never meant for their nodes, so the other nodes decide.
+    fn drop_nodes_of_peers(&self, nodes: &mut Vec<&Node>) {
+        let is_taken_by_peer = |node: &&Node| {
+            let has_peer =
+                self.state.pods.iter().any(|peer| peer.node() == Some(&node.metadata.name));
+            let constraint = || Constraint::deciding(&self.rejections(&[node])?);
+            has_peer
+                && matches!(
+                    constraint(),
+                    Some(Constraint::AntiAffinity | Constraint::Spread | Constraint::HostPort)
+                )
+        };
+        let others: Vec<&Node> =
+            nodes.iter().copied().filter(|node| !is_taken_by_peer(node)).collect();
+        // The nodes of the control plane are not meant for it either.
+        if others.iter().any(|node| {
+            !control_plane::looks_like_control_plane(self.state.snapshot, &node.metadata.name)
+        }) {
+            *nodes = others;
+        }
     }
 
     /// Returns `None` unless each of the nodes certainly rejects the pod.
