@@ -26,7 +26,7 @@ use crate::document::finding::{
 use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::phrasing::describe_nodes;
+use crate::document::phrasing::{describe_nodes, format_age};
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction, WorkloadLoss};
 use crate::document::script::Script;
@@ -36,8 +36,8 @@ use crate::document::stuck::{
 use crate::fixes::repair;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{DrainFlags, DrainerRule};
-use crate::kubernetes::health;
 use crate::kubernetes::workloads;
+use crate::kubernetes::{clock, health};
 use crate::maintenance::records::leftovers;
 use crate::maintenance::records::progress::{self, Progress};
 use crate::remediation;
@@ -52,6 +52,9 @@ const MAX_SEARCHED_NODES: usize = 5;
 
 /// Grace period in seconds before a drained node that is still cordoned is reported as forgotten.
 const MAINTENANCE_GRACE_SECONDS: i64 = 3600;
+
+/// The same for a controller, whose drain or soak time may take hours.
+const CONTROLLER_GRACE_SECONDS: i64 = 24 * 3600;
 
 /// Returns the names of the nodes that are closed to new pods, being deleted or unreachable.
 pub(crate) fn closed_or_unreachable_nodes(snapshot: &Snapshot) -> Vec<String> {
@@ -127,16 +130,14 @@ pub(crate) fn assess(
         }
         findings.extend(findings_blocking_drain(&drain).cloned());
         findings.extend(
-            (state == HeldState::Forgotten).then(|| forgotten_node_finding(node, &hold, options)),
+            (state == HeldState::Forgotten)
+                .then(|| forgotten_node_finding(snapshot, node, &hold, options)),
         );
         nodes.push(held_node_row(snapshot, node, hold, state, drain));
     }
     let mut failed_nodes = unreachable_nodes_with_pods(snapshot, &nodes, options);
     failed_nodes.retain(|failed| is_selected(&failed.node));
-    for blocked in failed_nodes
-        .iter()
-        .filter_map(|failed| current::blocked_pods_finding(&failed.node, &failed.waiting))
-    {
+    for blocked in failed_nodes.iter().map(current::failed_node_finding) {
         if findings.iter().all(|known| known.key() != blocked.key()) {
             findings.push(blocked);
         }
@@ -300,7 +301,7 @@ fn strip_cordons_from_plans(drain: &mut DrainPreflight, hold: &NodeHold, options
     let uncordon =
         PlanCommand::new(&options.kubectl, action::PlanAction::Uncordon(drain.nodes.clone()))
             .to_string();
-    let is_manual_drain = hold.drainer_name.is_none_or(|name| name == "kubectl");
+    let is_manual_drain = !hold.is_by_controller();
     for plan in &mut drain.ways {
         plan.before.retain(|command| command.action != cordon);
         plan.after.retain(|command| is_manual_drain || command.to_string() != uncordon);
@@ -328,11 +329,13 @@ fn classify_held_node(
             HeldState::BrokenOff
         };
     }
-    let by_controller = hold.drainer_name.is_some_and(|name| name != "kubectl");
-    let within_grace = hold.since.zip(snapshot.observed_at).is_some_and(|(since, now)| {
-        now.as_second() - since.as_second() < MAINTENANCE_GRACE_SECONDS
-    });
-    match by_controller || within_grace || !node.is_ready() || node.metadata.is_terminating() {
+    let seconds = seconds_held(snapshot, hold);
+    let within_grace = if hold.is_by_controller() {
+        seconds.is_none_or(|seconds| seconds < CONTROLLER_GRACE_SECONDS)
+    } else {
+        seconds.is_some_and(|seconds| seconds < MAINTENANCE_GRACE_SECONDS)
+    };
+    match within_grace || !node.is_ready() || node.metadata.is_terminating() {
         true => HeldState::Drained,
         false => HeldState::Forgotten,
     }
@@ -344,9 +347,14 @@ fn findings_blocking_drain(drain: &DrainPreflight) -> impl Iterator<Item = &Find
     causes.filter(|finding| finding.severity > Severity::Info)
 }
 
-fn forgotten_node_finding(node: &Node, hold: &NodeHold, options: &ViewOptions) -> Finding {
+fn forgotten_node_finding(
+    snapshot: &Snapshot,
+    node: &Node,
+    hold: &NodeHold,
+    options: &ViewOptions,
+) -> Finding {
     let name = &node.metadata.name;
-    new_finding(
+    let finding = new_finding(
         Code::NodeForgotten,
         Severity::AtRisk,
         Certainty::Certain,
@@ -355,11 +363,20 @@ fn forgotten_node_finding(node: &Node, hold: &NodeHold, options: &ViewOptions) -
     )
     .on_node(name.clone())
     .with_evidence(hold.evidence.clone())
-    .with_consequence("no pod is scheduled there")
-    .with_remedy(
-        Remedy::new("if the work on it is over, uncordon it")
-            .with_command(options.kubectl.script(repair::uncordon([name]))),
-    )
+    .with_consequence("no pod is scheduled there");
+
+    let controller = hold.holder.as_ref().filter(|_| hold.is_by_controller());
+    let Some((controller, seconds)) = controller.zip(seconds_held(snapshot, hold)) else {
+        let uncordon = options.kubectl.script(repair::uncordon([name]));
+        return finding.with_remedy(
+            Remedy::new("if the work on it is over, uncordon it").with_command(uncordon),
+        );
+    };
+    // The controller may hold the node because its upgrade or its repair has failed.
+    let step = format!("read the log of {controller}, because {name} may be faulty");
+    finding
+        .because(format!("{controller} took {name} out of service {} ago", format_age(seconds)))
+        .with_remedy(Remedy::new(step))
 }
 
 fn held_node_row(
@@ -391,11 +408,11 @@ fn held_node_row(
         gives_up,
         node: node.metadata.name.clone(),
         state,
+        seconds: seconds_held(snapshot, &hold),
         how: hold.evidence,
         by: hold.drainer_name,
         who: hold.holder,
         since: hold.since.map(|time| time.to_string()),
-        seconds: seconds_since_timestamp(hold.since, snapshot.observed_at),
         left,
         ways: drain.ways,
         no_way_out,
@@ -426,8 +443,8 @@ fn drainer_timeout(snapshot: &Snapshot, node: &Node, hold: &NodeHold) -> Option<
     })
 }
 
-fn seconds_since_timestamp(since: Option<Timestamp>, now: Option<Timestamp>) -> Option<i64> {
-    Some((now?.as_second() - since?.as_second()).max(0))
+fn seconds_held(snapshot: &Snapshot, hold: &NodeHold) -> Option<i64> {
+    Some((clock::now(snapshot)?.as_second() - hold.since?.as_second()).max(0))
 }
 
 /// Returns why a pod cannot be evicted, preferring a finding about the pod or one of its PDBs.

@@ -1,6 +1,7 @@
 //! States the risks of `stuck`. Their subjects are nodes, so they are grouped by the state of a node.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use super::blocks;
 use crate::document::codes::Code;
@@ -57,18 +58,9 @@ pub(super) fn describe(
     risks.extend(running.map(|run| {
         NodeRisk::new(format!("A maintenance is running. It is {}", run.position), None)
     }));
-    risks.extend(
-        [
-            leftovers(doc),
-            unchecked_drains(doc),
-            failed_nodes(doc),
-            forgotten_nodes(doc),
-            abandoned_drains(doc),
-            outages(doc),
-        ]
-        .into_iter()
-        .flatten(),
-    );
+    risks.extend([leftovers(doc), unchecked_drains(doc), failed_nodes(doc)].into_iter().flatten());
+    risks.extend(forgotten_nodes(doc));
+    risks.extend([abandoned_drains(doc), outages(doc)].into_iter().flatten());
     risks.sort_by_key(|risk| Reverse(risk.severity()));
 
     let summary = risks.is_empty().then(|| describe_no_risk(doc));
@@ -167,13 +159,24 @@ fn unchecked_drains(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
     Some(NodeRisk::new(effect, with_code(doc, Code::NotAssessed).next()))
 }
 
-fn forgotten_nodes(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
-    let effect = about_nodes(
-        &nodes_in_state(doc, HeldState::Forgotten),
-        "is drained and still cordoned",
-        "are drained and still cordoned",
-    )?;
-    Some(NodeRisk::new(effect, with_code(doc, Code::NodeForgotten).next()))
+/// Returns one risk for each drainer that has left nodes cordoned.
+fn forgotten_nodes(doc: &StuckNodes) -> Vec<NodeRisk<'_>> {
+    let mut by_controller: BTreeMap<Option<&str>, Vec<String>> = BTreeMap::new();
+    for node in doc.nodes.iter().filter(|node| node.state == HeldState::Forgotten) {
+        let controller = node.by.filter(|name| *name != "kubectl");
+        by_controller.entry(controller).or_default().push(node.node.clone());
+    }
+
+    let risks = by_controller.values().filter_map(|nodes| {
+        let effect =
+            about_nodes(nodes, "is drained and still cordoned", "are drained and still cordoned")?;
+        let finding = with_code(doc, Code::NodeForgotten)
+            .find(|finding| nodes.contains(&finding.object.name));
+        let mut risk = NodeRisk::new(effect, finding);
+        risk.statement.why = finding.and_then(|finding| finding.statement.as_ref()?.why.clone());
+        Some(risk)
+    });
+    risks.collect()
 }
 
 fn abandoned_drains(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
@@ -204,6 +207,10 @@ fn failed_nodes(doc: &StuckNodes) -> Option<NodeRisk<'_>> {
     )?;
     let finding = with_code(doc, Code::NodeNotResponding)
         .find(|finding| nodes.contains(&finding.object.name));
+    let may_hang = !stuck.is_empty() || !nodes_in_state(doc, HeldState::Unknown).is_empty();
+    let is_mild = finding.is_some_and(|finding| finding.severity < Severity::Unsafe);
+    let effect =
+        if is_mild && !may_hang { format!("No drain hangs, but {effect}") } else { effect };
     Some(NodeRisk::new(effect, finding))
 }
 

@@ -43,6 +43,13 @@ pub struct NodeHold {
     pub evidence: Vec<String>,
 }
 
+impl NodeHold {
+    /// Returns whether a known drainer other than kubectl holds the node.
+    pub(crate) fn is_by_controller(&self) -> bool {
+        self.drainer_name.is_some_and(|name| name != "kubectl")
+    }
+}
+
 impl NodeMark {
     fn matches_node(&self, node: &Node, snapshot: &Snapshot) -> bool {
         let meta = &node.metadata;

@@ -116,25 +116,47 @@ fn waiting_pod(
 /// Returns a finding if any of the pods is not replaced without help.
 pub(crate) fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Finding> {
     let blocked = waiting.iter().filter(|pod| pod.needs_action);
-    let facts =
-        Vec::from_iter(blocked.map(|pod| format!("{}/{} {}", pod.namespace, pod.pod, pod.why)));
+    let count = blocked.clone().count();
+    if count == 0 {
+        return None;
+    }
+
     let message = format!(
         "{node} does not respond, and {} there {} not replaced until you act",
-        pluralize(facts.len(), "pod"),
-        singular_or_plural(facts.len(), "is", "are")
+        pluralize(count, "pod"),
+        singular_or_plural(count, "is", "are")
     );
-    let finding = new_finding(
-        Code::NodeNotResponding,
-        Severity::Unsafe,
-        Certainty::Certain,
-        object_ref("Node", "", node),
-        message,
-    )
-    .on_node(node)
-    .with_evidence(facts)
-    .with_consequence("no kubelet confirms that its pods have stopped")
-    .with_remedy(Remedy::new(
-        "restart it, or make sure that it is off and taint it out-of-service",
-    ));
-    Some(finding).filter(|finding| !finding.evidence.is_empty())
+    let remedy = Remedy::new("restart it, or make sure that it is off and taint it out-of-service");
+    Some(not_responding(node, Severity::Unsafe, message, blocked).with_remedy(remedy))
+}
+
+/// Like [`blocked_pods_finding`], but also reports pods that are replaced without help.
+pub(crate) fn failed_node_finding(failed: &FailedNode) -> Finding {
+    let FailedNode { node, waiting, .. } = failed;
+    if let Some(blocked) = blocked_pods_finding(node, waiting) {
+        return blocked;
+    }
+
+    let message = format!(
+        "{node} does not respond, and {} there {} not replaced yet",
+        pluralize(waiting.len(), "pod"),
+        singular_or_plural(waiting.len(), "is", "are")
+    );
+    let remedy = format!("bring {node} back, or wait until Kubernetes replaces its pods");
+    not_responding(node, Severity::AtRisk, message, waiting.iter()).with_remedy(Remedy::new(remedy))
+}
+
+fn not_responding<'p>(
+    node: &str,
+    severity: Severity,
+    message: String,
+    pods: impl Iterator<Item = &'p WaitingPod>,
+) -> Finding {
+    let object = object_ref("Node", "", node);
+    new_finding(Code::NodeNotResponding, severity, Certainty::Certain, object, message)
+        .on_node(node)
+        .with_evidence(
+            pods.map(|pod| format!("{}/{} {}", pod.namespace, pod.pod, pod.why)).collect(),
+        )
+        .with_consequence("no kubelet confirms that its pods have stopped")
 }
