@@ -29,11 +29,13 @@ use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::scheduling::{
     Constraint, Decision, IncomingPod, NodeState, Placement, Rejection, decide_on_node, requests,
 };
-use crate::kubernetes::workloads;
+use crate::kubernetes::{selectors, workloads};
 use crate::simulation::eviction::baseline::Baseline;
 
 use super::drain::preflight;
+use super::present;
 use super::results::{ViewOptions, build_header, build_view};
+use super::standing::facts::ClusterFacts;
 use super::{join_names, new_finding, object_ref};
 
 /// HPA metric for GPU utilization, as served by the DCGM exporter through prometheus-adapter.
@@ -90,11 +92,32 @@ pub(crate) fn assess(
             });
         }
     }
+    findings.extend(check_pending_pods(snapshot, nodes, &request.kubectl));
     findings.extend(check_autoscalers(snapshot, &request.kubectl));
     let about = object_ref("Namespace", "", "default");
     let rows = Accelerators { nodes: rows };
     let header = build_header("AcceleratorStatus", snapshot, None);
     build_view(header, rows, findings, &gaps, &about, request)
+}
+
+/// Reports the pods that are stuck without an accelerator, and could run on one of `nodes`.
+fn check_pending_pods(
+    snapshot: &Snapshot,
+    nodes: &[String],
+    kubectl: &CommandBuilder,
+) -> Vec<Finding> {
+    let asks_for_nodes = |pod: &Pod| {
+        let mut named = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
+        nodes.is_empty() || named.any(|node| selectors::selects_node(&pod.spec, node))
+    };
+    let pending = snapshot.pods.loaded().iter().filter(|pod| {
+        pod.node().is_none()
+            && !pod.is_finished()
+            && !accelerator_requests(pod).is_empty()
+            && asks_for_nodes(pod)
+    });
+    let facts = ClusterFacts::new(snapshot, None, kubectl, false);
+    present::workloads::of_pending_pods(&facts, pending)
 }
 
 /// Returns the pod's accelerator requests.

@@ -14,7 +14,7 @@ impl view::ViewContent for Accelerators {
         match doc.nodes.len() {
             0 => "No node advertises GPUs or other accelerators".to_owned(),
             _ if doc.nodes.iter().all(|node| node.workloads.is_empty()) => {
-                "No pod requests accelerators".to_owned()
+                "No running pod requests accelerators".to_owned()
             }
             _ if doc
                 .nodes

@@ -1,5 +1,6 @@
 //! Workloads that lack working pods: `workload-down`, `replicas-not-ready`, `stuck-terminating`.
 
+use std::collections::BTreeSet;
 use std::slice;
 
 use crate::catalog::replicas::Replicas;
@@ -14,7 +15,7 @@ use crate::document::placement::ReplicaState;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::models;
 use crate::kubernetes::health::{self, PodFault};
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::WorkloadPods;
 
 use super::cause::RootCause;
@@ -105,6 +106,34 @@ pub(crate) fn check_single_pods(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             findings
                 .extend(outage.map(|finding| Finding { severity: Severity::AtRisk, ..finding }));
         }
+    }
+    findings
+}
+
+/// Reports the workloads of those of the pods that no node takes. Pods in a queue are not stuck.
+pub(crate) fn of_pending_pods<'a>(
+    facts: &ClusterFacts<'a>,
+    pods: impl Iterator<Item = &'a Pod>,
+) -> Vec<Finding> {
+    let snapshot = facts.snapshot;
+    let (mut findings, mut seen) = (Vec::new(), BTreeSet::new());
+    for pod in pods.filter(|pod| health::fault(snapshot, pod, 0) == Some(PodFault::Unschedulable)) {
+        let (namespace, name) = pod.key();
+        let key = workloads::workload_key(snapshot, pod)
+            .unwrap_or_else(|| WorkloadKey::new("Pod", namespace, name));
+        if !seen.insert(key.clone()) {
+            continue;
+        }
+
+        if workloads::pod_template(snapshot, &key).is_some() && key.kind != WorkloadKind::Job {
+            findings.extend(report(&WorkloadState::find(facts, &key), false));
+            continue;
+        }
+        // Without a queue, waiting for a free accelerator is how a job takes its turn.
+        let state = WorkloadState::new(facts, &key, vec![pod], None);
+        let message = format!("pod {name} waits for a node");
+        let note = describe(&state, Code::ReplicasNotReady, Severity::Info, message);
+        findings.extend(state.cause().map(|cause| cause.explain(note, slice::from_ref(&key))));
     }
     findings
 }
