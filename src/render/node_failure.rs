@@ -10,6 +10,7 @@ use crate::document::phrasing::{
     self, MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural,
 };
 use crate::document::risk::Cause;
+use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
 use crate::render::answer::Answer;
 use crate::render::options::PageOptions;
@@ -40,7 +41,10 @@ impl Report for NodeFailure {
         let requests = self.findings.iter().find(|finding| {
             finding.code == Code::FailureCallsTimeOut && finding.object.kind == "Node"
         });
-        let mut summary: Vec<String> = failed.iter().map(|failed| failed.message.clone()).collect();
+        let opens_with_failure =
+            answer.first_risk().and_then(Risk::code) == Some(Code::NodeNotResponding);
+        let unsaid = failed.filter(|_| !opens_with_failure);
+        let mut summary = Vec::from_iter(unsaid.map(|failed| failed.message.clone()));
         if answer.first_risk().is_none() && failed.is_none() {
             summary.push(format!("{start}{}", phrasing::join_sentences(&describe_effects(self))));
         }
@@ -87,7 +91,12 @@ impl Report for NodeFailure {
 
 /// Returns the steps for when the nodes have failed.
 fn recovery_steps(doc: &NodeFailure) -> Vec<Step> {
-    let when = format!("If you lose {}", phrasing::describe_nodes(&doc.nodes));
+    let nodes = phrasing::describe_nodes(&doc.nodes);
+    let has_failed = doc.findings.iter().any(|finding| finding.code == Code::NodeNotResponding);
+    let when = match has_failed && doc.nodes.len() == 1 {
+        true => format!("To release the pods of {nodes}"),
+        false => format!("If you lose {nodes}"),
+    };
     let mut steps = emergency_steps(&when, &doc.emergency_steps, &doc.after_repair);
     if doc.risks.iter().any(|risk| risk.cause == Cause::WebhookDeadlock) {
         let text = "To end a deadlock, set the failurePolicy of those webhooks to Ignore, which lets new pods bypass them. Restore it once the webhooks are Ready";

@@ -77,7 +77,9 @@ pub(super) fn emergency_steps(
             && health::has_worked(it.pod)
             && it.pod.spec.claim_names().next().is_some()
     });
-    if !helps && !restores_some && !holds_volume {
+    // The pods of a node that has already failed are not Ready, so they count as no loss.
+    let holds_pods = findings.iter().any(|finding| finding.code == Code::NodeNotResponding);
+    if !helps && !restores_some && !holds_volume && !holds_pods {
         return (Vec::new(), Vec::new());
     }
     let left_behind = findings.iter().filter(|finding| finding.code == Code::LocalData);
