@@ -42,7 +42,7 @@ pub(crate) enum BudgetEdit {
     MinAvailable(IntOrPercent),
     /// An integer `minAvailable`, which is the only threshold that needs no scale subresource.
     IntegerMinAvailable(i64),
-    /// A new value for a PDB that has `maxUnavailable`.
+    /// Allows this many unavailable pods.
     MaxUnavailable(IntOrPercent),
     /// Pods that are not Ready may always be evicted.
     EvictUnready,
@@ -55,6 +55,9 @@ impl BudgetEdit {
     pub(crate) fn allow_one(snapshot: &Snapshot, budget: &PodDisruptionBudget, pods: i64) -> Self {
         if overlooks_workers(snapshot, budget) {
             Self::IntegerMinAvailable((pods - 1).max(0))
+        } else if pods <= 1 && matches!(budget.spec.min_available, Some(IntOrPercent::Text(_))) {
+            // Only 0% would do, and that allows all evictions at any scale.
+            Self::MaxUnavailable(IntOrPercent::Int(1))
         } else {
             Self::AllowOneOf(pods)
         }
@@ -97,10 +100,13 @@ impl BudgetEdit {
         }
     }
 
-    /// Returns whether it replaces `maxUnavailable`. The owner would then add that again, and the
-    /// API server rejects a PDB with both fields.
+    /// Returns whether it replaces one threshold with the other. The owner would then add the first
+    /// again, and the API server rejects a PDB with both fields.
     fn swaps_field(&self, old: &PodDisruptionBudget) -> bool {
-        old.spec.max_unavailable.is_some() && self.threshold(old).0 == MIN_AVAILABLE
+        match self.threshold(old).0 {
+            MIN_AVAILABLE => old.spec.max_unavailable.is_some(),
+            _ => old.spec.min_available.is_some(),
+        }
     }
 
     /// Returns the merge patch that makes the change, and the one that reverts it.
@@ -189,6 +195,11 @@ pub(crate) fn lasting_edit(
     }
     if change.protects_nothing() {
         fix.costs.push(cost_of_no_protection(budget));
+    } else if matches!(change, BudgetEdit::MaxUnavailable(_)) {
+        let name = &budget.metadata.name;
+        fix.costs.push(Cost::Trade(format!(
+            "while only one replica runs, PDB {name} lets a drain evict it"
+        )));
     }
     Ok(fix)
 }

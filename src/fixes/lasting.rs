@@ -17,6 +17,7 @@ use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values::Field;
 use crate::gpustack::values::ZONE_LABEL;
 use crate::kubernetes::autoscaling;
+use crate::kubernetes::disruption;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Obstacle};
 use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
@@ -295,8 +296,8 @@ pub(crate) fn for_spread_over_failed_node(context: FixContext<'_>, key: &Workloa
     spread::without_tainted_nodes(context, key).into_iter().chain(replicas).collect()
 }
 
-/// Returns the fixes for a PDB that allows no eviction of a workload's pods. A replica helps only
-/// with an integer `minAvailable`, because a percentage grows with it.
+/// Returns the fixes for a PDB that allows no eviction of a workload's pods. More replicas help only
+/// with `minAvailable`. A percentage grows with them, so a second replica helps only up to 50%.
 pub(crate) fn for_blocking_budget(
     context: FixContext<'_>,
     budget: &PodDisruptionBudget,
@@ -307,6 +308,9 @@ pub(crate) fn for_blocking_budget(
     }
     let replicas = match (&budget.spec.max_unavailable, &budget.spec.min_available) {
         (None, Some(IntOrPercent::Int(count))) => Some(count.saturating_add(1)),
+        (None, Some(percent)) if disruption::resolve_int_or_percent(percent, 2) == Some(1) => {
+            Some(2)
+        }
         _ => None,
     };
     let desired = desired_replicas(context.snapshot, key);
