@@ -1,5 +1,5 @@
-//! Reports `local-data`: the data in emptyDir and hostPath volumes that a lost pod's replacement
-//! does not have.
+//! Reports `local-data`: the data that a lost pod's replacement does not have. It is in emptyDir and
+//! hostPath volumes, and in claims that are being deleted.
 
 use std::collections::BTreeMap;
 
@@ -55,7 +55,66 @@ pub(crate) fn findings(
     }
     let deleted =
         empty_dirs.into_iter().filter_map(|(object, it)| costliest_volumes_finding(object, &it));
-    deleted.chain(left_behind.into_values()).collect()
+    deleted
+        .chain(left_behind.into_values())
+        .chain(released_claims(snapshot, kubectl, lost))
+        .collect()
+}
+
+/// Returns what the deletion of a claim does to its volume, as a predicate.
+pub(crate) fn fate_of_volume(snapshot: &Snapshot, volume: &str) -> (Severity, &'static str) {
+    let volume = snapshot.volumes.find("", volume);
+    match volume.map(|volume| volume.spec.persistent_volume_reclaim_policy.as_str()) {
+        Some("Delete") => (Severity::Unsafe, "is deleted with its data"),
+        Some("Retain") => (Severity::AtRisk, "keeps its data, but no new claim binds to it"),
+        _ => (Severity::AtRisk, "may be deleted with its data"),
+    }
+}
+
+/// Reports the claims that are being deleted, and that only the lost pods keep
+/// (`pkg/controller/volume/pvcprotection/pvc_protection_controller.go`).
+fn released_claims(
+    snapshot: &Snapshot,
+    kubectl: &CommandBuilder,
+    lost: &[LostPod<'_>],
+) -> Vec<Finding> {
+    let mut findings = BTreeMap::new();
+    // A pod that is stopping releases its claims without the event.
+    let pods = lost.iter().map(|lost| lost.pod).filter(|pod| !pod.metadata.is_terminating());
+    for pod in pods {
+        let (namespace, name) = pod.key();
+        let claims =
+            pod.spec.claim_names().filter_map(|claim| snapshot.claims.find(namespace, claim));
+        for claim in claims.filter(|claim| claim.metadata.is_terminating()) {
+            let (claim, volume) = (claim.metadata.name.as_str(), claim.spec.volume_name.as_str());
+            let is_kept = snapshot.pods.loaded_in_namespace(namespace).iter().any(|other| {
+                other.node().is_some()
+                    && other.spec.claim_names().any(|used| used == claim)
+                    && lost.iter().all(|lost| lost.pod.key() != other.key())
+            });
+            if is_kept || volume.is_empty() {
+                continue;
+            }
+
+            let (severity, fate) = fate_of_volume(snapshot, volume);
+            let object = object_ref("PersistentVolumeClaim", namespace, claim);
+            let message = format!("{name} loses the data of claim {claim}");
+            let show = kubectl.read_only_script(["get", "persistentvolume", volume, "-o", "yaml"]);
+            let remedy = format!(
+                "first save that data, or make sure that the reclaim policy of volume {volume} is Retain"
+            );
+            let mut finding =
+                new_finding(Code::LocalData, severity, Certainty::Certain, object.clone(), message)
+                    .because(format!("that claim is being deleted, and only {name} keeps it"))
+                    .on_node(pod.node_name.as_str())
+                    .with_fact(format!("claim {claim} is Terminating"))
+                    .with_consequence(format!("its volume {fate}"))
+                    .with_remedy(Remedy::new(remedy).with_command(show));
+            finding.harm.class = HarmClass::DataLoss;
+            findings.entry(object).or_insert(finding);
+        }
+    }
+    findings.into_values().collect()
 }
 
 /// Like [`findings`], but only for an application's data.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::checks::impact::data;
 use crate::checks::{join_names, new_finding, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
@@ -141,16 +142,7 @@ impl Assessment<'_> {
         let WorkloadKey { namespace, name, .. } = &deletion.key;
         let claim = self.original.claims.find(namespace, name)?;
         let volume = Some(&claim.spec.volume_name).filter(|it| !it.is_empty())?;
-        let policy = self
-            .original
-            .volumes
-            .find("", volume)
-            .map(|it| &it.spec.persistent_volume_reclaim_policy);
-        let (severity, fate) = match policy.map(String::as_str) {
-            Some("Delete") => (Severity::Unsafe, "is deleted with its data"),
-            Some("Retain") => (Severity::AtRisk, "keeps its data, but no new claim binds to it"),
-            _ => (Severity::AtRisk, "may be deleted with its data"),
-        };
+        let (severity, fate) = data::fate_of_volume(self.original, volume);
         let mut finding = deletion.finding(
             &format!("claim {name}"),
             &format!("volume {volume} {fate}"),

@@ -542,7 +542,7 @@ mod tests {
         );
         assert_eq!(
             filter_results(&cluster(&zoned(&going)), &named),
-            ["? when claim v-0, which is being deleted, is recreated"; 2]
+            ["? claim v-0 is being deleted, and its successor may be anywhere"; 2]
         );
     }
 

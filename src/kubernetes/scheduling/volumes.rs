@@ -119,7 +119,7 @@ impl<'a> ClaimLookup<'a> {
             // The StatefulSet controller waits until the old claim is gone
             // (`pkg/controller/statefulset/stateful_pod_control.go`).
             (Ok(Some(claim)), Some(_)) if claim.metadata.is_terminating() => Self::Unknown(
-                format!("when claim {name}, which is being deleted, is recreated").into(),
+                format!("claim {name} is being deleted, and its successor may be anywhere").into(),
             ),
             (Ok(Some(claim)), _) => Self::Claim(claim),
         })
