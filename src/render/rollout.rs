@@ -81,6 +81,21 @@ impl RolloutPreflight {
         }
     }
 
+    /// Says so if a rollout certainly ends with several replicas on one node.
+    fn describe_shared_node(&self) -> Option<String> {
+        let rows = self.automatic();
+        let [row] = rows.as_slice() else { return None };
+        let node = row.nodes.first()?;
+        if row.replicas < 2 || row.node_count.most != 1 || row.outcome != RolloutOutcome::Finishes {
+            return None;
+        }
+        let replicas = match row.replicas {
+            2 => "both replicas".to_owned(),
+            count => format!("all {count} replicas"),
+        };
+        Some(format!("Afterwards, {replicas} run on {node}"))
+    }
+
     /// Describes the change, and the outcome of the rollouts if a risk opens the answer.
     fn caption(&self, wide: bool) -> Vec<String> {
         let mut lines = Vec::new();
@@ -293,7 +308,8 @@ impl Report for RolloutPreflight {
                 let why = self.describe_on_delete();
                 format!("{NOTHING_CHECKED}: {}", why.as_deref().unwrap_or("no pod is replaced"))
             } else {
-                self.healthy_summary()
+                let sentences = [Some(self.healthy_summary()), self.describe_shared_node()];
+                sentences.into_iter().flatten().collect::<Vec<_>>().join(". ")
             }
         });
 
