@@ -2,15 +2,15 @@
 
 use clap::Args;
 
-use crate::checks::pdb;
 use crate::checks::results::ViewOptions;
+use crate::checks::{pdb, present};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::named;
 use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
-use crate::document::header::Header;
+use crate::document::findings::Findings;
 use crate::gpustack::install::{Install, Installations};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::lasting::{self, SimulatedProblems};
@@ -89,12 +89,6 @@ impl ReadOnlyCommand for PdbArgs {
         self.filter().to_args().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
-    fn prediction_header(document: &mut BudgetView) -> Option<&mut Header> {
-        // A PDB without healthy pods holds no drain, so no finding would name their outage.
-        let names_fault = document.findings.iter().any(|finding| finding.is_present());
-        (!names_fault).then_some(&mut document.header)
-    }
-
     fn needs_install(&self) -> bool {
         !self.all && !self.filter().is_set()
     }
@@ -126,8 +120,11 @@ impl ReadOnlyCommand for PdbArgs {
                 ));
             }
         }
+        add_outages(&mut document.findings, snapshot, installations.single(), request);
         let checks = |changed: &Snapshot, install: Option<&Install<'_>>, options: &ViewOptions| {
-            pdb::assess(changed, install, options).findings.into_vec()
+            let mut findings = pdb::assess(changed, install, options).findings;
+            add_outages(&mut findings, changed, install, options);
+            findings.into_vec()
         };
         // This view reads too little to simulate the rollout that GPUStack's values may start.
         let mut fixes = document.findings.iter().filter_map(|finding| finding.lasting_fix());
@@ -146,6 +143,18 @@ impl ReadOnlyCommand for PdbArgs {
         ));
         let verdict = document.findings.verdict();
         Ok((document, verdict))
+    }
+}
+
+/// A PDB without healthy pods holds no drain, so no finding of a PDB would name their outage.
+fn add_outages(
+    findings: &mut Findings,
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    options: &ViewOptions,
+) {
+    if !findings.iter().any(|finding| finding.is_present()) {
+        findings.extend(present::outages(snapshot, install, &options.kubectl));
     }
 }
 

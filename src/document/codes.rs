@@ -126,6 +126,7 @@ codes! {
     WebhookDown "webhook-down": "An admission or conversion webhook does not answer now.";
     ApiServiceDown "apiservice-down": "An aggregated API does not answer now.";
     NodeNotReady "node-not-ready": "A node is NotReady now.";
+    NodeUnhealthy "node-unhealthy": "A Ready node reports a fault, such as a missing network.";
     ClockSkewed "clock-skewed": "The clock of a Ready node is wrong, or the node has just frozen.";
     PdbHoldsPods "pdb-holds-pods": "A PDB allows no eviction now, because pods are stuck.";
     ReplicasNotReady "replicas-not-ready": "A workload has fewer Ready pods than its number of \

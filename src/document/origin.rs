@@ -9,6 +9,8 @@ pub enum Fault {
     Cordon,
     /// A node lacks disk space, memory or process ids.
     NodePressure,
+    /// A Ready node reports another fault.
+    NodeCondition,
     /// The kubelet does not admit the pods.
     Rejected,
     Image,
@@ -35,6 +37,7 @@ impl Fault {
             Self::NodeDown => "node-not-ready",
             Self::Cordon => "node-cordoned",
             Self::NodePressure => "node-under-pressure",
+            Self::NodeCondition => "node-unhealthy",
             Self::Rejected => "pod-rejected",
             Self::Image => "image-not-pulled",
             Self::Config => "container-not-created",

@@ -375,12 +375,14 @@ pub(crate) fn pressure(node: &Node) -> Option<&'static str> {
     Some(condition)
 }
 
+pub(crate) const NO_NETWORK: &str = "NetworkUnavailable";
+
 /// Returns whether a node has reported `NetworkUnavailable` for longer than its routes take. Its pods
 /// stay Ready, because their probes come from its own kubelet.
 pub(crate) fn lacks_network(snapshot: &Snapshot, node: &Node) -> bool {
     let mut conditions = node.status.conditions.iter();
     let since = conditions
-        .find(|condition| condition.kind == "NetworkUnavailable" && condition.status == "True")
+        .find(|condition| condition.kind == NO_NETWORK && condition.status == "True")
         .and_then(|condition| condition.last_transition_time.get());
     let end = since.map(|since| since.as_second() + i64::from(MIN_PATIENCE_SECONDS));
     end.and_then(|end| clock::has_passed(snapshot, None, end)) == Some(true)

@@ -29,8 +29,9 @@ use crate::simulation::eviction::model::Effort;
 use crate::simulation::independent::evaluate_each;
 
 /// The findings of a failure that are no outage. `node-failure` and `audit` report them.
-const NO_OUTAGE: [Code; 7] = [
+const NO_OUTAGE: [Code; 8] = [
     Code::PodRestarts,
+    Code::NodeUnhealthy,
     Code::LeaseStale,
     Code::FailureFewerReplicas,
     Code::FailureCallsTimeOut,

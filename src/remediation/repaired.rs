@@ -55,7 +55,7 @@ impl Faults {
         let (mut nodes, mut keys) = (BTreeSet::new(), BTreeSet::new());
         for Origin { fault, object, .. } in self.origins() {
             match fault {
-                Fault::NodeDown | Fault::NodePressure => {
+                Fault::NodeDown | Fault::NodePressure | Fault::NodeCondition => {
                     nodes.insert(object.name.as_str());
                 }
                 Fault::Image

@@ -22,7 +22,7 @@ impl view::ViewContent for BudgetRows {
     fn healthy_headline(doc: &BudgetView) -> String {
         if let single @ 1.. = count_single_replicas(doc) {
             return format!(
-                "No PDB blocks a drain, because GPUStack has none. {single} of its {} {} one replica, which a drain takes down",
+                "No PDB blocks a drain, because GPUStack has none. {single} of its {} {} one replica, which a drain takes down. `placement` grades that",
                 pluralize(doc.components.len(), "component"),
                 singular_or_plural(single, "has", "have"),
             );

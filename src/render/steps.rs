@@ -154,6 +154,8 @@ impl Answer<'_> {
                 continue;
             }
             let subject = match risk.workloads.first() {
+                // No block states a note, so nothing says what "it" is.
+                Some(workload) if count == 0 => workload.name.clone(),
                 _ if count < 2 => "it".to_owned(),
                 _ if index == 0 => "the first risk".to_owned(),
                 Some(workload) => format!("the risk of {}", workload.name),

@@ -24,6 +24,7 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::WebhookDown => "its webhooks are down",
         Code::ApiServiceDown => "its API is down",
         Code::NodeNotReady => "is NotReady",
+        Code::NodeUnhealthy => "has no network",
         Code::PdbHoldsPods => "its PDB holds drains",
         Code::StuckTerminating => "stays Terminating",
         Code::BelowHaReplicas => "has one replica",

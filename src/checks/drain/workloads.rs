@@ -8,7 +8,7 @@
 use crate::checks::impact::workload::{Unavoidable, WorkloadImpact};
 use crate::checks::impact::{Grade, Outage};
 use crate::checks::object_ref;
-use crate::checks::present::{controllers, restarts};
+use crate::checks::present::{controllers, survivors};
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -32,7 +32,7 @@ use super::remaining::{count_running, ready_after_drain};
 use super::{CheckContext, DrainCheck, operators, preemption};
 
 pub(super) const CHECKS: &[DrainCheck] =
-    &[check_workload_losses, check_restarting_survivors, check_controllers];
+    &[check_workload_losses, check_survivors, check_controllers];
 
 fn check_controllers(context: &CheckContext<'_>) -> Vec<Finding> {
     if context.trace.final_states.iter().all(|end| end.replacements.is_empty()) {
@@ -41,8 +41,8 @@ fn check_controllers(context: &CheckContext<'_>) -> Vec<Finding> {
     controllers::for_new_pods(context.snapshot, context.kubectl)
 }
 
-fn check_restarting_survivors(context: &CheckContext<'_>) -> Vec<Finding> {
-    restarts::of_survivors(&context.trace.model, context.kubectl)
+fn check_survivors(context: &CheckContext<'_>) -> Vec<Finding> {
+    survivors::check(&context.trace.model, context.kubectl)
 }
 
 /// Returns whether a replacement is gated but schedulable, or is Ready on the drained node again.

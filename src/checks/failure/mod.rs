@@ -106,7 +106,7 @@ impl<'a> FailureContext<'a> {
         if self.trace.final_states.iter().any(|end| !end.replacements.is_empty()) {
             findings.extend(present::controllers::for_new_pods(self.snapshot, self.kubectl));
         }
-        findings.extend(present::restarts::of_survivors(self.model, self.kubectl));
+        findings.extend(present::survivors::check(self.model, self.kubectl));
         let lost = self.nodes.iter().flat_map(|node| self.snapshot.pods.loaded_on_node(node));
         findings.extend(routers::findings(self.snapshot, lost));
         findings.append(&mut facts.dependent_outages);

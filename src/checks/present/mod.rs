@@ -18,6 +18,7 @@ pub(super) mod nodes;
 mod outdated;
 mod pending;
 pub(super) mod restarts;
+pub(super) mod survivors;
 pub(crate) mod workloads;
 
 use std::collections::BTreeSet;
@@ -44,9 +45,12 @@ pub(crate) fn findings(
 
 /// Returns the outages that matter to any prediction, once for each cause: those of GPUStack's
 /// components, and of webhooks that pods must pass.
-pub(crate) fn outages(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Vec<Finding> {
-    let kubectl = CommandBuilder::default();
-    let facts = ClusterFacts::new(snapshot, install, &kubectl, false);
+pub(crate) fn outages(
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    kubectl: &CommandBuilder,
+) -> Vec<Finding> {
+    let facts = ClusterFacts::new(snapshot, install, kubectl, false);
     let components =
         workloads::check(&facts).into_iter().chain(workloads::check_daemon_sets(&facts));
     let components =

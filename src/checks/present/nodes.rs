@@ -1,4 +1,4 @@
-//! Nodes that are down: `node-not-ready`.
+//! Nodes that are down or report a fault: `node-not-ready`, `node-unhealthy`.
 
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
@@ -8,12 +8,18 @@ use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::origin::Fault;
 use crate::document::phrasing::distinct_names;
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::baseline::Baseline;
 
-use super::cause::RootCause;
+use super::cause::{RootCause, inspect, quote};
+
+/// The conditions that are faults when they are true. Others, such as `EtcdIsVoter`, are healthy.
+/// node-problem-detector leaves the last two set after their fault has gone (its issue 474).
+const NOTED_CONDITIONS: [&str; 5] =
+    ["DiskPressure", "MemoryPressure", "PIDPressure", "KernelDeadlock", "ReadonlyFilesystem"];
 
 /// Reports NotReady nodes. One without a pod of the checked workloads is only a note.
 pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
@@ -58,6 +64,58 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             finding = finding.because(format!("its kubelet reports \"{message}\""));
         }
         findings.push(RootCause::node_down(facts, name).link(finding, keys));
+    }
+    findings
+}
+
+/// Reports the Ready nodes that have no network, and notes their other faults.
+pub(crate) fn check_conditions(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let snapshot = facts.snapshot;
+    let residents = LazyCell::new(|| workloads_by_node(facts));
+
+    let mut findings = Vec::new();
+    for node in snapshot.nodes.loaded().iter().filter(|node| !health::is_down(node)) {
+        let lacks_network = health::lacks_network(snapshot, node);
+        let kinds = if lacks_network { &[health::NO_NETWORK][..] } else { &NOTED_CONDITIONS };
+        let mut conditions = node.status.conditions.iter();
+        let Some(condition) = conditions.find(|condition| {
+            condition.status == "True" && kinds.contains(&condition.kind.as_str())
+        }) else {
+            continue;
+        };
+
+        let (name, kind) = (node.metadata.name.as_str(), condition.kind.as_str());
+        let keys = match lacks_network {
+            true => residents.get(name).map_or(&[][..], Vec::as_slice),
+            false => &[],
+        };
+        let severity = if keys.is_empty() { Severity::Info } else { Severity::AtRisk };
+        let (object, message) = (object_ref("Node", "", name), format!("{name} reports {kind}"));
+        let mut finding =
+            new_finding(Code::NodeUnhealthy, severity, Certainty::Certain, object.clone(), message)
+                .on_node(name)
+                .with_fact(format!("its condition {kind} is True"))
+                .with_consequence(match lacks_network {
+                    true => "its pods stay Ready, but other nodes may not reach them",
+                    false => "its pods may be evicted or may fail",
+                });
+        if !condition.message.is_empty() {
+            finding = finding.because(format!("its status says \"{}\"", quote(&condition.message)));
+        } else if lacks_network {
+            finding = finding.because("its pod network is not set up, although its pods are Ready");
+        }
+
+        let step = match lacks_network {
+            true => format!("repair the network plugin or the routes of {name}"),
+            false => format!("find the cause of the {kind} of {name}"),
+        };
+        let remedy = inspect(facts, step, &["describe", "node", name]);
+        // A pod that is stuck because of pressure has the same fault, and so shares its block.
+        let is_pressure = health::pressure(node) == Some(kind);
+        let fault = if is_pressure { Fault::NodePressure } else { Fault::NodeCondition };
+        findings.push(
+            RootCause::new(fault, object, format!("reports {kind}"), remedy).link(finding, keys),
+        );
     }
     findings
 }

@@ -8,12 +8,10 @@ use crate::checks::standing::facts::{ClusterFacts, WorkloadFacts};
 use crate::checks::{new_finding, workload_ref};
 use crate::cluster::objects::ContainerStatus;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Remedy, RemedyTiming, Severity};
-use crate::document::kubectl::CommandBuilder;
+use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
 use crate::gpustack::components::LossImpact;
 use crate::kubernetes::{crash_loops, health};
-use crate::simulation::eviction::model::Model;
 
 pub(super) fn report(state: &WorkloadState<'_, '_>) -> Option<Finding> {
     let (snapshot, key) = (state.facts.snapshot, &state.key);
@@ -65,40 +63,7 @@ pub(crate) fn of_candidates<'a>(
     report(&WorkloadState::new(facts, &workload.key, workload.pods.clone(), workload.desired))
 }
 
-/// Reports the workloads that an event leaves only with pods that keep restarting.
-pub(crate) fn of_survivors(model: &Model<'_>, kubectl: &CommandBuilder) -> Vec<Finding> {
-    let mut findings = Vec::new();
-    for workload in
-        model.workloads.iter().filter(|workload| workload.ready_staying < workload.ready_before)
-    {
-        let survivors =
-            workload.staying.iter().filter(|pod| health::is_serving(model.snapshot, pod));
-        let restarting: Option<Vec<_>> =
-            survivors.map(|pod| Some((*pod, crash_loops::find(model.snapshot, pod)?))).collect();
-        let Some([(pod, status), ..]) = restarting.as_deref() else { continue };
-
-        let name = &workload.key.name;
-        let message = format!("{name} may go down, because its remaining pods keep restarting");
-        let finding = new_finding(
-            Code::PodRestarts,
-            Severity::AtRisk,
-            Certainty::Possible,
-            workload_ref(&workload.key),
-            message,
-        )
-        .because(describe(status))
-        .with_fact(format!("{} is Ready only between two crashes", pod.metadata.name))
-        .with_consequence("after each crash, the pod is down for up to 5 min");
-        let remedy = Remedy {
-            timing: RemedyTiming::First,
-            ..crash_remedy(kubectl, name, pod, &status.name)
-        };
-        findings.push(finding.with_remedy(remedy));
-    }
-    findings
-}
-
-fn describe(status: &ContainerStatus) -> String {
+pub(super) fn describe(status: &ContainerStatus) -> String {
     let restarts =
         format!("container {} has restarted {} times", status.name, status.restart_count);
     match crash_loops::describe_last_exit(status) {

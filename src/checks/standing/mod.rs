@@ -48,6 +48,7 @@ use Topic::{Budgets, Leases, Placement, Present};
 pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Present, Placement], present::backends::check),
     (&[Present, Placement], present::nodes::check),
+    (&[Present, Placement], present::nodes::check_conditions),
     (&[Present, Placement], present::workloads::check),
     (&[Present, Placement], present::workloads::check_daemon_sets),
     (&[Present, Placement], present::workloads::check_single_pods),

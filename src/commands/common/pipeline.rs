@@ -480,7 +480,7 @@ fn assess_install<C: ReadOnlyCommand>(
         if !C::USES_INSTALL {
             installations = install::find(snapshot, None, None);
         }
-        let outages = present::outages(snapshot, installations.single());
+        let outages = present::outages(snapshot, installations.single(), &request.kubectl);
         header.broken_now = outages.into_iter().map(|outage| outage.message).collect();
     }
     Ok((document, verdict))

@@ -184,7 +184,8 @@ pub(crate) fn assess(
         open.cloned().partition(|problem| problem.cause == Cause::WorkerRollout);
     let mut header = results::build_header("Audit", snapshot, evaluator.install);
     if scope.namespace.is_some() || !scope.workloads.is_empty() {
-        let outages = present::outages(snapshot, evaluator.install).into_iter();
+        let outages =
+            present::outages(snapshot, evaluator.install, &evaluator.options.kubectl).into_iter();
         let outside = outages.filter(|outage| broken.iter().all(|own| own.object != outage.object));
         header.broken_now = outside.map(|outage| outage.message).collect();
     }

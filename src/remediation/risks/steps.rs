@@ -112,9 +112,10 @@ pub(crate) fn lasting(
 ) -> Cure {
     // More nodes do not help a webhook that is down already.
     if hazards.first().is_some_and(|hazard| hazard.cause == Cause::WebhookDown)
-        && let Some(outage) = present::outages(context.snapshot, context.installs.first())
-            .into_iter()
-            .find(|outage| outage.code == Code::WebhookDown)
+        && let Some(outage) =
+            present::outages(context.snapshot, context.installs.first(), &CommandBuilder::default())
+                .into_iter()
+                .find(|outage| outage.code == Code::WebhookDown)
     {
         return Cure::in_words(outage.fix.map_or(outage.remedy.text, |fix| fix.describe()));
     }
