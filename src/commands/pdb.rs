@@ -153,9 +153,7 @@ fn add_outages(
     install: Option<&Install<'_>>,
     options: &ViewOptions,
 ) {
-    if !findings.iter().any(|finding| finding.is_present()) {
-        findings.extend(present::outages(snapshot, install, &options.kubectl));
-    }
+    findings.extend(present::outages(snapshot, install, &options.kubectl));
 }
 
 /// Keeps the PDBs that match, or whose workload does. The name of a PDB wins over that of a workload.

@@ -25,8 +25,8 @@ cases:
     {ask: [placement], verdict: at-risk, exit: 0, findings: [pod-restarts], opens: [OOMKilled]}
   leases names it too:
     {ask: [leases], verdict: at-risk, exit: 0, findings: [pod-restarts], opens: [OOMKilled]}
-  pdb names what it does not grade:
-    {ask: [pdb], verdict: safe, exit: 0, shows: [broken now, OOMKilled]}
+  pdb counts the fault that it names:
+    {ask: [pdb], verdict: at-risk, exit: 0, findings: [pod-restarts], shows: [OOMKilled]}
   the drain leaves a pod that keeps restarting:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [pod-restarts], opens: [OOMKilled], hides: [keeps 1 of 2]}
 ---
