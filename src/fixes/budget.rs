@@ -198,7 +198,7 @@ pub(crate) fn lasting_edit(
     } else if matches!(change, BudgetEdit::MaxUnavailable(_)) {
         let name = &budget.metadata.name;
         fix.costs.push(Cost::Trade(format!(
-            "while only one replica runs, PDB {name} lets a drain evict it"
+            "PDB {name} then protects no pod from a drain while only one replica runs"
         )));
     }
     Ok(fix)
