@@ -210,6 +210,12 @@ mod tests {
     use super::*;
 
     #[test]
+    fn an_age_has_the_largest_useful_unit() {
+        let ages = [-5, 5999, 6000, 9000, 172_800].map(format_age);
+        assert_eq!(ages, ["0 min", "99 min", "2 h", "3 h", "2 days"]);
+    }
+
+    #[test]
     fn a_name_keeps_its_capital_after_a_label() {
         assert_eq!(uncapitalize_clause("After that, it is down"), "after that, it is down");
         assert_eq!(uncapitalize_clause("Helm undoes it"), "Helm undoes it");

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::process::Command;
 
 use crate::support::switches;
 
@@ -79,12 +78,19 @@ fn run_on_recording(command: &str, cluster: &str) -> String {
         "gpu" | "stuck" => &[],
         _ => &["-A"],
     };
-    let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
+    let recording =
+        format!("{}/tests/clusters/recorded/{cluster}.yaml", env!("CARGO_MANIFEST_DIR"));
+    let mut objects = fs::read_to_string(recording).unwrap();
+    if command == "stuck" {
+        // A recording is made seconds after its cordon.
+        objects = objects.replace(r#""timeAdded":"20"#, r#""timeAdded":"19"#);
+    }
+    let output = assert_cmd::Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .env("COLUMNS", "100")
         .arg(command)
         .args(arguments)
-        .args(["-f", &format!("tests/clusters/recorded/{cluster}.yaml"), "--complete", "-owide"])
+        .args(["-f", "-", "--complete", "-owide"])
+        .write_stdin(objects)
         .output()
         .unwrap();
     String::from_utf8(output.stdout).unwrap()

@@ -366,3 +366,15 @@ pub(super) fn crash_remedy(
         "--previous",
     ]))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_quote_is_one_short_line() {
+        assert_eq!(quote(" no such host.\nretrying"), "no such host");
+        assert_eq!(quote(&"ä".repeat(300)), format!("{}...", "ä".repeat(MAX_QUOTED_CHARACTERS)));
+        assert_eq!(quote(""), "");
+    }
+}

@@ -135,11 +135,10 @@ fn no_field_of_a_pod_is_missing_in_the_tables() {
     let missing: Vec<_> = unset.difference(&set).collect();
     // These fields are either stored outside the shared spec or always dropped.
     let outside = ["Container.env", "ObjectMeta.name", "ObjectMeta.namespace", "PodSpec.node_name"];
-    let dropped = ["ObjectMeta.creation_timestamp", "ObjectMeta.managed_fields", "ObjectMeta.uid"];
-    let only_in_nodes = ["Condition.last_heartbeat_time"];
+    let dropped = ["ObjectMeta.managed_fields", "ObjectMeta.uid"];
     assert_eq!(
         missing.into_iter().map(String::as_str).collect::<BTreeSet<_>>(),
-        outside.into_iter().chain(dropped).chain(only_in_nodes).collect()
+        outside.into_iter().chain(dropped).collect()
     );
 }
 

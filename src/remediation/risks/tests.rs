@@ -113,6 +113,7 @@ fn symptom(code: Code, severity: Severity) -> Finding {
     let object = object_ref("Deployment", "app", "web");
     let finding = new_finding(code, severity, Certainty::Certain, object.clone(), String::new());
     let origin = Origin {
+        lacks_ready_pods: true,
         fault: Fault::Crash,
         object,
         workloads: Vec::new(),
