@@ -457,6 +457,10 @@ fn blocking_budget_remedy(
         _ if one_at_a_time => context.one_by_one_remedy().into(),
         // Relaxing the PDB would lose one Ready pod per eviction, so repair the cause instead.
         _ if let Some(why) = unready => context.repair_remedy(why).into(),
+        _ if let Some(own) = lacking.iter().find(|own| own.is_on_its_way()) => {
+            let step = format!("wait until all pods of {} are Ready", own.key.name);
+            Remedy { text: step, ..repair_members_remedy(context, own) }.into()
+        }
         // No extra replica stands in for the pod of a StatefulSet.
         _ if let Some(set) = lacking.iter().find(|own| own.stateful_set().is_some()) => {
             repair_members_remedy(context, set).into()

@@ -60,7 +60,7 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
     if let Some(cause) = cause_in_closed_nodes(state, pod) {
         let may_get_node = autoscaling::detect_karpenter(state.snapshot).is_some()
             || autoscaling::detect_cluster_autoscaler(state.snapshot).is_some();
-        return RootCause { is_stuck: is_overdue || !may_get_node, ..cause };
+        return RootCause { is_stuck: cause.is_stuck && (is_overdue || !may_get_node), ..cause };
     }
 
     if let Some(fix) = recommended::lowering_fix(state.facts.fixes(), &state.key) {
@@ -81,6 +81,13 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
 fn cause_in_closed_nodes(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<RootCause> {
     let (down, mut cordoned): (Vec<&Node>, Vec<&Node>) =
         closed_nodes_with_room(state, pod).into_iter().partition(|node| health::is_down(node));
+    if let Some(node) = down.iter().find(|node| health::is_joining(state.snapshot, node)) {
+        let name = &node.metadata.name;
+        let predicate = format!("has a Pending pod, because {name} is still joining");
+        let remedy = describe_pod(state.facts, format!("wait until {name} is Ready"), pod);
+        let cause = RootCause::in_workload(state, Fault::Starting, predicate, remedy);
+        return Some(RootCause { is_stuck: false, ..cause });
+    }
     let pressed = cordoned.iter().find_map(|node| Some((*node, health::pressure(node)?)));
     cordoned.retain(|node| health::pressure(node).is_none());
     // The emptiest node is the one whose drain has finished.

@@ -41,7 +41,8 @@ use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
 };
 use crate::document::action::PlanCommand;
-use crate::document::finding::{Certainty, Finding, ObjectRef};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, RemedyTiming, Severity};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
 use crate::document::rollout::ChangeSummary;
@@ -354,6 +355,7 @@ impl<'a> Assessment<'a> {
                 fixes.get(&index).filter(|fix| fix.result.lowest > 0 || !facts.may_get_node(&key));
             self.rows.push(self.row(rollout, predicted, fix));
             let stall = self.stall_finding(rollout, predicted, fix);
+            let stall = stall.map(|stall| self.soften_for_joining_node(predicted, stall));
             let new_findings = [
                 stall.as_ref().and_then(|it| findings::crash_loop_finding(predicted, it)),
                 stall.map(|it| facts.describe_supply(&key, it)),
@@ -411,6 +413,19 @@ impl<'a> Assessment<'a> {
         } else {
             None
         }
+    }
+
+    /// A rollout that needs a node which is joining probably only waits.
+    fn soften_for_joining_node(&self, predicted: &Predicted, mut stall: Finding) -> Finding {
+        let Some(Stall::NoNode { waits_for, .. }) = &predicted.worst.stall else { return stall };
+        let mut nodes = waits_for.iter().filter_map(|name| self.snapshot.nodes.find("", name));
+        let Some(node) = nodes.find(|node| health::is_joining(self.snapshot, node)) else {
+            return stall;
+        };
+        let name = &node.metadata.name;
+        (stall.severity, stall.certainty) = (Severity::AtRisk, Certainty::Possible);
+        stall.condition = Some(format!("only until {name} has joined"));
+        stall.with_remedy(Remedy::new(format!("wait until {name} is Ready")))
     }
 
     /// Returns whether a rollout stalls only on the nodes that its pods name. `add_gaps` reports the others.
@@ -602,7 +617,11 @@ impl<'a> Assessment<'a> {
         });
         let install = self.installs.first().filter(|_| self.installs.len() == 1);
         let mut header: Header = results::build_header("RolloutPreflight", self.snapshot, install);
-        header.assumed.extend((!self.rows.is_empty()).then(|| Assumption {
+        let needs_repair = |finding: &Finding| {
+            finding.code == Code::RolloutStalls && finding.remedy.timing == RemedyTiming::First
+        };
+        let broken = findings.iter().filter(|finding| needs_repair(finding)).count();
+        header.assumed.extend((self.rows.len() > broken).then(|| Assumption {
             what: "the new pods start and become Ready".to_owned(),
             why: "a manifest does not tell whether its image exists and works".to_owned(),
             basis: AssumptionBasis::Unknowable,

@@ -74,10 +74,18 @@ fn is_serverless(node: &Node) -> bool {
 
 /// Returns the nodes for which a DaemonSet has had time to create a pod, and that have none.
 fn nodes_without_pod<'a>(snapshot: &'a Snapshot, set: &DaemonSet, pods: &[&Pod]) -> Vec<&'a Node> {
+    if snapshot.has_whole_lists() { nodes_that_seem_empty(snapshot, set, pods) } else { Vec::new() }
+}
+
+/// Like [`nodes_without_pod`], also for files that may lack the pods of those nodes.
+pub(super) fn nodes_that_seem_empty<'a>(
+    snapshot: &'a Snapshot,
+    set: &DaemonSet,
+    pods: &[&Pod],
+) -> Vec<&'a Node> {
     let found = count(pods.iter());
     let missing = set.status.desired_number_scheduled.saturating_sub(found);
-    let has_all_pods = snapshot.has_whole_lists()
-        && snapshot.pods.in_namespace(&set.metadata.namespace).is_ok()
+    let has_all_pods = snapshot.pods.in_namespace(&set.metadata.namespace).is_ok()
         && set.status.number_ready <= found;
     if missing <= 0 || !has_all_pods || health::is_new(snapshot, &set.metadata) {
         return Vec::new();

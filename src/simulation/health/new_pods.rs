@@ -3,21 +3,24 @@
 //! A stuck pod shows that another pod of its template may fail, too. That is only a doubt: the
 //! simulations try both outcomes. It takes longer to arise than a fault, because a kubelet retries.
 
-use crate::cluster::objects::{ContainerStatus, Pod, Time};
+use crate::cluster::objects::{ContainerStatus, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::accelerators::is_accelerator;
-use crate::kubernetes::crash_loops;
 use crate::kubernetes::health::{self, PodFault, StartStep};
 use crate::kubernetes::new_pod::Admission;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
+use crate::kubernetes::{clock, crash_loops};
 
-use super::{Health, Symptom, WorkloadPods};
+use super::{Health, Symptom, WorkloadPods, daemon_sets};
 
 /// The time that a pod with an accelerator gets for its image and its model.
 const MODEL_PATIENCE_SECONDS: u32 = 3600;
 
 /// The restarts whose back-offs add up to ten minutes. Each crash resets the time of a pod without a probe.
 const RESTARTS_IN_TEN_MINUTES: i64 = 6;
+
+/// Pods that start within this time were created together, so neither is evidence against the other.
+const SAME_BATCH_SECONDS: i64 = 60;
 
 impl WorkloadPods<'_> {
     /// Returns whether a pod that has a node, and is not Ready, is expected to become Ready.
@@ -42,6 +45,21 @@ impl WorkloadPods<'_> {
         has_time && (pod.is_creating_containers() || self.ready_leader().is_none())
     }
 
+    /// Returns whether a pod of a StatefulSet is stopping in time. Its successor gets its name.
+    pub(crate) fn is_being_replaced(&self, pod: &Pod) -> bool {
+        let Some(deadline) = pod.metadata.deletion_timestamp.get() else { return false };
+        self.stateful_set().is_some()
+            && pod.metadata.finalizers.is_empty()
+            && self.snapshot.is_kubelet_responsive(pod)
+            && clock::has_passed(self.snapshot, None, deadline.as_second()) == Some(false)
+    }
+
+    /// Returns whether its pods that are not Ready are expected to be, without help.
+    pub(crate) fn is_on_its_way(&self) -> bool {
+        let is_coming = |pod: &&Pod| self.is_starting(pod) || self.is_being_replaced(pod);
+        matches!(self.health(), Health::Starting(_)) && self.pods.iter().any(is_coming)
+    }
+
     /// Returns why a new pod may fail like one of `peers`, which have its template. `inherits` says
     /// whether it gets the disks of a peer, or the node of a DaemonSet's pod.
     pub(crate) fn doubt_from_peers(
@@ -57,9 +75,8 @@ impl WorkloadPods<'_> {
             // No disk explains a wrong image or a missing Secret.
             let may_be_local =
                 has_own_place && !matches!(fault, PodFault::Image { .. } | PodFault::Config { .. });
-            let is_refuted = peers.iter().any(|peer| {
-                is_steady(self.snapshot, peer) && peer.status.start_time > created(pod)
-            });
+            let is_refuted =
+                peers.iter().any(|peer| is_steady(self.snapshot, peer) && is_younger(peer, pod));
             let counts = has_own_place && inherits(pod) || !may_be_local && !is_refuted;
             counts.then(|| describe(pod, fault))
         })
@@ -99,6 +116,7 @@ impl WorkloadPods<'_> {
             Health::Stuck(Symptom::RolloutFailed(_) | Symptom::NotUpdated) => {
                 Some(format!("the last rollout of {name} has not finished"))
             }
+            _ if self.may_lack_daemons() => Some(format!("the files lack some pods of {name}")),
             _ => None,
         }
     }
@@ -134,6 +152,13 @@ impl WorkloadPods<'_> {
         counts.then_some(fault)
     }
 
+    fn may_lack_daemons(&self) -> bool {
+        let Some(set) = self.daemon_set().filter(|_| !self.snapshot.has_whole_lists()) else {
+            return false;
+        };
+        !daemon_sets::nodes_that_seem_empty(self.snapshot, set, &self.pods).is_empty()
+    }
+
     fn has_own_disk(&self) -> bool {
         self.stateful_set().is_some_and(|set| !set.spec.volume_claim_templates.is_empty())
     }
@@ -144,8 +169,10 @@ fn is_steady(snapshot: &Snapshot, pod: &Pod) -> bool {
     pod.is_ready() && crash_loops::find(snapshot, pod).is_none()
 }
 
-fn created(pod: &Pod) -> Time {
-    pod.status.start_time.max(pod.metadata.creation_timestamp)
+fn is_younger(peer: &Pod, pod: &Pod) -> bool {
+    let created = pod.status.start_time.max(pod.metadata.creation_timestamp);
+    let times = peer.status.start_time.get().zip(created.get());
+    times.is_some_and(|(own, other)| own.as_second() > other.as_second() + SAME_BATCH_SECONDS)
 }
 
 fn has_crashed_for_long(snapshot: &Snapshot, pod: &Pod) -> bool {

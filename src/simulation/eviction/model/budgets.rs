@@ -169,16 +169,20 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
             let mut other = to_budget_pod(pod);
             other.healthy &= is_reachable;
             entry.others.push(other);
-            if pod.is_creating_containers() && is_reachable && self.is_starting(pod) {
+            if is_reachable && self.may_become_healthy(pod) {
                 entry.starting.push(&pod.metadata.name);
             }
         }
     }
 
-    fn is_starting(&self, pod: &Pod) -> bool {
-        let snapshot = self.scope.snapshot;
-        let key = workloads::workload_key(snapshot, pod);
-        key.is_none_or(|key| WorkloadPods::find(snapshot, &key).is_starting(pod))
+    fn may_become_healthy(&self, pod: &Pod) -> bool {
+        let (snapshot, is_stopping) = (self.scope.snapshot, pod.metadata.is_terminating());
+        if !is_stopping && !pod.is_creating_containers() {
+            return false;
+        }
+        let Some(key) = workloads::workload_key(snapshot, pod) else { return !is_stopping };
+        let workload = WorkloadPods::find(snapshot, &key);
+        workload.is_starting(pod) || workload.is_being_replaced(pod)
     }
 
     /// Returns the unread data that prevents recomputing the PDB's status, if any.

@@ -213,8 +213,8 @@ pub struct Budget<'a> {
     pub unread: bool,
     /// The selected pods that are not candidates.
     pub others: Vec<BudgetPod<'a>>,
-    /// The names of the pods in `others` whose containers are starting. They may become Ready soon,
-    /// or never.
+    /// The names of the pods in `others` that are starting, or whose successors of the same name will.
+    /// They may become Ready soon, or never.
     pub starting: Vec<&'a str>,
     /// The selected candidates.
     pub candidates: Vec<CandidateId>,

@@ -3,6 +3,7 @@
 use crate::cluster::ids::NodeId;
 use crate::cluster::kinds::Kind;
 use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, PreparedPod};
 use crate::simulation::eviction::chooser::Chooser;
 use crate::simulation::eviction::ids::{ControllerId, IdVec, ReplacementId};
@@ -418,6 +419,11 @@ impl<'a> Run<'_, 'a, '_> {
         let Some(message) = self.model.baseline.unexplained.get(&key) else {
             return false;
         };
+        // The scheduler has tried again every five minutes, so the pod stays Pending.
+        let (snapshot, pod) = (self.model.snapshot, self.model.waiting[waiting].pod);
+        if health::has_been_unready_for(snapshot, pod, health::MIN_PATIENCE_SECONDS) {
+            return true;
+        }
         let why = match message.is_empty() {
             true => "the scheduler found none before, though one has room".to_owned(),
             false => format!("one has room, but the scheduler said: {message}"),

@@ -1,0 +1,36 @@
+# n4 is joining for a pod of web, and a member of ingester is in its long grace period.
+nodes: [n1, n2, n3, n4]
+allNodes: {object: {status: {conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '2026-03-02T10:00:00Z'}]}}}
+nodeFields:
+  n4:
+    object:
+      metadata: {creationTimestamp: '2026-03-02T09:59:40Z'}
+      spec: {taints: [{key: node.kubernetes.io/not-ready, effect: NoSchedule}]}
+      status: {conditions: [{type: Ready, status: 'False', message: cni plugin not initialized}]}
+run:
+  shop/web:
+    on: [n1, n2, n3, '']
+    requests: {cpu: '10'}
+    each:
+      - {}
+      - {}
+      - {}
+      - metadata: {creationTimestamp: '2026-03-02T09:59:00Z'}
+        status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, lastTransitionTime: '2026-03-02T09:59:00Z'}]}
+  logs/ingester:
+    on: [n1, n2, n3]
+    kind: StatefulSet
+    budget: {maxUnavailable: 1}
+    each: [{}, {metadata: {deletionTimestamp: '2026-03-02T10:18:00Z'}}]
+cases:
+  a joining node is not broken:
+    {ask: [placement, -n, shop], verdict: at-risk, exit: 0, findings: [replicas-not-ready], shows: [wait until n4 is Ready], hides: [repair]}
+  a rollout may only wait for it:
+    {ask: [rollout-preflight, deployment/web, -n, shop], verdict: at-risk, exit: 1, findings: [rollout-stalls: at-risk]}
+  a drain may only wait for the next member:
+    ask: [n1, --pod-selector, app=ingester]
+    verdict: at-risk
+    exit: 1
+    outcome: hangs
+    findings: [pdb-blocks-drain: at-risk]
+    shows: [wait until all pods of ingester are Ready]
