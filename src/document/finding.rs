@@ -405,13 +405,12 @@ impl Finding {
         self.with_statement(statement.because(why.to_string()))
     }
 
-    /// Adds a sentence to the cause, such as the fault behind it.
-    pub(crate) fn add_cause(&mut self, clause: &str) {
-        let sentence = format!(". {}", capitalize_clause(clause));
-        self.message.push_str(&sentence);
+    /// Names the fault behind a prediction. The message stays that of the prediction.
+    pub(crate) fn with_fault(mut self, clause: &str) -> Self {
         if let Some(why) = self.statement.as_mut().and_then(|statement| statement.why.as_mut()) {
-            why.push_str(&sentence);
+            why.push_str(&format!(". {}", capitalize_clause(clause)));
         }
+        self.with_fact(clause)
     }
 
     /// Makes the same edit in the message and in the effect.

@@ -162,6 +162,7 @@ impl Plan {
         Self {
             downtime: Vec::new(),
             fewer_replicas: Vec::new(),
+            weakens_quorum: false,
             steps: Vec::new(),
             side_effects: Vec::new(),
             helm_conflict: None,
@@ -212,6 +213,9 @@ pub struct Plan {
     /// Whether this is the requested drain, because no change helps.
     #[serde(skip)]
     pub is_unchanged_drain: bool,
+    /// Whether it loosens the PDB of a degraded quorum, which `drain` never does.
+    #[serde(skip)]
+    pub weakens_quorum: bool,
     /// Names of the Deployments that the plan restarts.
     #[serde(skip)]
     pub restarted: Vec<String>,

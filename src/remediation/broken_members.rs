@@ -6,13 +6,18 @@ use std::cell::LazyCell;
 
 use crate::checks::present;
 use crate::checks::standing::facts::ClusterFacts;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::EventKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::findings::Findings;
 use crate::document::kubectl::CommandBuilder;
+use crate::document::preflight::{DrainPreflight, WorkloadLoss};
 use crate::fixes::FixContext;
+use crate::kubernetes::eviction;
+use crate::simulation::health::WorkloadPods;
 
+use super::change::Change;
 use super::remedies;
 use super::risks::causes::{self, EventInfo};
 
@@ -38,11 +43,39 @@ pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: 
         };
 
         let text = match finding.code {
-            Code::PdbBlocksDrain => format!("{}: {}", finding.remedy.text, repair.text),
+            // The to-do of a drain continues after this step, so later sentences would split it.
+            Code::PdbBlocksDrain => {
+                let step = repair.text.split(". ").next().unwrap_or_default();
+                format!("{}: {step}", finding.remedy.text)
+            }
             _ => repair.text.clone(),
         };
-        finding.remedy = Remedy { text, timing: RemedyTiming::First, ..repair };
-        finding.add_cause(&why);
+        let remedy = Remedy { text, timing: RemedyTiming::First, ..repair };
+        *finding = finding.clone().with_remedy(remedy).with_fault(&why);
     }
     findings.extend(all);
+}
+
+/// Returns the workloads that already lack a pod, and lose another because a plan loosens their PDB.
+pub(super) fn behind_looser_budgets<'d, 'a>(
+    snapshot: &'a Snapshot,
+    changes: &[Change],
+    drain: &'d DrainPreflight,
+) -> Vec<(&'d WorkloadLoss, WorkloadPods<'a>)> {
+    let loosened = changes.iter().filter_map(|change| match change {
+        Change::RelaxBudget((namespace, name), _) | Change::DisableBudget((namespace, name)) => {
+            snapshot.budgets.find(namespace, name)
+        }
+        _ => None,
+    });
+    let loosened = Vec::from_iter(loosened);
+
+    let short = drain.losses.iter().filter(|loss| loss.before < loss.desired);
+    let mut short =
+        Vec::from_iter(short.map(|loss| (loss, WorkloadPods::find(snapshot, &loss.key()))));
+    short.retain(|(_, workload)| {
+        let mut pods = workload.pods.iter();
+        pods.any(|pod| loosened.iter().any(|budget| eviction::selects(budget, pod)))
+    });
+    short
 }

@@ -51,8 +51,9 @@ pub(super) fn advise(
     let problems = hazards.iter().flat_map(|hazard| &hazard.problems);
     let ended: BTreeSet<_> = problems.map(|problem| problem.finding.key()).collect();
     document.findings.set_advice(|finding| {
-        let is_ended =
-            ended.contains(&finding.key()) && finding.remedy.timing != RemedyTiming::First;
+        let is_ended = ended.contains(&finding.key())
+            && (finding.remedy.timing != RemedyTiming::First
+                || finding.code == Code::PdbBlocksDrain);
         is_ended.then(|| remedy.clone().into())
     });
 }

@@ -34,6 +34,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::distinct_names;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
+use crate::document::preflight::WorkloadLoss;
 use crate::document::risk::Risks;
 use crate::document::{plan, requests};
 use crate::fixes::FixContext;
@@ -250,6 +251,13 @@ fn plan_for_unchanged_drain(
     })
 }
 
+/// Counts the pods that stay Ready, unless an outage or a lost quorum says so already.
+fn describe_remaining_pods(loss: &WorkloadLoss) -> Option<String> {
+    let WorkloadLoss { name, lowest, desired, .. } = loss;
+    let is_said = loss.is_down() || loss.quorum_loss.is_some();
+    (!is_said).then(|| format!("{name} keeps only {lowest} of its {desired} pods Ready"))
+}
+
 /// Returns whether a finding affects the verdict and has a remedy to apply before the drain.
 fn finding_recommends_preparation(finding: &Finding) -> bool {
     let remedy = &finding.remedy;
@@ -423,6 +431,8 @@ pub(super) fn build_plan(
         quorums.iter().all(|down| down.subject.workload() != Some(&fewer.workload))
     });
     let mut side_effects = plan::describe_non_outage_costs(document);
+    let broken = super::broken_members::behind_looser_budgets(snapshot, changes, document);
+    side_effects.extend(broken.iter().filter_map(|(loss, _)| describe_remaining_pods(loss)));
     let of_requests = request_findings(search, changes, document);
     let describe =
         |code| requests::summarize(of_requests.iter().filter(|it| it.code == code)).pop();
@@ -452,6 +462,7 @@ pub(super) fn build_plan(
     Plan {
         downtime,
         fewer_replicas,
+        weakens_quorum: broken.iter().any(|(_, workload)| workload.is_degraded_quorum()),
         steps: summary::describe_steps(changes, snapshot, nodes),
         side_effects,
         helm_conflict,

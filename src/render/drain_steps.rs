@@ -167,6 +167,7 @@ fn can_prepare(doc: &DrainPreflight, plan: &Plan) -> bool {
     let is_known = |command: &PlanCommand| PreparationStep::from_action(&command.action).is_some();
     doc.drain_with_pauses.is_none()
         && !has_assumed_change
+        && !plan.weakens_quorum
         && plan.drain_command == doc.drain_command
         && plan.before.iter().all(is_known)
 }

@@ -9,7 +9,7 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [{rollout-stalls: at-risk}]
-    shows: [is in a crash loop]
+    shows: [crash-loops]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -149,10 +149,11 @@ pub(crate) fn outage(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<Find
     Some(state.cause()?.explain(finding, slice::from_ref(key)))
 }
 
-/// Returns why a workload is stuck, as a clause, and the step that repairs it.
+/// Returns why a workload is stuck, as a clause, and the step that repairs it. The advice for a
+/// prediction already names the nodes that have to return.
 pub(crate) fn repair_of(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<(String, Advice)> {
     let state = WorkloadState { facts, workload: WorkloadPods::against_spec(facts.snapshot, key) };
-    let cause = state.cause().filter(|cause| cause.is_stuck)?;
+    let cause = state.cause().filter(|cause| cause.is_stuck && cause.object.is_workload())?;
     Some((cause.describe(None), cause.advice))
 }
 
