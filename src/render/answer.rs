@@ -98,9 +98,12 @@ impl<'a> Answer<'a> {
         }
     }
 
-    /// Explains an `unsafe` verdict above a milder first risk.
+    /// Explains an `unsafe` or `unknown` verdict above a milder first risk.
     fn explain_verdict(self) -> Option<String> {
         let first = self.first_risk().filter(|risk| risk.severity < Severity::Unsafe)?;
+        if self.verdict == Verdict::Unknown && first.is_present() {
+            return Some("something is broken now, and not everything could be checked".to_owned());
+        }
         let groups = self.groups();
         let count = groups.iter().filter(|group| group.risk.severity == Severity::Unsafe).count();
         if count == 0 {

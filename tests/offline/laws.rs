@@ -375,7 +375,10 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
         let is_built_in = ["Deployment", "StatefulSet", "DaemonSet"].contains(&kind);
         let exists = cluster.objects.iter().any(|object| {
             let meta = &object["metadata"];
-            object["kind"] == kind && meta["namespace"] == namespace && meta["name"] == name
+            object["kind"] == kind
+                && meta["namespace"] == namespace
+                && meta["name"] == name
+                && meta["deletionTimestamp"].is_null()
         });
         if is_built_in && !exists {
             continue;

@@ -12,6 +12,7 @@ mod each;
 #[path = "../support/fields.rs"]
 mod fields;
 mod grading;
+mod incidents;
 mod installations;
 mod invented;
 mod laws;
@@ -70,6 +71,7 @@ fn main() {
     trials.extend(captures::trials());
     trials.extend(grading::trials());
     trials.extend(obstacles::trials());
+    trials.extend(incidents::trials(extent));
     trials.extend(snapshots::trials());
     trials.extend(withheld::trials(extent));
     trials.extend(seeded_trials(extent));

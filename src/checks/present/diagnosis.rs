@@ -176,6 +176,7 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
                 }
                 health::seconds_unready(self.snapshot, pod)
             }
+            Health::Stuck(Symptom::RolloutFailed(_)) => None,
             _ => self.seconds_unchanged(),
         };
         match seconds.filter(|seconds| *seconds >= health::MIN_PATIENCE_SECONDS.into()) {

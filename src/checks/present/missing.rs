@@ -104,7 +104,12 @@ fn admission_obstacle(state: &WorkloadState<'_, '_>) -> Option<Obstacle> {
         });
     }
     let why = reason_in(&admission.refusal?);
-    Some(Obstacle { why, step: format!("fix what rejects the pods of {name}") })
+    let account = spec.service_account_name.as_deref().unwrap_or_default();
+    let step = match snapshot.service_accounts.get(namespace, account) {
+        Ok(None) if !account.is_empty() => format!("create ServiceAccount {account}"),
+        _ => format!("fix what rejects the pods of {name}"),
+    };
+    Some(Obstacle { why, step })
 }
 
 fn first_under_pressure<'n>(
@@ -148,4 +153,15 @@ pub(super) fn not_updated(state: &WorkloadState<'_, '_>) -> RootCause {
     );
     let predicate = "has a change that its controller has not carried out";
     RootCause::in_workload(state, Fault::NotCreated, predicate, describe_workload(state, step))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reason_omits_the_rejected_object() {
+        assert_eq!(reason_in(r#"pods "web-1" is forbidden: exceeded quota"#), "exceeded quota");
+        assert_eq!(reason_in("the webhook denied it."), "the webhook denied it");
+    }
 }

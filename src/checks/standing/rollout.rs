@@ -288,6 +288,8 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         let mut finding = match &next.stall {
             // Already reported as `surge-port-collision`.
             Some(Stall::HostPort { .. }) => continue,
+            // It has no next rollout.
+            Some(Stall::Deleted) => continue,
             Some(stall) => stall_finding(Code::RolloutStalls, key, next, stall)
                 .with_remedy(stall_remedy(facts, next)),
             None => {
@@ -377,6 +379,6 @@ fn unscheduled_surge_message(
     if unavailable > 0 || saturating_i64(active.len()) <= workload.desired? {
         return None;
     }
-    let new = active.into_iter().find(|pod| pod.node().is_none())?;
+    let new = active.into_iter().find(|pod| pod.node().is_none() && !health::is_queued(pod))?;
     Some(format!("{}: {}", new.metadata.name, facts.replica_state(new).1?))
 }

@@ -126,6 +126,8 @@ fn sort_problems(problems: &mut [Problem]) {
         };
         Reverse((
             symptom_rank(&it.finding),
+            // A failed probe is often only a symptom of another workload's fault.
+            it.cause != Cause::Broken(Fault::Unready),
             names_cause,
             !it.is_standing(),
             it.rank(),
@@ -265,9 +267,9 @@ pub(crate) fn sort(risks: &mut Vec<Risk>) {
     for position in 0..risks.len() {
         let fault = &risks[position];
         let is_of_same_workload = |risk: &Risk| {
+            let subjects = risk.problems.iter().map(|problem| &problem.subject);
             !risk.is_present()
-                && risk.severity != Severity::Unknown
-                && risk.workloads.iter().any(|workload| fault.workloads.contains(workload))
+                && risk.workloads.iter().chain(subjects).any(|own| fault.workloads.contains(own))
         };
         if fault.is_present()
             && let Some(first) = risks[..position].iter().position(is_of_same_workload)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::{Condition, NodeCondition, Pod};
+use crate::cluster::objects::{Condition, NodeCondition, Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
@@ -29,13 +29,21 @@ pub(crate) fn recover(
     let pods = on_nodes.chain(keys.iter().flat_map(|key| workloads::pods_of(old, key)));
     let stays_down = |name: &str| new.nodes.find("", name).is_some_and(health::is_down);
     let ids: BTreeSet<_> = pods
-        .filter(|pod| pod.node().is_some_and(|name| !stays_down(name)) && !pod.is_finished())
+        .filter(|pod| pod.node().is_some_and(|name| !stays_down(name)))
+        .filter(|pod| !pod.is_finished() || pod.metadata.is_terminating())
         .filter_map(|pod| old.pods.id_of(&pod.metadata.namespace, &pod.metadata.name))
         .collect();
     let (mut started, mut shrunk) = (Vec::new(), BTreeSet::new());
     for id in &ids {
         let pod = old.pods.at(*id);
-        if pod.metadata.is_terminating() {
+        let owner = pod.metadata.controller().map(|owner| &owner.kind);
+        if pod.metadata.is_terminating() && owner == Some(&WorkloadKind::DaemonSet) {
+            // It stands in for its successor on the same node.
+            let mut successor = pod.clone();
+            successor.metadata.deletion_timestamp = Default::default();
+            successor.metadata.finalizers.clear();
+            started.push((*id, make_ready(successor)));
+        } else if pod.metadata.is_terminating() {
             shrunk.extend(workloads::workload_key(old, pod));
         } else {
             started.push((*id, make_ready(pod.clone())));
@@ -50,7 +58,22 @@ pub(crate) fn recover(
     let _ = scheduler::schedule_without_preemption(&mut new, 0);
     budgets::recompute_all(&mut new);
     count_ready_replicas(&mut new);
+    clear_failed_progress(&mut new, keys);
     new
+}
+
+/// A Deployment reports no failure any more once its new pods are Ready.
+fn clear_failed_progress(snapshot: &mut Snapshot, keys: &BTreeSet<WorkloadKey>) {
+    let keys = keys.iter().filter(|key| key.kind == WorkloadKind::Deployment);
+    let deployments = keys.filter_map(|key| snapshot.deployments.find(&key.namespace, &key.name));
+    let cleared = deployments.cloned().map(|mut deployment| {
+        deployment.status.conditions = Default::default();
+        // Without a date, its old pods do not count as overdue.
+        deployment.metadata.managed_fields = Default::default();
+        deployment
+    });
+    let cleared = cleared.collect();
+    snapshot.objects.deployments.upsert_all(cleared);
 }
 
 fn ready_condition() -> Condition {
