@@ -27,6 +27,9 @@ pub const NOT_RUNNING_REASONS: [&str; 2] = ["PodOSNotSupported", "ContainerCreat
 /// An image that cannot be pulled.
 pub const MISSING_IMAGE: &str = "example.com/missing:1";
 
+/// An image that cannot be pulled while `hold_pulls` is set.
+pub const REMOTE_IMAGE: &str = "example.com/remote:1";
+
 const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 const KUEUE_LABELS: [(&str, &str); 2] =
     [("app.kubernetes.io/name", "kueue"), ("control-plane", "controller-manager")];
@@ -52,6 +55,7 @@ pub struct Kubelets {
 struct Holds {
     starts: AtomicBool,
     stops: AtomicBool,
+    pulls: AtomicBool,
 }
 
 impl Kubelets {
@@ -112,6 +116,11 @@ impl Kubelets {
     /// Keeps new pods from becoming Ready.
     pub fn hold_starts(&self, holds: bool) {
         self.holds.starts.store(holds, Ordering::Relaxed);
+    }
+
+    /// Keeps new pods from pulling [`REMOTE_IMAGE`].
+    pub fn hold_pulls(&self, holds: bool) {
+        self.holds.pulls.store(holds, Ordering::Relaxed);
     }
 
     /// Keeps deleted pods Terminating.
@@ -447,7 +456,9 @@ impl KubeletLoop {
             let _ = self.api.strategic_merge(&format!("{}/status", pod_path(pod)), &rejected);
             return;
         }
-        let lacks_image = str_at(pod, "/spec/containers/0/image") == MISSING_IMAGE;
+        let image = str_at(pod, "/spec/containers/0/image");
+        let lacks_image = image == MISSING_IMAGE
+            || image == REMOTE_IMAGE && self.holds.pulls.load(Ordering::Relaxed);
         if record.stage == PodStage::New
             && (lacks_image || !(volumes.are_attached(pod) && can_mount_volumes(&self.api, pod)))
         {

@@ -45,6 +45,7 @@ mod reality;
 mod reboots;
 mod record;
 mod relay;
+mod repairs;
 mod rollouts;
 #[path = "../support/sample.rs"]
 mod sample;
@@ -125,6 +126,7 @@ fn main() {
         (starts::STARTS_ENV_VAR, starts::run_trial),
         (live::LIVE_ENV_VAR, live::run_trial),
         (working::WORKING_ENV_VAR, working::run_trial),
+        (repairs::REPAIRS_ENV_VAR, repairs::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
@@ -177,6 +179,7 @@ fn main() {
         .chain(audit::trials())
         .chain([live::trial()])
         .chain(working::trials())
+        .chain(repairs::trial())
         .chain(drainers::trials())
         .chain(real_drainers::trials())
         .chain(real_nodes::trial());

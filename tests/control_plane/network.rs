@@ -60,6 +60,7 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
         || has(crate::writes::real_gpustack::VENV_ENV_VAR)
         || has(crate::real_chart::HELM_ENV_VAR)
         || has(crate::real_chart::INCIDENTS_ENV_VAR)
+        || has(crate::repairs::REPAIRS_ENV_VAR)
         || has(crate::real_chart::VALUES_ENV_VAR);
     let deadline = if is_long { DEADLINE * 4 } else { DEADLINE };
     let is_upgrade = has(crate::upgrades::HELM_ENV_VAR);
