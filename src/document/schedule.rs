@@ -13,6 +13,7 @@ use crate::document::object_change::is_name;
 #[serde(rename_all = "camelCase", default)]
 pub(crate) struct Schedule {
     /// The nodes of each step, with their UIDs. A UID is empty if the plan's input lacked it.
+    /// A run replaces that of a finished node (`maintenance/records/finished.rs`).
     pub steps: Vec<BTreeMap<String, String>>,
     /// The nodes that were already cordoned. They stay so.
     pub cordoned: BTreeSet<String>,

@@ -13,6 +13,7 @@ use crate::gpustack::accelerators::{device_family, is_accelerator};
 use crate::kubernetes::health;
 use crate::kubernetes::quantity::Quantity;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
+use crate::kubernetes::workloads::replica_set;
 
 use super::records::checksum;
 
@@ -33,8 +34,6 @@ pub(crate) struct NodeView<'a> {
     /// Has the pods of the node, and the DaemonSets.
     pub snapshot: &'a Snapshot,
     pub node: &'a Node,
-    /// Its `status.capacity`. It is needed only if [`has_device_modes`] holds.
-    pub capacity: &'a ResourceList,
 }
 
 /// The state in which a node returns from its work.
@@ -46,15 +45,45 @@ pub(crate) enum Return {
     Replaced,
 }
 
+/// How a node differs from its inventory.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Comparison {
+    /// What the run waits for.
+    pub missing: Vec<Lack>,
+    /// What may be meant, as after a new kernel. Each is a clause.
+    pub changes: Vec<String>,
+}
+
+/// A DaemonSet or a device that is not back.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Lack {
+    pub name: String,
+    /// The state of a DaemonSet's pod.
+    pub state: Option<String>,
+}
+
+impl Lack {
+    pub(crate) fn new(name: impl Into<String>) -> Self {
+        Self { name: name.into(), state: None }
+    }
+
+    pub(crate) fn with_state(&self) -> String {
+        match &self.state {
+            Some(state) => format!("{} ({state})", self.name),
+            None => self.name.clone(),
+        }
+    }
+}
+
 impl Inventory {
     pub(crate) fn of(view: NodeView<'_>) -> Self {
         let ready = view.daemon_pods().filter(|(_, pod)| health::is_serving(view.snapshot, pod));
         let resources = view.node.status.allocatable.keys().filter(|name| {
-            is_extended(name) && device_family(name).is_none() && view.allocatable(name) > 0
+            is_extended(name) && device_family(name).is_none() && allocatable(view.node, name) > 0
         });
         Self {
             daemon_sets: ready.map(|(name, pod)| (name, containers_checksum(pod))).collect(),
-            accelerators: view.accelerators(),
+            accelerators: working_accelerators(view.node),
             resources: resources.map(ToString::to_string).collect(),
         }
     }
@@ -69,6 +98,16 @@ impl Inventory {
         }
     }
 
+    /// Returns it without the checksums, so that nodes of one kind have equal ones.
+    pub(crate) fn without_checksums(&self) -> Self {
+        let daemon_sets = self.daemon_sets.keys().map(|name| (name.clone(), 0)).collect();
+        Self { daemon_sets, ..self.clone() }
+    }
+
+    pub(crate) fn only_accelerators(&self) -> Self {
+        Self { accelerators: self.accelerators.clone(), ..Self::default() }
+    }
+
     pub(crate) fn has_daemon_sets(&self) -> bool {
         !self.daemon_sets.is_empty()
     }
@@ -77,63 +116,106 @@ impl Inventory {
         !self.accelerators.is_empty()
     }
 
-    /// Names each device and DaemonSet that is not back.
-    pub(crate) fn missing(&self, view: NodeView<'_>, how: Return) -> Vec<String> {
-        if !view.node.is_ready() {
-            return vec!["its Ready condition".to_owned()];
-        }
-        let mut missing = self.missing_devices(view, how);
-        let pods: Vec<(String, &Pod)> = view.daemon_pods().collect();
-        for (name, before) in &self.daemon_sets {
-            let is_back = pods.iter().any(|(own, pod)| {
-                let is_stale = *before != 0 && containers_checksum(pod) == *before;
-                own == name
-                    && health::is_serving(view.snapshot, pod)
-                    && !(how == Return::Rebooted && is_stale)
-            });
-            if let Some((namespace, name)) = name.split_once('/')
-                && !is_back
-                && view.is_selected_by(namespace, name)
-            {
-                missing.push(format!("DaemonSet {name}"));
-            }
-        }
-        missing
+    /// Returns whether it has accelerators, and the node has none at all.
+    pub(crate) fn lacks_all_accelerators(&self, node: &Node) -> bool {
+        self.has_accelerators() && working_accelerators(node).is_empty()
     }
 
-    fn missing_devices(&self, view: NodeView<'_>, how: Return) -> Vec<String> {
-        let now = view.accelerators();
-        if how == Return::Replaced {
-            let lacks_any = self.has_accelerators() && now.is_empty();
-            return lacks_any.then(|| "an accelerator".to_owned()).into_iter().collect();
+    pub(crate) fn compare(&self, view: NodeView<'_>, how: Return) -> Comparison {
+        let mut result = Comparison::default();
+        if !view.node.is_ready() {
+            result.missing.push(Lack::new("its Ready condition"));
+            return result;
         }
+        self.compare_devices(view.node, how, &mut result);
 
-        let mut missing = Vec::new();
-        // Other kinds of accelerators, such as other MIG profiles, have other numbers.
-        if now.keys().all(|name| self.accelerators.contains_key(name)) {
-            for (name, before) in &self.accelerators {
-                let count = now.get(name).copied().unwrap_or(0);
-                if count < *before {
-                    missing.push(format!("{} of {before} {name}", before - count));
+        let pods: Vec<(String, &Pod)> = view.daemon_pods().collect();
+        for (name, before) in &self.daemon_sets {
+            let own =
+                Vec::from_iter(pods.iter().filter(|(set, _)| set == name).map(|(_, pod)| *pod));
+            let is_stale = |pod: &Pod| {
+                how == Return::Rebooted && *before != 0 && containers_checksum(pod) == *before
+            };
+            if own.iter().any(|pod| health::is_serving(view.snapshot, pod) && !is_stale(pod)) {
+                continue;
+            }
+
+            // A pod stays on its node, whatever taints that has gained since.
+            let active = own.iter().find(|pod| replica_set::is_active(pod));
+            match view.expectation(name) {
+                Expectation::Deleted => {}
+                Expectation::NoPod if active.is_none() => {
+                    result.changes.push(format!("DaemonSet {name} no longer runs"));
+                }
+                Expectation::NoPod | Expectation::Pod => {
+                    let pod = active.or(own.first());
+                    let state =
+                        pod.map_or("it has no pod there".to_owned(), |pod| describe_state(pod));
+                    result
+                        .missing
+                        .push(Lack { name: format!("DaemonSet {name}"), state: Some(state) });
                 }
             }
         }
-        missing.extend(self.resources.iter().filter(|name| view.allocatable(name) == 0).cloned());
-        missing
+        result
+    }
+
+    fn compare_devices(&self, node: &Node, how: Return, result: &mut Comparison) {
+        let now = working_accelerators(node);
+        // Other kinds of accelerators, such as other MIG profiles, have other numbers.
+        let has_other_kinds = now.keys().any(|name| !self.accelerators.contains_key(name));
+        if has_other_kinds && self.has_accelerators() {
+            let list =
+                |counts: &BTreeMap<String, i64>| Vec::from_iter(counts.keys().cloned()).join(", ");
+            let (new, old) = (list(&now), list(&self.accelerators));
+            result.changes.push(format!("the accelerators are {new} instead of {old}"));
+        }
+        if how == Return::Replaced {
+            result
+                .missing
+                .extend(self.lacks_all_accelerators(node).then(|| Lack::new("an accelerator")));
+            return;
+        }
+
+        if !has_other_kinds {
+            for (name, before) in &self.accelerators {
+                let count = now.get(name).copied().unwrap_or(0);
+                if count < *before {
+                    result
+                        .missing
+                        .push(Lack::new(format!("{} of {before} {name}", before - count)));
+                }
+            }
+        }
+        let lost = self.resources.iter().filter(|name| allocatable(node, name) == 0);
+        result.missing.extend(lost.map(Lack::new));
     }
 }
 
-/// Returns whether a node offers one device in several modes, as GPUStack's plugin does.
-pub(crate) fn has_device_modes(node: &Node) -> bool {
-    accelerator_names(node).any(|name| modes_of(node, name).count() > 1)
-}
+/// Counts the working accelerators of each kind that has some.
+fn working_accelerators(node: &Node) -> BTreeMap<String, i64> {
+    let names = node.status.allocatable.keys().map(|name| name.as_str());
+    let names = Vec::from_iter(names.filter(|name| is_accelerator(name)));
 
-fn accelerator_names(node: &Node) -> impl Iterator<Item = &str> {
-    node.status.allocatable.keys().map(|name| name.as_str()).filter(|name| is_accelerator(name))
-}
-
-fn modes_of<'a>(node: &'a Node, name: &'a str) -> impl Iterator<Item = &'a str> {
-    accelerator_names(node).filter(move |other| device_family(other) == device_family(name))
+    let mut counts = BTreeMap::new();
+    for name in &names {
+        // A kubelet keeps a name that no plugin offers any more, with a capacity of 0.
+        let modes = Vec::from_iter(names.iter().filter(|other| {
+            device_family(other) == device_family(name) && amount(&node.status.capacity, other) > 0
+        }));
+        // With GPUStack's plugin, a pod that takes a device in one mode lowers `allocatable` in the others.
+        let is_offered_in_modes =
+            modes.len() > 1 && modes.iter().any(|mode| allocatable(node, mode) > 0);
+        let count = if is_offered_in_modes {
+            amount(&node.status.capacity, name)
+        } else {
+            allocatable(node, name)
+        };
+        if count > 0 {
+            counts.insert((*name).to_owned(), count);
+        }
+    }
+    counts
 }
 
 /// Returns whether a resource is an extended one (`pkg/apis/core/v1/helper/helpers.go`,
@@ -142,47 +224,50 @@ fn is_extended(name: &str) -> bool {
     name.contains('/') && !name.contains("kubernetes.io/")
 }
 
+fn allocatable(node: &Node, name: &str) -> i64 {
+    amount(&node.status.allocatable, name)
+}
+
 fn amount(resources: &ResourceList, name: &str) -> i64 {
     let quantity = resources.get(name).and_then(|text| Quantity::try_from(text).ok());
     quantity.map_or(0, |quantity| quantity.value().try_into().unwrap_or(i64::MAX))
 }
 
-/// Identifies the current run of a pod's containers without comparing clocks.
+/// Identifies the current run of a pod's containers without comparing clocks. Each new pod of a
+/// DaemonSet has a new name.
 fn containers_checksum(pod: &Pod) -> u32 {
-    let statuses = pod.status.container_statuses.iter();
-    let runs: Vec<_> =
-        statuses.map(|own| (own.restart_count, own.times.running_since.get())).collect();
-    if runs.is_empty() {
+    let restarts =
+        Vec::from_iter(pod.status.container_statuses.iter().map(|own| own.restart_count));
+    if restarts.is_empty() {
         return 0;
     }
-    checksum(&serde_json::json!([pod.metadata.uid, runs]).to_string())
+    let last_start = pod.status.times.containers_started;
+    checksum(&serde_json::json!([pod.metadata.name, last_start, restarts]).to_string())
+}
+
+/// Says why a pod does not count as back.
+fn describe_state(pod: &Pod) -> String {
+    let statuses = pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
+    let waiting = statuses.filter_map(|status| status.state.waiting.as_ref()).next();
+    let state = match waiting {
+        _ if pod.metadata.is_terminating() => "is Terminating".to_owned(),
+        _ if pod.is_finished() => "has ended".to_owned(),
+        Some(waiting) if !waiting.reason.is_empty() => format!("is in {}", waiting.reason),
+        _ if pod.is_ready() => "has not restarted".to_owned(),
+        _ => "is not Ready".to_owned(),
+    };
+    format!("pod {} {state}", pod.metadata.name)
+}
+
+/// What a DaemonSet would do on a node without its pod.
+enum Expectation {
+    /// It creates one, or may.
+    Pod,
+    NoPod,
+    Deleted,
 }
 
 impl<'a> NodeView<'a> {
-    fn allocatable(&self, name: &str) -> i64 {
-        amount(&self.node.status.allocatable, name)
-    }
-
-    /// Counts the working accelerators of each kind that has some.
-    fn accelerators(&self) -> BTreeMap<String, i64> {
-        let mut counts = BTreeMap::new();
-        for name in accelerator_names(self.node) {
-            let modes: Vec<&str> = modes_of(self.node, name).collect();
-            // A pod that takes a device in one mode lowers `allocatable` in the others.
-            let is_offered_in_modes =
-                modes.len() > 1 && modes.iter().any(|mode| self.allocatable(mode) > 0);
-            let count = if is_offered_in_modes {
-                amount(self.capacity, name)
-            } else {
-                self.allocatable(name)
-            };
-            if count > 0 {
-                counts.insert(name.to_owned(), count);
-            }
-        }
-        counts
-    }
-
     fn daemon_pods(&self) -> impl Iterator<Item = (String, &'a Pod)> + use<'a> {
         self.snapshot.pods.loaded_on_node(&self.node.metadata.name).filter_map(|pod| {
             let owner =
@@ -191,16 +276,20 @@ impl<'a> NodeView<'a> {
         })
     }
 
-    /// Returns whether a DaemonSet still wants a pod on the node, or may.
-    fn is_selected_by(&self, namespace: &str, name: &str) -> bool {
+    /// `set` is `namespace/name`.
+    fn expectation(&self, set: &str) -> Expectation {
+        let Some((namespace, name)) = set.split_once('/') else { return Expectation::Deleted };
         match self.snapshot.daemon_sets.find(namespace, name) {
-            Some(set) if set.metadata.is_terminating() => false,
+            Some(set) if set.metadata.is_terminating() => Expectation::Deleted,
             Some(set) => {
                 let constraints = NodeConstraints::from_spec(&set.spec.template.spec);
-                let decision = scheduling::could_ever_run(self.snapshot, self.node, &constraints);
-                !matches!(decision, Decision::Refused(_))
+                match scheduling::could_ever_run(self.snapshot, self.node, &constraints) {
+                    Decision::Refused(_) => Expectation::NoPod,
+                    _ => Expectation::Pod,
+                }
             }
-            None => self.snapshot.daemon_sets.in_namespace(namespace).is_err(),
+            None if self.snapshot.daemon_sets.in_namespace(namespace).is_err() => Expectation::Pod,
+            None => Expectation::Deleted,
         }
     }
 }
@@ -223,14 +312,37 @@ mod tests {
         ))
     }
 
+    /// The capacity of a name is the larger of its two amounts.
+    fn compare(before: &Snapshot, after: &Snapshot, how: Return) -> Comparison {
+        let [mut old, mut new] = [before, after].map(|cluster| cluster.nodes.loaded()[0].clone());
+        let mut capacity = (*new.status.allocatable).clone();
+        for (name, count) in old.status.allocatable.iter() {
+            if amount(&capacity, name) < allocatable(&old, name) {
+                capacity.insert(name.clone(), count.clone());
+            }
+        }
+        (old.status.capacity, new.status.capacity) =
+            (old.status.allocatable.clone(), capacity.into());
+        let inventory = Inventory::of(NodeView { snapshot: before, node: &old });
+        inventory.compare(NodeView { snapshot: after, node: &new }, how)
+    }
+
     fn missing(before: &Snapshot, after: &Snapshot, how: Return) -> Vec<String> {
-        let capacity = before.nodes.loaded()[0].status.allocatable.clone();
-        let view = |snapshot| NodeView {
-            snapshot,
-            node: &snapshot.nodes.loaded()[0],
-            capacity: &capacity,
+        compare(before, after, how).missing.into_iter().map(|lack| lack.name).collect()
+    }
+
+    #[test]
+    fn another_pod_or_a_later_start_has_another_checksum() {
+        let checksum = |name: &str, minute: u8| {
+            let state = serde_json::json!({"running": {"startedAt": format!("2026-01-01T00:0{minute}:00Z")}});
+            let status =
+                serde_json::json!({"containerStatuses": [{"ready": true, "state": state}]});
+            let pod = serde_json::json!({"metadata": {"name": name}, "status": status});
+            containers_checksum(&serde_json::from_value(pod).unwrap())
         };
-        Inventory::of(view(before)).missing(view(after), how)
+        assert_eq!(checksum("old", 0), checksum("old", 0));
+        assert_ne!(checksum("old", 0), checksum("new", 0));
+        assert_ne!(checksum("old", 0), checksum("old", 1));
     }
 
     #[test]
@@ -245,11 +357,11 @@ mod tests {
             ("True", "False", 0, &set, Return::Replaced, true),
             ("False", "False", 1, &set, Return::Rebooted, false),
             ("True", "False", 1, "", Return::Rebooted, false),
-            ("True", "False", 1, &moved, Return::Rebooted, false),
+            ("True", "False", 1, &moved, Return::Rebooted, true),
         ] {
             let (before, after) =
                 (cluster("", was_ready, 0, set), cluster("", is_ready, restarts, set));
-            let expected = if is_missing { vec!["DaemonSet ingress"] } else { vec![] };
+            let expected = if is_missing { vec!["DaemonSet d/ingress"] } else { vec![] };
             assert_eq!(
                 missing(&before, &after, how),
                 expected,
@@ -275,6 +387,12 @@ mod tests {
                 "nvidia.com/gpu: '0', nvidia.com/gpu.shared: '0'",
                 Return::Rebooted,
                 "1 of 1 nvidia.com/gpu, 10 of 10 nvidia.com/gpu.shared",
+            ),
+            (
+                "nvidia.com/gpu: '0', nvidia.com/gpu.shared: '32'",
+                "nvidia.com/gpu: '0', nvidia.com/gpu.shared: '4'",
+                Return::Rebooted,
+                "28 of 32 nvidia.com/gpu.shared",
             ),
             ("example.com/nic: '4'", "example.com/nic: '1'", Return::Rebooted, ""),
             ("example.com/nic: '4'", "example.com/nic: '0'", Return::Rebooted, "example.com/nic"),

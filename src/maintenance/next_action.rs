@@ -109,25 +109,11 @@ pub(crate) enum NodeEvent {
     Heartbeat,
     /// The node has its DaemonSets and its devices again.
     Recovery,
-    FinishedNodeReady,
 }
 
-/// An action between two steps.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum NextStep {
-    /// Waits for the finished node with this name.
-    Wait(String),
-    Begin,
-    Finish,
-}
-
-/// Chooses what follows a step. `failed` is a finished node that is no longer Ready.
-pub(crate) fn choose_between_steps(failed: Option<String>, has_more_steps: bool) -> NextStep {
-    match failed {
-        Some(node) => NextStep::Wait(node),
-        None if has_more_steps => NextStep::Begin,
-        None => NextStep::Finish,
-    }
+/// Returns whether all finished nodes must work before an action. `None` begins a step or ends the run.
+pub(crate) fn needs_finished_nodes(action: Option<NextAction>) -> bool {
+    matches!(action, None | Some(NextAction::Drain | NextAction::Work))
 }
 
 pub(crate) fn choose(phase: NodePhase, node: NodeFacts, rules: WorkRules) -> NextAction {
@@ -236,17 +222,11 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_finished_node_holds_the_next_step_and_the_end() {
-        for has_more_steps in [true, false] {
-            assert_eq!(
-                choose_between_steps(Some("a".into()), has_more_steps),
-                NextStep::Wait("a".into())
-            );
-        }
-        assert_eq!(
-            [true, false].map(|more| choose_between_steps(None, more)),
-            [NextStep::Begin, NextStep::Finish]
-        );
+    fn a_failed_finished_node_holds_only_what_takes_a_node_down_and_the_end() {
+        let held = [None, Some(NextAction::Drain), Some(NextAction::Work)];
+        let free = [NextAction::Uncordon, NextAction::Settle, Wait(NodeEvent::Reboot)].map(Some);
+        assert_eq!(held.map(needs_finished_nodes), [true; 3]);
+        assert_eq!(free.map(needs_finished_nodes), [false; 3]);
     }
 
     #[test]

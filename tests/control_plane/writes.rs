@@ -2,8 +2,10 @@
 //! have only the role that the first release prints for `drain --restore`.
 
 mod connections;
+mod daemons;
 mod drains;
 mod drills;
+mod finished;
 mod kills;
 mod models;
 mod nights;
@@ -37,6 +39,8 @@ fn scenarios() -> impl Iterator<Item = &'static Scenario> {
         .chain(nights::SCENARIOS)
         .chain(connections::SCENARIOS)
         .chain(returns::SCENARIOS)
+        .chain(finished::SCENARIOS)
+        .chain(daemons::SCENARIOS)
         .chain(models::SCENARIOS)
 }
 

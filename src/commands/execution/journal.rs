@@ -375,4 +375,5 @@ fn earlier_record(node: &NodeRecord, dead_record: Option<&str>) -> Result<Option
 
 fn foreign_cordon(node: &str) -> Stop {
     Stop::new(format!("another user has cordoned {node}, which may be under repair"))
+        .with_hint(format!("ask them whether {node} is free, and then uncordon it"))
 }

@@ -94,7 +94,8 @@ fn of_stopped_maintenance(
     } else {
         of_run(snapshot, &records, true, kubectl).evidence
     };
-    left.push("its progress".to_owned());
+    left.push("giving it up deletes its progress".to_owned());
+    let repair = if progress.step.fault.is_some() { "repair that node. Then " } else { "" };
 
     let undo = kubectl.script(PlanAction::Shell(kubectl.command_to_undo_run(&nodes)));
     Some(
@@ -106,7 +107,8 @@ fn of_stopped_maintenance(
         .with_evidence(left)
         .with_consequence("its remaining nodes do not get their work")
         .with_remedy(
-            Remedy::new("run its command again to resume it, or give it up").with_command(undo),
+            Remedy::new(format!("{repair}run its command again to resume it, or give it up"))
+                .with_command(undo),
         ),
     )
 }

@@ -5,6 +5,7 @@
 //! the objects that it names, `leftovers` reports it, and `rivals` decides whether it holds up a run.
 
 pub(crate) mod evidence;
+pub(crate) mod finished;
 pub(crate) mod leftovers;
 pub(crate) mod progress;
 pub(crate) mod rivals;

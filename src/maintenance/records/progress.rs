@@ -13,6 +13,7 @@ use crate::document::object_change::is_name;
 use crate::document::schedule::Schedule;
 use crate::maintenance::inventory::Inventory;
 
+use super::finished::Change;
 use super::{RecordError, RecordedChange, VERSION};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -38,6 +39,9 @@ pub(crate) struct Progress {
     /// A digest of `--exec` and `--until`. It is too short to reveal the command.
     pub work_digest: Option<u16>,
     pub step: StepProgress,
+    /// The different inventories of the finished nodes. `finished` says which node has which.
+    pub inventories: Vec<Inventory>,
+    pub changes: Vec<Change>,
 }
 
 /// The state of the current step. It has no nodes until the step begins.
@@ -55,6 +59,8 @@ pub(crate) struct StepProgress {
     pub is_moving_models: bool,
     /// The node that `--resume` refers to.
     pub stopped_at: Option<String>,
+    /// What is wrong with that node, as a clause, while the run waits for its repair.
+    pub fault: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -72,6 +78,14 @@ pub(crate) struct NodeProgress {
 }
 
 impl NodeProgress {
+    /// Returns whether neither its drain nor any attempt at its work has begun.
+    pub(crate) fn is_untouched(&self) -> bool {
+        self.phase == NodePhase::Prepare
+            && self.backup == RecordBackup::default()
+            && self.inventory.is_none()
+            && self.boot_id.is_empty()
+    }
+
     /// Lets the node be drained and worked on again.
     pub(crate) const fn start_over(&mut self) {
         (self.phase, self.failed_after_reboot) = (NodePhase::Prepare, false);
@@ -169,10 +183,19 @@ impl Progress {
         step.into_iter().flat_map(BTreeMap::keys).cloned().collect()
     }
 
-    /// Says where the run is, such as "at step 2 of 6, during the work on n2".
+    /// Like [`Self::position`], and names what a node lacks.
     pub(crate) fn describe(&self) -> String {
+        match &self.step.fault {
+            Some(fault) => format!("{}: {fault}", self.position()),
+            None => self.position(),
+        }
+    }
+
+    /// Says where the run is, such as "at step 2 of 6, during the work on n2".
+    pub(crate) fn position(&self) -> String {
         let (number, steps) = (self.finished_steps + 1, self.schedule.steps.len());
         match self.step.nodes.iter().min_by_key(|(_, node)| node.phase) {
+            Some(_) if self.step.fault.is_some() => format!("at step {number} of {steps}"),
             Some((name, node)) => {
                 format!("at step {number} of {steps}, {}", node.phase.describe(name))
             }
@@ -244,6 +267,10 @@ mod tests {
                 "at step 2 of 2, during the work on b",
             ),
             (json!({"finishedSteps": 2}), "at its end"),
+            (
+                json!({"step": {"nodes": {"a": {"phase": "settle"}}, "fault": "node a lacks a GPU"}}),
+                "at step 1 of 2: node a lacks a GPU",
+            ),
         ] {
             assert_eq!(parse(&edit).unwrap().describe(), expected);
         }

@@ -1,23 +1,27 @@
 //! Each case asks the plugin, does the real thing, prints both, and returns their disagreements.
 
+use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
+use crate::harness::plugin_binary;
 
+use super::machines::Machine;
 use super::site::{Site, deployment, is_ready};
 use super::traffic::{Traffic, is_served, is_served_from};
 
 pub type Case = fn(&mut Site) -> Vec<String>;
 
 /// The killed node does not come back, so its case is the last.
-pub const ALL: [(&str, Case); 6] = [
+pub const ALL: [(&str, Case); 7] = [
     ("no-probe", |site| rolling_update(site, &json!({}), &["pre-stop-missing", "probe-missing"])),
     ("probe", |site| rolling_update(site, &with_probe(), &["pre-stop-missing"])),
     ("probe-and-hook", |site| rolling_update(site, &with_probe_and_hook(), &[])),
     ("nfs", nfs_drain),
     ("webhook", webhook_drain),
+    ("reboot", reboot),
     ("killed-node", killed_node),
 ];
 
@@ -170,6 +174,43 @@ fn webhook_drain(site: &mut Site) -> Vec<String> {
         ("pods are rejected for the predicted time", (least..=most).contains(&traffic.outage())),
     ];
     report(&document, &format!("{}, predicted {least} to {most} s", traffic.describe()), &claims)
+}
+
+/// Reboots n1 with `drain --exec`. A DaemonSet's pod that has never restarted is replaced meanwhile.
+fn reboot(site: &mut Site) -> Vec<String> {
+    let mut set = merged(app("ingress", &with_probe()), &json!({"kind": "DaemonSet"}));
+    set["spec"].as_object_mut().expect("a spec").remove("replicas");
+    site.create(&set);
+    site.settle("ingress", 2);
+    let pod_on_n1 = |site: &Site| {
+        let pod = site.pods("ingress").into_iter().find(|pod| pod["spec"]["nodeName"] == "n1");
+        pod.map(|pod| str_at(&pod, "/metadata/name").to_owned()).unwrap_or_default()
+    };
+    let old = pod_on_n1(site);
+
+    let mark = site.cluster.file_path("reboot-requested");
+    let run = Command::new(plugin_binary())
+        .args("drain n1 --yes --until reboot --return-timeout 6m --exec".split(' '))
+        .arg(format!("echo $NODE > {}", mark.display()))
+        .env("KUBECONFIG", &site.cluster.kubeconfig)
+        .env("PATH", &site.path)
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("a plugin");
+    site.wait_until("the work has run", || mark.exists());
+    site.machines[0].kill();
+    site.kubectl(&format!("delete pod {old} -n {APP} --force --grace-period=0"));
+    site.machines[0] = Machine::start(1, &site.image, &site.cluster);
+
+    let output = run.wait_with_output().expect("an exit");
+    let page = String::from_utf8_lossy(&output.stdout);
+    let summary = page.lines().find(|line| line.starts_with("DONE")).unwrap_or(&page);
+    let claims = [
+        ("the run finishes", output.status.success() && summary.starts_with("DONE")),
+        ("the node has a new pod", pod_on_n1(site) != old),
+        ("that pod is Ready", site.pods("ingress").iter().filter(|pod| is_ready(pod)).count() == 2),
+    ];
+    report(&Value::Null, summary, &claims)
 }
 
 /// Kills the node of a single replica, and of one of two replicas.

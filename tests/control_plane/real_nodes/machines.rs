@@ -68,7 +68,7 @@ impl Machine {
         NUMBERS.map(|number| Self::start(number, image, cluster))
     }
 
-    fn start(number: u8, image: &Path, cluster: &Cluster) -> Self {
+    pub fn start(number: u8, image: &Path, cluster: &Cluster) -> Self {
         let console = cluster.file_path(&format!("n{number}.log"));
         let log = File::create(&console).expect("a log");
         let options = format!("{KERNEL_OPTIONS} tsc_early_khz={:.0} node={number}", clock_khz());

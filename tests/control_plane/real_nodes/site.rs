@@ -1,7 +1,7 @@
 //! A cluster with real nodes, and the steps that the cases share.
 
 use std::net::SocketAddr;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
@@ -24,6 +24,9 @@ pub struct Site {
     pub machines: [Machine; 3],
     pub api: Api,
     pub cluster: Cluster,
+    pub image: PathBuf,
+    /// A `PATH` with the real kubectl.
+    pub path: String,
 }
 
 /// Returns a Deployment of the test server. `container` is merged into its only container.
@@ -51,7 +54,10 @@ impl Site {
         let mut cluster = Cluster::start_with_flags(components, [&["--bind-address=0.0.0.0"], &[]]);
         cluster.start_scheduler();
         let machines = Machine::start_all(image, &cluster);
-        let site = Self { machines, api: Api::new(&cluster.kubeconfig), cluster };
+        let path =
+            format!("{}:{}", components.display(), std::env::var("PATH").unwrap_or_default());
+        let (api, image) = (Api::new(&cluster.kubeconfig), image.to_owned());
+        let site = Self { machines, api, cluster, image, path };
         site.wait_until("all nodes are Ready", || {
             let nodes = site.api.list("/api/v1/nodes");
             nodes.iter().filter(|it| api::has_condition(it, "Ready")).count() == site.machines.len()
@@ -145,7 +151,7 @@ impl Site {
     /// Deletes what a case has created, and uncordons the nodes.
     pub fn reset(&self) {
         self.kubectl("delete mutatingwebhookconfigurations --all");
-        self.kubectl("delete deployments,services --all --all-namespaces");
+        self.kubectl("delete daemonsets,deployments,services --all --all-namespaces");
         self.wait_until("all pods are gone", || self.api.list("/api/v1/pods").is_empty());
         self.cordon_all_but(&WORKERS);
     }

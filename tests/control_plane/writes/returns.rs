@@ -32,20 +32,20 @@ pub const SCENARIOS: &[Scenario] = &[
     ("return-models", "", models),
 ];
 
-const GPU: &str = "nvidia.com/gpu";
-const SOON: &str = "--yes --return-timeout 20s";
-const NOTE_WORK: &str = "echo $NODE >> worked";
+pub const GPU: &str = "nvidia.com/gpu";
+pub const SOON: &str = "--yes --return-timeout 20s";
+pub const NOTE_WORK: &str = "echo $NODE >> worked";
 
-fn run(scene: &Scene<'_>, arguments: &str) -> ExitResult {
+pub fn run(scene: &Scene<'_>, arguments: &str) -> ExitResult {
     finish(scene.plugin(&format!("drain {arguments}")))
 }
 
-fn set_devices(scene: &Scene<'_>, node: &str, field: &str, devices: &Value) {
+pub fn set_devices(scene: &Scene<'_>, node: &str, field: &str, devices: &Value) {
     let path = format!("/api/v1/nodes/{node}/status");
     scene.api.merge_patch(&path, &json!({"status": {field: devices}})).expect("a node");
 }
 
-fn add_devices(scene: &Scene<'_>, nodes: &[&str], devices: &Value) {
+pub fn add_devices(scene: &Scene<'_>, nodes: &[&str], devices: &Value) {
     for node in nodes {
         set_devices(scene, node, "capacity", devices);
         set_devices(scene, node, "allocatable", devices);
@@ -63,13 +63,13 @@ fn add_daemon_set(scene: &Scene<'_>, name: &str, annotations: &Value) -> Step {
     scene.until_pods(name, 3)
 }
 
-fn add_ready_daemon_set(scene: &Scene<'_>, name: &str, annotations: &Value) -> Step {
+pub fn add_ready_daemon_set(scene: &Scene<'_>, name: &str, annotations: &Value) -> Step {
     add_daemon_set(scene, name, annotations)?;
     until("the DaemonSet", || scene.ready(name) == 3)
 }
 
 /// Returns work that labels its node as broken or as repaired, and then reboots it.
-fn patch_and_reboot(scene: &Scene<'_>, is_broken: bool) -> String {
+pub fn patch_and_reboot(scene: &Scene<'_>, is_broken: bool) -> String {
     let config = scene.admin_config.display();
     format!(
         r#"KUBECONFIG={config} kubectl label node \$NODE --overwrite {BROKEN_LABEL}={is_broken}; $WORK"#
@@ -85,7 +85,7 @@ fn bad_patch(scene: &Scene<'_>) -> Step {
     };
 
     let result = run(scene, &command(true));
-    result.expect(1, "still lacks 2 of 2 nvidia.com/gpu, DaemonSet driver")?;
+    result.expect(1, "still lacks 2 of 2 nvidia.com/gpu, DaemonSet default/driver")?;
     ensure(!result.output.contains("--accept"), "the stop offers --accept")?;
     ensure(worked(scene).len() == 1, "the patch has reached a second node")?;
 
@@ -134,7 +134,7 @@ fn slow_ingress(scene: &Scene<'_>) -> Step {
             && container["restartCount"] == 1
     });
     ensure(is_back, "the second node went down before the ingress was back on the first")?;
-    finish(running).expect(0, "which lacks DaemonSet ingress")?;
+    finish(running).expect(0, "which lacks DaemonSet default/ingress")?;
     ensure(scene.ready("ingress") == 3, "the run is done before the ingress is back")
 }
 

@@ -6,7 +6,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::commands::execution::stop::Stop;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::maintenance::next_action::NodeChange;
-use crate::maintenance::records::progress::{NodePhase, NodeProgress, Progress};
+use crate::maintenance::records::progress::{NodePhase, NodeProgress, Progress, StepProgress};
 
 use super::flags::Resume;
 
@@ -62,7 +62,7 @@ pub(super) fn resolve_other_work(
     if how == Resume::Skip || worked.is_empty() {
         return resolve(progress, how, nodes);
     }
-    progress.step.stopped_at = None;
+    (progress.step.stopped_at, progress.step.fault) = (None, None);
     let started = progress.step.nodes.iter_mut().filter(|(_, node)| node.phase >= NodePhase::Work);
     let mut names = Vec::new();
     for (name, node) in started.filter(|(name, _)| nodes.nodes.find("", name).is_some()) {
@@ -75,6 +75,13 @@ pub(super) fn resolve_other_work(
 /// Applies `--resume`, and returns a sentence about its effect.
 pub(super) fn resolve(progress: &mut Progress, how: Resume, nodes: &Snapshot) -> Option<String> {
     let stopped_at = progress.step.stopped_at.take();
+    progress.step.fault = None;
+    // An answer about a finished node says nothing about the nodes of the current step.
+    if let Some(name) = stopped_at.as_ref().filter(|name| progress.finished_nodes().contains(name))
+    {
+        return resolve_broken_node(progress, name.clone(), how, nodes);
+    }
+
     let step = &mut progress.step;
     // In a step of several nodes, the answer is for the one that the user was asked about.
     let is_unfinished =
@@ -128,9 +135,12 @@ fn resolve_broken_node(
         return Some(format!("The run no longer waits for {name}."));
     }
 
+    if !can_redo(progress, &name, nodes) {
+        return Some(format!("The work on {name} cannot run again now, so the run waits for it."));
+    }
     let uid = nodes.nodes.find("", &name)?.metadata.uid.clone();
     if is_finished {
-        reopen(progress, &name, &uid)?;
+        reopen(progress, &name, &uid, nodes)?;
     }
     let node = progress.step.nodes.entry(name.clone()).or_default();
     node.start_over();
@@ -138,19 +148,35 @@ fn resolve_broken_node(
     Some(format!("The work on {name} runs again."))
 }
 
+/// Returns whether a node can get its work again. A finished one cannot while others are out of service.
+pub(super) fn can_redo(progress: &Progress, name: &str, nodes: &Snapshot) -> bool {
+    let current = &progress.step.nodes;
+    nodes.nodes.find("", name).is_some()
+        && (current.contains_key(name)
+            || !progress.step.is_moving_models && current.values().all(NodeProgress::is_untouched))
+}
+
 /// Moves a finished node into a step of its own, which comes next.
-fn reopen(progress: &mut Progress, name: &str, uid: &str) -> Option<()> {
+fn reopen(progress: &mut Progress, name: &str, uid: &str, nodes: &Snapshot) -> Option<()> {
+    // The node is broken now, so only its first record says what it should have.
+    let inventory = Some(progress.finished_inventory(name).cloned().unwrap_or_default());
     let steps = &mut progress.schedule.steps;
     let index = steps.iter().position(|step| step.contains_key(name))?;
-    if !progress.step.nodes.is_empty() {
-        return None;
-    }
     steps[index].remove(name);
     if steps[index].is_empty() {
         steps.remove(index);
         progress.finished_steps -= 1;
     }
     steps.insert(progress.finished_steps, BTreeMap::from([(name.to_owned(), uid.to_owned())]));
+
+    let node = NodeProgress { inventory, ..NodeProgress::default() };
+    let newest_node =
+        nodes.nodes.loaded().iter().filter_map(|node| node.metadata.creation_timestamp.get()).max();
+    progress.step = StepProgress {
+        nodes: [(name.to_owned(), node)].into(),
+        newest_node,
+        ..StepProgress::default()
+    };
     Some(())
 }
 
@@ -234,6 +260,17 @@ mod tests {
             (vec!["first".to_owned()], vec![Prepare])
         );
         assert_eq!(Progress::parse(&serde_json::json!(progress).to_string()), Ok(progress));
+    }
+
+    #[test]
+    fn an_answer_about_a_finished_node_leaves_the_current_step_alone() {
+        for how in [Resume::Skip, Resume::Redo] {
+            let mut progress = stopped(&[Return, Drain]);
+            progress.step.stopped_at = Some("first".to_owned());
+            resolve(&mut progress, how, &nodes());
+            assert_eq!(phases(&progress), [Return, Drain]);
+            assert_eq!(Vec::from_iter(&progress.skipped).len(), usize::from(how == Resume::Skip));
+        }
     }
 
     #[test]

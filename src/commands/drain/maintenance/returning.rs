@@ -5,15 +5,14 @@ use std::time::{Duration, Instant};
 use jiff::Timestamp;
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{Node, ResourceList, from_json};
+use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{NotReadReason, Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::execution::log_progress;
 use crate::commands::execution::stop::Stop;
-use crate::document::object_change::PlanObject;
 use crate::kubernetes::leases::NODE_LEASE_NAMESPACE;
 use crate::kubernetes::taints;
-use crate::maintenance::inventory::{self, Inventory, NodeView, Return};
+use crate::maintenance::inventory::{Comparison, Inventory, Lack, NodeView, Return};
 use crate::maintenance::next_action::{NodeChange, WorkEnd};
 use crate::maintenance::records::progress::{NodePhase, NodeProgress};
 
@@ -24,8 +23,10 @@ pub(super) type Heartbeats = [Option<Timestamp>; 2];
 
 /// The DaemonSets and devices that a node still lacks after its uncordon.
 pub(super) struct Recovery {
-    pub missing: Vec<String>,
-    /// The time at which `missing` last changed.
+    pub comparison: Comparison,
+    /// The new node that was compared in its place.
+    pub replacement: Option<String>,
+    /// The time at which its lacks last changed.
     since: Instant,
     /// Whether its DaemonSets have started again, and so may still crash.
     has_restarted: bool,
@@ -35,7 +36,7 @@ impl Recovery {
     /// Returns how long the node has lacked nothing.
     pub(super) fn complete_for(&self) -> Option<Duration> {
         let time = if self.has_restarted { self.since.elapsed() } else { Duration::MAX };
-        self.missing.is_empty().then_some(time)
+        self.comparison.missing.is_empty().then_some(time)
     }
 }
 
@@ -57,21 +58,11 @@ impl Runner<'_> {
         Ok(snapshot)
     }
 
-    fn read_capacity(&self, node: &Node) -> Result<ResourceList, Stop> {
-        if !inventory::has_device_modes(node) {
-            return Ok(ResourceList::default());
-        }
-        let name = &node.metadata.name;
-        let object = self.guard.run().kubectl.get(&PlanObject::node(name));
-        let object = object.map_err(|error| error.into_stop(&format!("cannot read {name}")))?;
-        Ok(from_json(&object["status"]["capacity"]).unwrap_or_default())
-    }
-
     /// Records what works on a node, unless an earlier attempt has done that.
     pub(super) async fn take_inventory(&mut self, name: &str) -> Result<(), Stop> {
         let snapshot = self.read_beside_nodes(&[(Kind::Pod, Scope::Node(name.to_owned()))]).await?;
         let Some(node) = snapshot.nodes.find("", name) else { return Ok(()) };
-        let view = NodeView { snapshot: &snapshot, node, capacity: &self.read_capacity(node)? };
+        let view = NodeView { snapshot: &snapshot, node };
         if let Some(recorded) = self.progress.step.nodes.get_mut(name) {
             recorded.inventory.get_or_insert_with(|| Inventory::of(view)).note_containers(view);
         }
@@ -143,9 +134,9 @@ impl Runner<'_> {
         for (name, recorded, inventory) in awaited {
             let node = self.cluster.node(name);
             let change = NodeChange::between(recorded, node);
-            let missing = match node {
+            let (comparison, replacement) = match node {
                 _ if replaces && change.is_removal() => {
-                    self.missing_in_replacement(&snapshot, inventory, &mut new_nodes)?
+                    compare_replacement(&snapshot, inventory, &mut new_nodes)
                 }
                 Some(node) if !taints::is_being_removed(node) => {
                     let how = if change == NodeChange::Unchanged {
@@ -153,54 +144,66 @@ impl Runner<'_> {
                     } else {
                         Return::Rebooted
                     };
-                    let capacity = &self.read_capacity(node)?;
-                    inventory.missing(NodeView { snapshot: &snapshot, node, capacity }, how)
+                    (inventory.compare(NodeView { snapshot: &snapshot, node }, how), None)
                 }
-                _ => Vec::new(),
+                _ => (Comparison::default(), None),
             };
             let has_restarted = inventory.has_daemon_sets() && change == NodeChange::Rebooted;
+            let since = Instant::now();
             results
-                .push((name.clone(), Recovery { missing, since: Instant::now(), has_restarted }));
+                .push((name.clone(), Recovery { comparison, replacement, since, has_restarted }));
         }
 
-        for (name, recovery) in results {
-            if self.step.recoveries.get(&name).is_none_or(|known| known.missing != recovery.missing)
+        for (name, mut recovery) in results {
+            if let Some(known) = self.step.recoveries.get(&name)
+                && known.comparison.missing == recovery.comparison.missing
             {
-                self.step.recoveries.insert(name, recovery);
+                recovery.since = known.since;
             }
+            self.step.recoveries.insert(name, recovery);
         }
         Ok(())
     }
 
-    /// Takes the new node that comes closest to an inventory out of `new_nodes`.
-    fn missing_in_replacement(
-        &self,
-        snapshot: &Snapshot,
-        inventory: &Inventory,
-        new_nodes: &mut Vec<&Node>,
-    ) -> Result<Vec<String>, Stop> {
-        let mut candidates = Vec::new();
-        for (index, node) in new_nodes.iter().enumerate() {
-            let view = NodeView { snapshot, node, capacity: &self.read_capacity(node)? };
-            candidates.push((index, inventory.missing(view, Return::Replaced)));
-        }
-        match candidates.into_iter().min_by_key(|(_, missing)| missing.len()) {
-            Some((index, missing)) => {
-                new_nodes.remove(index);
-                Ok(missing)
+    /// Logs the changes that the run does not wait for.
+    pub(super) fn log_changes(&self) {
+        for (name, recovery) in &self.step.recoveries {
+            let node = recovery.replacement.as_ref().unwrap_or(name);
+            for change in &recovery.comparison.changes {
+                log_progress(&format!("on {node}, {change}"));
             }
-            // The node that an autoscaler has removed may have been one of another pool.
-            None if inventory.has_accelerators() => Ok(vec!["an accelerator".to_owned()]),
-            None => Ok(Vec::new()),
         }
     }
 
-    /// Returns a finished node that is not Ready, although it is meant to stay.
-    pub(super) fn failed_finished_node(&self) -> Option<String> {
-        self.progress.finished_nodes().into_iter().find(|name| {
-            let node = self.cluster.node(name);
-            node.is_some_and(|node| !node.is_ready() && !taints::is_being_removed(node))
-                && !self.progress.skipped.contains(name)
-        })
+    /// Keeps what later steps and the summary need to know about the nodes of this one.
+    pub(super) fn remember_nodes(&mut self) {
+        for name in self.progress.current_nodes() {
+            let recovery = self.step.recoveries.get(&name);
+            let replacement = recovery.and_then(|recovery| recovery.replacement.as_deref());
+            self.progress.remember_finished(&name, replacement);
+            for change in recovery.iter().flat_map(|recovery| &recovery.comparison.changes) {
+                self.progress.remember_change(replacement.unwrap_or(&name), change);
+            }
+        }
     }
+}
+
+/// Takes the new node that comes closest to an inventory out of `new_nodes`.
+fn compare_replacement(
+    snapshot: &Snapshot,
+    inventory: &Inventory,
+    new_nodes: &mut Vec<&Node>,
+) -> (Comparison, Option<String>) {
+    let compared = new_nodes
+        .iter()
+        .map(|node| inventory.compare(NodeView { snapshot, node }, Return::Replaced));
+    let closest =
+        compared.enumerate().min_by_key(|(_, own)| (own.missing.len(), own.changes.len()));
+    if let Some((index, comparison)) = closest {
+        return (comparison, Some(new_nodes.remove(index).metadata.name.clone()));
+    }
+
+    // The node that an autoscaler has removed may have been one of another pool.
+    let missing = Vec::from_iter(inventory.has_accelerators().then(|| Lack::new("an accelerator")));
+    (Comparison { missing, ..Comparison::default() }, None)
 }

@@ -18,11 +18,9 @@ use crate::commands::execution::restore::{RestoreGuard, Run};
 use crate::commands::execution::stop::Stop;
 use crate::commands::execution::{log_progress, taints};
 use crate::document::drain_plan::TO_DO_TAINT;
-use crate::maintenance::next_action::{
-    self, NextAction, NextStep, NodeChange, NodeEvent, NodeFacts, WorkRules,
-};
+use crate::maintenance::next_action::{self, NextAction, NodeChange, NodeFacts, WorkRules};
 use crate::maintenance::records::progress::{
-    self, NodePhase, NodeProgress, Progress, RecordBackup, StepProgress,
+    self, NodePhase, NodeProgress, Progress, StepProgress,
 };
 
 use super::cluster::LiveNodes;
@@ -226,19 +224,19 @@ impl<'a> Runner<'a> {
         self.observe_kubelets().await?;
         self.observe_recovery().await?;
 
-        match self.next_action() {
-            None => {
-                let has_more_steps =
-                    self.progress.finished_steps < self.progress.schedule.steps.len();
-                match next_action::choose_between_steps(self.failed_finished_node(), has_more_steps)
-                {
-                    NextStep::Wait(node) => {
-                        self.wait_for(NodeEvent::FinishedNodeReady, &node).await?
-                    }
-                    NextStep::Begin => self.begin_step()?,
-                    NextStep::Finish => return self.finish().map(|()| true),
-                }
+        let next = self.next_action();
+        if next_action::needs_finished_nodes(next.as_ref().map(|(action, _)| *action)) {
+            if let Some(failed) = self.progress.failed_finished_node(&self.cluster.snapshot) {
+                return self.wait_for_finished(&failed).await.map(|()| false);
             }
+            self.end_wait_for_repair()?;
+        }
+
+        match next {
+            None if self.progress.finished_steps < self.progress.schedule.steps.len() => {
+                self.begin_step()?
+            }
+            None => return self.finish().map(|()| true),
             Some((NextAction::Skip, node)) => {
                 log_progress(&format!("skipping {node}, which was deleted or replaced"));
                 self.progress.deleted.push(node.clone());
@@ -403,6 +401,7 @@ impl<'a> Runner<'a> {
 
     pub(super) fn end_step(&mut self) -> Result<(), Stop> {
         self.guard.reset();
+        self.remember_nodes();
         (self.step, self.progress.step) = Default::default();
         self.progress.finished_steps += 1;
         self.save()?;
@@ -492,12 +491,9 @@ impl<'a> Runner<'a> {
         self.totals.notes.extend([left.failures, left.notes].concat());
 
         self.back_up_records();
-        let is_untouched = |node: &NodeProgress| {
-            node.phase == NodePhase::Prepare && node.backup == RecordBackup::default()
-        };
         if is_clean
             && self.progress.finished_steps == 0
-            && self.progress.step.nodes.values().all(is_untouched)
+            && self.progress.step.nodes.values().all(NodeProgress::is_untouched)
             && self.store.remove().is_ok()
         {
             return false;

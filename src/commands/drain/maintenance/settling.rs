@@ -123,6 +123,8 @@ impl Runner<'_> {
     pub(super) async fn settle(&mut self) -> Result<(), Stop> {
         if !self.step.is_recovered {
             (self.step.is_recovered, self.step.wait) = (true, None);
+            self.log_changes();
+            self.end_wait_for_repair()?;
             if self.progress.step.stopped_at.take().is_some() {
                 self.save()?;
             }

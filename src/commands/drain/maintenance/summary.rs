@@ -98,6 +98,7 @@ pub(super) fn print_done(progress: &Progress, totals: &Totals, time: Duration) -
             clauses.push(format!("{label}: {}", names.join(", ")));
         }
     }
+    clauses.extend(progress.changes.iter().map(ToString::to_string));
     clauses.extend(totals.notes.iter().cloned());
     if totals.notes.is_empty() {
         clauses.push("Nothing is left to undo".to_owned());
@@ -117,7 +118,7 @@ pub(super) fn print_stopped(
     // The same command does not get past work whose result only the user knows.
     let mut nodes = progress.step.nodes.iter();
     let unsure = nodes.find(|(_, node)| node.phase == NodePhase::Work || node.failed_after_reboot);
-    let hint = stop.hint.clone().or_else(|| Some(ask_about_work(unsure?.0)));
+    let hint = stop.hint.clone().or_else(|| Some(ask_about_work(progress, unsure?.0)));
     clauses.extend(hint.map(|hint| format!("To do: {hint}")));
     let Some(undo) = undo else { return print_block("STOPPED", &clauses) };
 
@@ -131,7 +132,8 @@ pub(super) fn print_stopped(
     if !cordoned.is_empty() {
         clauses.push(format!("Still cordoned: {}", cordoned.join(", ")));
     }
-    clauses.push(format!("It stopped {}", progress.describe()));
+    clauses.extend(progress.changes.iter().map(ToString::to_string));
+    clauses.push(format!("It stopped {}", progress.position()));
     if unsure.is_none() {
         clauses.push("The same command resumes it".to_owned());
     }

@@ -3,8 +3,12 @@
 use std::time::Duration;
 
 use crate::commands::execution::stop::Stop;
+use crate::maintenance::inventory::Lack;
 use crate::maintenance::next_action::{NodeEvent, WorkEnd};
+use crate::maintenance::records::finished::FailedNode;
+use crate::maintenance::records::progress::Progress;
 
+use super::resuming;
 use super::runner::Runner;
 use super::summary::format_time;
 
@@ -12,7 +16,9 @@ const NODE_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 impl Runner<'_> {
     pub(super) async fn wait_for(&mut self, event: NodeEvent, name: &str) -> Result<(), Stop> {
+        let is_down = self.cluster.node(name).is_some_and(|node| !node.is_ready());
         let (awaited, overdue) = match event {
+            NodeEvent::Reboot if is_down => ("waiting for the reboot", "has not come back"),
             NodeEvent::Reboot => ("waiting for the reboot", "has not rebooted"),
             NodeEvent::PossibleReboot => {
                 ("waiting for a minute, to see whether the node reboots", "has not stayed Ready")
@@ -26,16 +32,6 @@ impl Runner<'_> {
                 ("waiting until a new node is Ready", "has no Ready replacement")
             }
             NodeEvent::Recovery => return self.wait_for_recovery(name).await,
-            NodeEvent::FinishedNodeReady => {
-                let text = format!("waiting for {name}, which is finished but no longer Ready");
-                return self
-                    .wait_for_repair(
-                        name,
-                        &text,
-                        &format!("node {name} is finished, but is not Ready"),
-                    )
-                    .await;
-            }
         };
         let is_missing = event != NodeEvent::Replacement && self.cluster.node(name).is_none();
         let text = if is_missing {
@@ -59,53 +55,110 @@ impl Runner<'_> {
     }
 
     async fn wait_for_recovery(&mut self, name: &str) -> Result<(), Stop> {
-        let missing = self.step.recoveries.get(name).map(|recovery| recovery.missing.join(", "));
+        let recovery = self.step.recoveries.get(name);
+        let missing = recovery.map_or(&[][..], |recovery| &recovery.comparison.missing);
+        if missing.is_empty() {
+            // It has everything, but not yet for long enough.
+            tokio::time::sleep(NODE_POLL_INTERVAL).await;
+            return Ok(());
+        }
+
         let subject = match self.args.maintenance.work_end() {
             WorkEnd::Replacement => format!("the replacement of {name}"),
             _ => format!("node {name}"),
         };
-        match missing.filter(|missing| !missing.is_empty()) {
-            Some(missing) => {
-                let text = format!("waiting for {subject}, which lacks {missing}");
-                self.wait_for_repair(name, &text, &format!("{subject} still lacks {missing}")).await
-            }
-            // It has everything, but not yet for long enough.
-            None => {
-                tokio::time::sleep(NODE_POLL_INTERVAL).await;
-                Ok(())
-            }
-        }
+        let names = Vec::from_iter(missing.iter().map(|lack| lack.name.as_str())).join(", ");
+        let states = Vec::from_iter(missing.iter().map(Lack::with_state)).join(", ");
+        let wait = RepairWait {
+            node: recovery
+                .and_then(|recovery| recovery.replacement.clone())
+                .unwrap_or(name.to_owned()),
+            log: format!("waiting for {subject}, which lacks {names}"),
+            fault: format!("{subject} lacks {names}"),
+            overdue: format!("{subject} still lacks {states}"),
+        };
+        self.wait_for_repair(name, wait).await
+    }
+
+    pub(super) async fn wait_for_finished(&mut self, failed: &FailedNode) -> Result<(), Stop> {
+        let fault = failed.to_string();
+        let wait = RepairWait {
+            node: failed.current_name().to_owned(),
+            log: format!("waiting, because {fault}"),
+            overdue: fault.clone(),
+            fault,
+        };
+        self.wait_for_repair(&failed.name, wait).await
     }
 
     /// Waits for a node whose work is over. No other node gets the work meanwhile.
-    async fn wait_for_repair(&mut self, name: &str, text: &str, overdue: &str) -> Result<(), Stop> {
-        // `--resume` must find the node, also if this process is killed.
-        if self.progress.step.stopped_at.as_deref() != Some(name) {
-            self.progress.step.stopped_at = Some(name.to_owned());
+    async fn wait_for_repair(&mut self, name: &str, wait: RepairWait) -> Result<(), Stop> {
+        // `--resume` and `stuck` must find the node, also if this process is killed.
+        let step = &mut self.progress.step;
+        if step.stopped_at.as_deref() != Some(name) {
+            // Each node gets the whole timeout.
+            self.step.wait = None;
+        }
+        let awaited = (Some(name.to_owned()), Some(wait.fault));
+        if (&step.stopped_at, &step.fault) != (&awaited.0, &awaited.1) {
+            (step.stopped_at, step.fault) = awaited;
             self.save()?;
         }
+
         let timeout = self.args.maintenance.return_timeout();
-        if self.step.log_wait(text) > timeout {
-            let redo = if self.cluster.node(name).is_some() {
-                ", or --resume redo to drain it and run the work again, which may be a rollback"
-            } else {
-                ""
-            };
-            return Err(Stop::new(format!("{overdue} after {}", format_time(timeout))).with_hint(
-                format!("repair it. Or add --resume skip to continue despite that{redo}"),
-            ));
+        if self.step.log_wait(&wait.log) <= timeout {
+            tokio::time::sleep(NODE_POLL_INTERVAL).await;
+            return Ok(());
         }
-        tokio::time::sleep(NODE_POLL_INTERVAL).await;
-        Ok(())
+
+        let mut because = format!("{} after {}", wait.overdue, format_time(timeout));
+        match self.cluster.node(&wait.node) {
+            Some(node) if node.spec.unschedulable => {
+                because.push_str(&format!(". Node {} is cordoned", wait.node))
+            }
+            Some(_) => because.push_str(&format!(". Node {} is not cordoned", wait.node)),
+            None => {}
+        }
+        let redo = if resuming::can_redo(&self.progress, name, &self.cluster.snapshot) {
+            ", or --resume redo to drain it and run the work again, which may be a rollback"
+        } else {
+            ""
+        };
+        Err(Stop::new(because)
+            .with_hint(format!("repair it. Or add --resume skip to continue despite that{redo}")))
+    }
+
+    /// Forgets a node that works again, so that a later `--resume` does not refer to it.
+    pub(super) fn end_wait_for_repair(&mut self) -> Result<(), Stop> {
+        if self.progress.step.fault.take().is_none() {
+            return Ok(());
+        }
+        (self.progress.step.stopped_at, self.step.wait) = (None, None);
+        self.save()
     }
 
     /// Builds a stop that the user can resolve with `--resume`.
     pub(super) fn stop_at(&mut self, name: &str, because: String) -> Stop {
-        self.progress.step.stopped_at = Some(name.to_owned());
-        Stop::new(because).with_hint(ask_about_work(name))
+        (self.progress.step.stopped_at, self.progress.step.fault) = (Some(name.to_owned()), None);
+        Stop::new(because).with_hint(ask_about_work(&self.progress, name))
     }
 }
 
-pub(super) fn ask_about_work(name: &str) -> String {
-    format!("check {name}. Add --resume skip if its work is done, or --resume redo to run it again")
+/// The words for a node that does not work as before.
+struct RepairWait {
+    /// The node to repair, which may be a replacement.
+    node: String,
+    log: String,
+    /// What the progress records.
+    fault: String,
+    /// Why the run stops.
+    overdue: String,
+}
+
+pub(super) fn ask_about_work(progress: &Progress, name: &str) -> String {
+    let is_cordoned = progress.step.nodes.get(name).is_some_and(|node| node.backup.cordoned);
+    let uncordon = if is_cordoned { ", which also uncordons it" } else { "" };
+    format!(
+        "check {name}. Add --resume skip if its work is done{uncordon}, or --resume redo to run it again"
+    )
 }

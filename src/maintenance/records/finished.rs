@@ -1,0 +1,262 @@
+//! What a maintenance remembers of its finished nodes.
+//!
+//! The progress has no room to repeat the name of each node. So a finished node's entry in the
+//! schedule holds this in place of its UID, which only a node before its work needs.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::cluster::objects::Node;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::object_change::is_name;
+use crate::kubernetes::taints;
+use crate::maintenance::inventory::Inventory;
+
+use super::progress::Progress;
+
+/// The progress is an argument of kubectl, which Linux limits to 128 KiB. This leaves space for a
+/// step and for quoting.
+const MAX_PROGRESS_BYTES: usize = 100_000;
+
+/// A name up to this length adds little to the UID that it replaces.
+const MAX_SHORT_NAME_BYTES: usize = 40;
+
+const MAX_CHANGES: usize = 20;
+
+/// The entry of a finished node, such as `#0` or `#0,new-node`. An older version leaves the UID.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Entry<'a> {
+    /// The index in `Progress::inventories`.
+    inventory: Option<usize>,
+    replacement: Option<&'a str>,
+}
+
+impl<'a> Entry<'a> {
+    fn parse(text: &'a str) -> Self {
+        let Some(text) = text.strip_prefix('#') else { return Self::default() };
+        let (index, name) = text.split_once(',').unwrap_or((text, ""));
+        Self { inventory: index.parse().ok(), replacement: Some(name).filter(|name| is_name(name)) }
+    }
+}
+
+impl fmt::Display for Entry<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("#")?;
+        self.inventory.iter().try_for_each(|index| write!(out, "{index}"))?;
+        self.replacement.iter().try_for_each(|name| write!(out, ",{name}"))
+    }
+}
+
+/// A difference after the work that the run has not waited for.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub(crate) struct Change {
+    text: String,
+    first_node: String,
+    other_nodes: usize,
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.other_nodes {
+            0 => write!(out, "on {}, {}", self.first_node, self.text),
+            more => write!(out, "on {} and {more} more, {}", self.first_node, self.text),
+        }
+    }
+}
+
+/// A finished node that no longer works.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FailedNode {
+    /// Its name in the schedule.
+    pub name: String,
+    replacement: Option<String>,
+    is_ready: bool,
+}
+
+impl FailedNode {
+    pub(crate) fn current_name(&self) -> &str {
+        self.replacement.as_ref().unwrap_or(&self.name)
+    }
+}
+
+impl fmt::Display for FailedNode {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let fault = if self.is_ready { "has no accelerator" } else { "is not Ready" };
+        match &self.replacement {
+            Some(new) => write!(out, "node {new} has replaced {}, but {fault}", self.name),
+            None => write!(out, "node {} is finished, but {fault}", self.name),
+        }
+    }
+}
+
+impl Progress {
+    /// Keeps the inventory of a node of the current step, which is about to end.
+    pub(crate) fn remember_finished(&mut self, name: &str, replacement: Option<&str>) {
+        let Some(inventory) = self.step.nodes.get(name).and_then(|node| node.inventory.as_ref())
+        else {
+            return;
+        };
+        let (mut inventory, mut replacement) = (inventory.without_checksums(), replacement);
+        if serde_json::to_string(self).is_ok_and(|text| text.len() > MAX_PROGRESS_BYTES) {
+            inventory = inventory.only_accelerators();
+            replacement = replacement.filter(|new| new.len() <= MAX_SHORT_NAME_BYTES);
+        }
+
+        let index =
+            self.inventories.iter().position(|known| *known == inventory).unwrap_or_else(|| {
+                self.inventories.push(inventory);
+                self.inventories.len() - 1
+            });
+        let step = self.schedule.steps.get_mut(self.finished_steps);
+        if let Some(entry) = step.and_then(|step| step.get_mut(name)) {
+            *entry = Entry { inventory: Some(index), replacement }.to_string();
+        }
+    }
+
+    pub(crate) fn remember_change(&mut self, node: &str, text: &str) {
+        if let Some(known) = self.changes.iter_mut().find(|known| known.text == text) {
+            known.other_nodes = known.other_nodes.saturating_add(1);
+        } else if self.changes.len() < MAX_CHANGES {
+            self.changes.push(Change {
+                text: text.to_owned(),
+                first_node: node.to_owned(),
+                other_nodes: 0,
+            });
+        }
+    }
+
+    fn finished_entries(&self) -> impl Iterator<Item = (&String, Entry<'_>)> {
+        let entries = self.schedule.steps.iter().take(self.finished_steps).flatten();
+        entries.map(|(name, text)| (name, Entry::parse(text)))
+    }
+
+    /// Returns what a finished node had before its first work.
+    pub(crate) fn finished_inventory(&self, name: &str) -> Option<&Inventory> {
+        let (_, entry) = self.finished_entries().find(|(own, _)| *own == name)?;
+        self.inventories.get(entry.inventory?)
+    }
+
+    /// Returns a finished node, or its replacement, that is not Ready or has lost all its accelerators.
+    pub(crate) fn failed_finished_node(&self, nodes: &Snapshot) -> Option<FailedNode> {
+        let mut checked = self
+            .finished_entries()
+            .filter(|(name, _)| !self.skipped.contains(*name) && !self.deleted.contains(name));
+        checked.find_map(|(name, entry)| {
+            let node: &Node = nodes.nodes.find("", entry.replacement.unwrap_or(name))?;
+            let inventory = entry.inventory.and_then(|index| self.inventories.get(index));
+            let works = node.is_ready()
+                && inventory.is_none_or(|inventory| !inventory.lacks_all_accelerators(node));
+            if works || taints::is_being_removed(node) {
+                return None;
+            }
+            let replacement = entry.replacement.filter(|new| new != name).map(str::to_owned);
+            Some(FailedNode { name: name.clone(), replacement, is_ready: node.is_ready() })
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use serde_json::json;
+
+    use super::super::progress::{NodeProgress, StepProgress};
+    use super::*;
+    use crate::document::schedule::Schedule;
+    use crate::kubernetes::testing::snapshot;
+
+    const UID: &str = "01234567-89ab-cdef-0123-456789abcdef";
+
+    fn new_run(names: &[String]) -> Progress {
+        let steps = names.iter().map(|name| BTreeMap::from([(name.clone(), UID.to_owned())]));
+        let schedule = Schedule { steps: steps.collect(), ..Schedule::default() };
+        Progress::new("run".to_owned(), jiff::Timestamp::UNIX_EPOCH, None, schedule)
+    }
+
+    /// Begins the next step, whose node has 8 GPUs and 25 DaemonSets of one of `kinds` kinds.
+    fn begin_step(progress: &mut Progress, kinds: usize) -> String {
+        let (name, step) = (progress.current_nodes().remove(0), progress.finished_steps);
+        let set = |index| (format!("gpu-operator/nvidia-agent-{}-{index}", step % kinds), step + 1);
+        let sets = BTreeMap::from_iter((0..25).map(set));
+        let inventory = json!({"daemonSets": sets, "accelerators": {"nvidia.com/gpu": 8}});
+        let node = NodeProgress {
+            inventory: serde_json::from_value(inventory).unwrap(),
+            ..NodeProgress::default()
+        };
+        progress.step =
+            StepProgress { nodes: [(name.clone(), node)].into(), ..StepProgress::default() };
+        name
+    }
+
+    fn end_step(progress: &mut Progress) {
+        progress.step = StepProgress::default();
+        progress.finished_steps += 1;
+    }
+
+    #[test]
+    fn an_entry_is_read_back_and_a_uid_is_none() {
+        for entry in [
+            Entry { inventory: Some(12), replacement: None },
+            Entry { inventory: Some(0), replacement: Some("new.example.com") },
+        ] {
+            assert_eq!(Entry::parse(&entry.to_string()), entry);
+        }
+        for text in [UID, "", "#", "#x,--all"] {
+            assert_eq!(Entry::parse(text), Entry::default(), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_thousand_replaced_nodes_fit_into_one_argument_of_kubectl() {
+        let names = Vec::from_iter((0..1000).map(|index| format!("old-{index:036}")));
+        for (kinds, keeps_all) in [(5, true), (1000, false)] {
+            let mut progress = new_run(&names);
+            for _ in &names {
+                let name = begin_step(&mut progress, kinds);
+                progress.remember_finished(&name, Some(&name.replace("old", "new")));
+                progress.remember_change(&name, &format!("DaemonSet of {name} no longer runs"));
+                end_step(&mut progress);
+            }
+
+            progress.finished_steps -= 1;
+            begin_step(&mut progress, kinds);
+            let annotation = json!(progress).to_string();
+            assert!(json!(annotation).to_string().len() < 120 << 10, "{kinds} kinds");
+            assert_eq!(
+                progress.finished_inventory(&names[998]).unwrap().has_daemon_sets(),
+                keeps_all
+            );
+            assert!(progress.finished_entries().all(|(_, entry)| entry.replacement.is_some()));
+            assert_eq!(Progress::parse(&annotation), Ok(progress));
+        }
+    }
+
+    #[test]
+    fn a_finished_node_has_to_be_ready_and_to_keep_an_accelerator() {
+        let node = |name: &str, ready: &str, gpus: u8, spec: &str| {
+            snapshot(&format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, spec: {{{spec}}}, status: \
+                 {{allocatable: {{nvidia.com/gpu: '{gpus}'}}, conditions: [{{type: Ready, status: '{ready}'}}]}}}}"
+            ))
+        };
+        let removed = "taints: [{key: ToBeDeletedByClusterAutoscaler, effect: NoSchedule}]";
+        for (replacement, nodes, expected) in [
+            (None, node("a", "True", 1, ""), ""),
+            (None, node("a", "True", 0, ""), "node a is finished, but has no accelerator"),
+            (None, node("a", "False", 8, ""), "node a is finished, but is not Ready"),
+            (None, node("a", "False", 8, removed), ""),
+            (None, node("b", "False", 0, ""), ""),
+            (Some("b"), node("b", "False", 8, ""), "node b has replaced a, but is not Ready"),
+        ] {
+            let mut progress = new_run(&["a".to_owned()]);
+            begin_step(&mut progress, 1);
+            progress.remember_finished("a", replacement);
+            end_step(&mut progress);
+            let failed = progress.failed_finished_node(&nodes).map(|failed| failed.to_string());
+            assert_eq!(failed.unwrap_or_default(), expected);
+        }
+    }
+}
