@@ -330,7 +330,7 @@ fn find_store_and_voters<'a>(
 fn has_embedded_etcd(node: &Node) -> bool {
     EMBEDDED_ETCD_ANNOTATIONS
         .iter()
-        .any(|annotation| node.metadata.annotations.contains_key(*annotation))
+        .any(|annotation| node.metadata.annotations.contains_key(annotation))
 }
 
 /// Returns whether any node runs k0s, which adds `+k0s` to the kubelet version.

@@ -65,7 +65,7 @@ fn loops(snapshot: &Snapshot, pod: &Pod, status: &ContainerStatus) -> bool {
         return false;
     }
 
-    let times = &status.times;
+    let times = status.times.unwrap_or_default();
     // A container that could not be started reports the epoch as its start.
     let start = times.last_start.get().filter(|start| start.as_second() > 0);
     let length = start
@@ -83,10 +83,10 @@ fn loops(snapshot: &Snapshot, pod: &Pod, status: &ContainerStatus) -> bool {
 /// Returns whether a running container last ended in a reboot under Docker. That looks like a crash with
 /// exit code 255, except that the other pods of the node ended in the same second.
 fn stopped_with_its_node(snapshot: &Snapshot, pod: &Pod, status: &ContainerStatus) -> bool {
-    let (Some(node), Some(end)) = (pod.node(), status.times.last_end.get()) else { return false };
+    let last_end = |status: &ContainerStatus| status.times?.last_end.get();
+    let (Some(node), Some(end)) = (pod.node(), last_end(status)) else { return false };
     let ended_then = |other: &ContainerStatus| {
-        other.times.last_end.get() == Some(end)
-            && other.last_exit().is_some_and(|exit| exit.exit_code == 255)
+        last_end(other) == Some(end) && other.last_exit().is_some_and(|exit| exit.exit_code == 255)
     };
     let stopped = snapshot
         .pods
@@ -118,10 +118,13 @@ mod tests {
     #[test]
     fn pods_that_end_together_were_rebooted() {
         let pod = |index| {
+            // The other pods are younger, and have restarted only in this reboot.
+            let restarts = if index == 0 { 4 } else { 1 };
             format!(
                 "---\n{{apiVersion: v1, kind: Pod, metadata: {{name: p{index}, namespace: n}}, spec: {{nodeName: a}}, \
-                status: {{phase: Running, containerStatuses: [{{name: c, restartCount: 4, lastState: \
-                {{terminated: {{exitCode: 255, reason: Error, finishedAt: '2026-01-01T00:05:00Z'}}}}}}]}}}}\n"
+                status: {{phase: Running, containerStatuses: [{{name: c, ready: {}, restartCount: {restarts}, lastState: \
+                {{terminated: {{exitCode: 255, reason: Error, finishedAt: '2026-01-01T00:05:00Z'}}}}}}]}}}}\n",
+                index > 0
             )
         };
         for (count, is_loop) in [(2, true), (3, false)] {

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::objects::HasUid;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{NotRead, Snapshot};
@@ -164,7 +165,7 @@ fn controller_scale(
             let Some(set) = snapshot
                 .replica_sets
                 .get(namespace, &owner.name)?
-                .filter(|set| uid_matches(&set.metadata.uid))
+                .filter(|set| uid_matches(set.uid()))
             else {
                 return Ok(gone());
             };
@@ -186,7 +187,7 @@ fn controller_scale(
             let controller = snapshot
                 .replication_controllers
                 .get(namespace, &owner.name)?
-                .filter(|controller| uid_matches(&controller.metadata.uid));
+                .filter(|controller| uid_matches(controller.uid()));
             Ok(controller.map_or_else(gone, |controller| {
                 scale_of("ReplicationController", controller.spec.replicas)
             }))
@@ -195,7 +196,7 @@ fn controller_scale(
             let controller = snapshot
                 .stateful_sets
                 .get(namespace, &owner.name)?
-                .filter(|controller| uid_matches(&controller.metadata.uid));
+                .filter(|controller| uid_matches(controller.uid()));
             Ok(controller
                 .map_or_else(gone, |controller| scale_of("StatefulSet", controller.spec.replicas)))
         }

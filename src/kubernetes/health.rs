@@ -259,7 +259,7 @@ fn find_unexplained_restarts<'a>(
             && status.state.waiting.is_none()
     })?;
 
-    let is_looping = match status.times.running_since.get() {
+    let is_looping = match status.times.and_then(|times| times.running_since.get()) {
         Some(start) => {
             let deadline = unready_since + start_patience(&pod.spec, peer_seconds);
             start.as_second() > unready_since && clock::has_passed(snapshot, pod.node(), deadline)?
@@ -291,8 +291,10 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
     // (`pkg/kubelet/prober/worker.go`).
     let unready = crash_loops::unfinished_containers(pod).filter(|status| !status.ready);
     let deadlines = unready.map(|status| {
-        let start =
-            status.times.running_since.get().map_or(since, |start| start.as_second().max(since));
+        let start = status
+            .times
+            .and_then(|times| times.running_since.get())
+            .map_or(since, |start| start.as_second().max(since));
         let has_probe =
             crash_loops::spec_of(pod, status).is_some_and(|spec| spec.startup_probe.is_some());
         if has_probe && status.started == Some(true) && start == since {

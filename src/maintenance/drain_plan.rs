@@ -17,6 +17,7 @@ use typed_arena::Arena;
 use crate::checks::drain::adapted_remedies;
 use crate::checks::object_ref;
 use crate::checks::results::build_header;
+use crate::cluster::objects::HasUid;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -641,7 +642,7 @@ fn node_states_before_maintenance(snapshot: &Snapshot, nodes: &[String]) -> Vec<
             kubelet_version: node.status.node_info.kubelet_version.to_string(),
             cordoned: node.spec.unschedulable,
             unresponsive: !node.is_reachable(),
-            uid: node.metadata.uid.clone(),
+            uid: node.uid().to_owned(),
         })
         .collect()
 }

@@ -253,7 +253,7 @@ fn describe_state(pod: &Pod) -> String {
         _ if pod.metadata.is_terminating() => "is Terminating".to_owned(),
         _ if pod.is_finished() => "has ended".to_owned(),
         Some(waiting) if !waiting.reason.is_empty() => format!("is in {}", waiting.reason),
-        _ if pod.is_ready() => "has not restarted".to_owned(),
+        _ if health::has_worked(pod) => "has not restarted".to_owned(),
         _ => "is not Ready".to_owned(),
     };
     format!("pod {} {state}", pod.metadata.name)

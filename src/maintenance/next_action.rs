@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::cluster::objects::HasUid;
 use crate::cluster::objects::Node;
 use crate::maintenance::records::progress::{NodePhase, NodeProgress};
 
@@ -36,7 +37,7 @@ impl NodeChange {
     pub(crate) fn between(recorded: &NodeProgress, node: Option<&Node>) -> Self {
         let Some(node) = node else { return Self::Deleted };
         let boot_id = &node.status.node_info.boot_id;
-        if node.metadata.uid != recorded.uid {
+        if node.uid() != recorded.uid {
             Self::Recreated
         } else if !boot_id.is_empty() && *boot_id != recorded.boot_id {
             Self::Rebooted

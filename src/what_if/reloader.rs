@@ -115,7 +115,7 @@ fn facts_of(
         .rfind(|object| object.key == *key)
         .map(|object| &object.new["spec"]["template"]);
     match template.filter(|template| template["metadata"]["digest"].is_null()) {
-        Some(whole) => Some(ReloaderFacts::new(&meta.annotations, whole)),
+        Some(whole) => Some(ReloaderFacts::new(meta.annotations.retained(), whole)),
         None => workloads::pod_template(snapshot, key)?.metadata.reloader.as_deref().cloned(),
     }
 }

@@ -58,13 +58,13 @@ impl NodeMark {
             Self::LabelIs(key, values) => {
                 meta.labels.get(*key).is_some_and(|value| values.contains(&value.as_str()))
             }
-            Self::Annotation(key) => meta.annotations.contains_key(*key),
+            Self::Annotation(key) => meta.annotations.contains_key(key),
             Self::PendingRequest(requested, done) => {
                 let requested = meta
                     .annotations
-                    .get(*requested)
+                    .get_str(requested)
                     .filter(|requested| requested.starts_with("drain-"));
-                requested.is_some_and(|requested| meta.annotations.get(*done) != Some(requested))
+                requested.is_some_and(|requested| meta.annotations.get_str(done) != Some(requested))
             }
             Self::Taint(key) => node.spec.taints.iter().any(|taint| taint.key == *key),
             Self::OsImage(prefix, min, max) => {
@@ -88,8 +88,11 @@ impl Drainer {
     /// Returns the drainer's exclusion if the node carries it.
     pub(crate) fn exclusion_of(&self, snapshot: &Snapshot, node: &str) -> Option<Exclusion> {
         let (exclusion, meta) = (self.exclusion?, &snapshot.nodes.find("", node)?.metadata);
-        let marks = if exclusion.is_label { &meta.labels } else { &meta.annotations };
-        (marks.get_str(exclusion.key) == Some("true")).then_some(exclusion)
+        let value = match exclusion.is_label {
+            true => meta.labels.get_str(exclusion.key),
+            false => meta.annotations.get_str(exclusion.key),
+        };
+        (value == Some("true")).then_some(exclusion)
     }
 
     /// Returns the nodes that do not carry the drainer's exclusion.

@@ -24,7 +24,7 @@ const GITOPS_MARKERS: [(&str, &str); 4] = [
 /// Returns the GitOps controller that applies an object, and the name of its application.
 pub(crate) fn gitops_application(object: &Meta) -> Option<(&'static str, &str)> {
     GITOPS_MARKERS.iter().find_map(|(mark, program)| {
-        let value = object.annotations.get_str(mark).or(object.labels.get_str(mark))?;
+        let value = object.mark(mark)?;
         // Argo CD's tracking ID is `APPLICATION:GROUP/KIND:NAMESPACE/NAME`.
         Some((*program, value.split(':').next()?))
     })

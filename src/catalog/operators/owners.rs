@@ -34,7 +34,7 @@ fn find_owner<'a>(
     owner: &OwnerReference,
 ) -> Option<&'a Meta> {
     find_by_name(snapshot, (owner.group(), &owner.kind), namespace, &owner.name)
-        .filter(|object| object.uid.is_empty() || owner.uid.is_empty() || object.uid == owner.uid)
+        .filter(|object| object.may_be(owner))
 }
 
 /// Looks up a workload or pod in the snapshot by group, kind and name.

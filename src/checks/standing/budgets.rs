@@ -273,7 +273,7 @@ fn budget_finding(
 }
 
 fn with_release_note(analysis: &PdbAnalysis<'_>, finding: Finding) -> Finding {
-    match analysis.budget.metadata.annotations.get(RELEASE_ANNOTATION) {
+    match analysis.budget.metadata.annotations.get_str(RELEASE_ANNOTATION) {
         Some(release) => finding.with_fact(format!(
             "the next upgrade of Helm release {release} undoes changes by hand"
         )),

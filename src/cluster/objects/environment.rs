@@ -31,6 +31,11 @@ struct Variable {
 impl ContainerEnv {
     /// Returns the value of a variable. If it is listed twice, the last one counts.
     pub fn get(&self, name: &str) -> Option<&str> {
+        super::slim::expect_retained(
+            RETAINED_VARIABLES.contains(&name),
+            name,
+            "RETAINED_VARIABLES",
+        );
         let mut variables = self.0.iter().rev();
         variables.find(|variable| variable.name == name).map(|variable| variable.value.as_str())
     }

@@ -1,171 +1,16 @@
-//! Object metadata, owner references and timestamps.
+//! Object metadata, owner references, UIDs and timestamps.
 
 use jiff::Timestamp;
-use serde::de::{IgnoredAny, MapAccess, Visitor};
+use serde::de::Visitor;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::shared::Shared;
 
 use super::StringMap;
-use super::managed_fields::{ManagedFields, REMOVED_HPA_VERSIONS};
+use super::annotations::{self, Annotations};
+use super::managed_fields::ManagedFields;
 use super::slim::{is_zero, map_only, nullable};
-
-/// The annotation in which `kubectl apply` stores the manifest. Its value is reduced to a removed
-/// autoscaler API version or to [`SETS_REPLICAS`], if it contains either.
-pub(crate) const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
-
-/// The substring that shows that an applied manifest sets `replicas`.
-pub(crate) const SETS_REPLICAS: &str = "\"replicas\":";
-
-/// The annotation on objects that OpenShift's cluster version operator applies from its release
-/// image. The operator reverts manual changes to them (openshift/cluster-version-operator:
-/// `docs/dev/operators.md`).
-pub(crate) const OPENSHIFT_RELEASE_ANNOTATION: &str =
-    "include.release.openshift.io/self-managed-high-availability";
-
-/// Finding codes that the owners of a workload or a namespace accept, separated by commas.
-pub(crate) const ACCEPT_ANNOTATION: &str = "gpustack-ha/accept";
-
-/// The annotation of a node in which a drain records its changes.
-pub(crate) const RECORD_ANNOTATION: &str = "gpustack-ha/record";
-
-/// The start of the annotations of nodes that hold the progress of a maintenance. Its id follows.
-pub(crate) const PROGRESS_ANNOTATION_PREFIX: &str = "gpustack-ha/run-";
-
-/// The annotation of a node that a drain of another node has uncordoned.
-pub(crate) const OPENED_ANNOTATION: &str = "gpustack-ha/uncordoned";
-
-/// An annotation whose only purpose is to make the disruption controller resync a PDB.
-pub(crate) const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
-
-/// Annotations that the rules read. All others are dropped, because some contain whole manifests,
-/// including any sensitive values.
-const RETAINED_ANNOTATIONS: &[&str] = &[
-    "argocd.argoproj.io/hook",
-    "argocd.argoproj.io/sync-options",
-    "argocd.argoproj.io/tracking-id",
-    "batch.kubernetes.io/job-index-failure-count",
-    "etcd.k3s.cattle.io/node-name",
-    "etcd.rke2.cattle.io/node-name",
-    "cluster-autoscaler.kubernetes.io/safe-to-evict",
-    "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes",
-    "cluster-autoscaler.kubernetes.io/scale-down-disabled",
-    "cluster.x-k8s.io/cluster-namespace",
-    "cluster.x-k8s.io/machine",
-    "controller.kubernetes.io/pod-deletion-cost",
-    "kubernetes.io/ingress.class",
-    ACCEPT_ANNOTATION,
-    OPENED_ANNOTATION,
-    RECORD_ANNOTATION,
-    RESYNC_ANNOTATION,
-    "karpenter.sh/do-not-disrupt",
-    LAST_APPLIED_ANNOTATION,
-    OPENSHIFT_RELEASE_ANNOTATION,
-    "kubernetes.io/config.mirror",
-    "kustomize.toolkit.fluxcd.io/force",
-    "kustomize.toolkit.fluxcd.io/prune",
-    "kustomize.toolkit.fluxcd.io/reconcile",
-    "kustomize.toolkit.fluxcd.io/ssa",
-    "machineconfiguration.openshift.io/desiredDrain",
-    "machineconfiguration.openshift.io/lastAppliedDrain",
-    "helm.sh/hook",
-    "helm.sh/resource-policy",
-    "meta.helm.sh/release-name",
-    "meta.helm.sh/release-namespace",
-    "pv.kubernetes.io/bind-completed",
-    "reloader.stakater.com/auto",
-    "reloader.stakater.com/search",
-    "configmap.reloader.stakater.com/auto",
-    "configmap.reloader.stakater.com/reload",
-    "configmaps.exclude.reloader.stakater.com/reload",
-    "secret.reloader.stakater.com/auto",
-    "secret.reloader.stakater.com/reload",
-    "secrets.exclude.reloader.stakater.com/reload",
-    "storageclass.beta.kubernetes.io/is-default-class",
-    "storageclass.kubernetes.io/is-default-class",
-    "talos.dev/cordoned",
-    "volume.beta.kubernetes.io/storage-class",
-    "volume.kubernetes.io/selected-node",
-    "weave.works/kured-reboot-in-progress",
-    "worker.gpustack.ai/elastic-boot-width",
-];
-
-fn deserialize_annotations<'de, D: Deserializer<'de>>(
-    deserializer: D,
-) -> Result<Shared<StringMap>, D::Error> {
-    struct AnnotationsVisitor;
-
-    impl<'de> Visitor<'de> for AnnotationsVisitor {
-        type Value = StringMap;
-
-        fn expecting(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-            formatter.write_str("a map")
-        }
-
-        fn visit_none<E>(self) -> Result<StringMap, E> {
-            Ok(StringMap::new())
-        }
-
-        fn visit_unit<E>(self) -> Result<StringMap, E> {
-            Ok(StringMap::new())
-        }
-
-        fn visit_some<D: Deserializer<'de>>(self, deserializer: D) -> Result<StringMap, D::Error> {
-            deserializer.deserialize_map(self)
-        }
-
-        fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<StringMap, A::Error> {
-            let mut annotations = StringMap::new();
-            while let Some(AnnotationKey(name)) = map.next_key()? {
-                match name.as_deref() {
-                    Some(LAST_APPLIED_ANNOTATION) => {
-                        let manifest: String = map.next_value()?;
-                        let mut parts = REMOVED_HPA_VERSIONS.iter().chain([&SETS_REPLICAS]);
-                        if let Some(part) = parts.find(|part| manifest.contains(**part)) {
-                            annotations.insert(LAST_APPLIED_ANNOTATION.into(), (*part).into());
-                        }
-                    }
-                    Some(name) => {
-                        annotations.insert(name.into(), map.next_value()?);
-                    }
-                    None => {
-                        map.next_value::<IgnoredAny>()?;
-                    }
-                }
-            }
-            Ok(annotations)
-        }
-    }
-
-    /// An annotation key; `None` if no rule reads it.
-    struct AnnotationKey(Option<std::borrow::Cow<'static, str>>);
-
-    impl<'de> Deserialize<'de> for AnnotationKey {
-        fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-            deserializer.deserialize_identifier(Self(None))
-        }
-    }
-
-    impl Visitor<'_> for AnnotationKey {
-        type Value = Self;
-
-        fn expecting(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-            formatter.write_str("text")
-        }
-
-        fn visit_str<E>(self, name: &str) -> Result<Self, E> {
-            if name.starts_with(PROGRESS_ANNOTATION_PREFIX) {
-                return Ok(Self(Some(name.to_owned().into())));
-            }
-            Ok(Self(
-                RETAINED_ANNOTATIONS.iter().copied().find(|read| *read == name).map(Into::into),
-            ))
-        }
-    }
-
-    deserializer.deserialize_option(AnnotationsVisitor).map(Shared::new)
-}
 
 map_only!(OwnerReference, ObjectMeta);
 
@@ -277,6 +122,40 @@ impl Serialize for Time {
     }
 }
 
+/// The UID in an object's metadata. The reader drops that of a pod, so only [`HasUid`] shows it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize)]
+#[serde(transparent)]
+pub struct Uid(String);
+
+impl Uid {
+    fn write<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.0)
+    }
+}
+
+impl From<&str> for Uid {
+    fn from(text: &str) -> Self {
+        Self(text.to_owned())
+    }
+}
+
+/// A kind whose UID is kept. It is empty in files written by hand.
+pub(crate) trait HasUid {
+    fn uid(&self) -> &str;
+}
+
+macro_rules! has_uid {
+    ($($kind:ident),*) => {
+        $(impl HasUid for super::$kind {
+            fn uid(&self) -> &str {
+                &self.metadata.uid.0
+            }
+        })*
+    };
+}
+
+has_uid!(DaemonSet, Deployment, Node, PersistentVolumeClaim, ReplicaSet, StatefulSet);
+
 /// Object metadata in its serialized form.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase", default, remote = "Self")]
@@ -286,14 +165,17 @@ pub struct ObjectMeta {
     /// Namespace; empty for cluster-scoped objects.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub namespace: Shared<String>,
-    /// UID; empty in files written by hand.
-    #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
-    pub uid: String,
+    #[serde(
+        deserialize_with = "nullable",
+        serialize_with = "Uid::write",
+        skip_serializing_if = "is_zero"
+    )]
+    pub uid: Uid,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub labels: Shared<StringMap>,
     /// Only the annotations that the rules read.
-    #[serde(deserialize_with = "deserialize_annotations", skip_serializing_if = "is_zero")]
-    pub annotations: Shared<StringMap>,
+    #[serde(deserialize_with = "annotations::deserialize", skip_serializing_if = "is_zero")]
+    pub annotations: Annotations,
     /// Incremented on each change of the spec.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub generation: i64,
@@ -328,7 +210,7 @@ impl From<ObjectMeta> for Meta {
         Self {
             name: std::mem::take(&mut written.name),
             namespace: std::mem::take(&mut written.namespace),
-            others: match written.uid.is_empty() {
+            others: match written.uid.0.is_empty() {
                 true => Shared::new(written),
                 false => Shared::unpooled(written),
             },
@@ -357,6 +239,17 @@ impl std::ops::DerefMut for Meta {
 }
 
 impl Meta {
+    /// Returns false only if both have a UID, and it differs.
+    pub(crate) fn may_be(&self, owner: &OwnerReference) -> bool {
+        self.uid.0.is_empty() || owner.uid.is_empty() || self.uid.0 == owner.uid
+    }
+
+    /// Returns a mark of a tool, which is an annotation if the reader keeps one of that name, or a label.
+    pub(crate) fn mark(&self, key: &str) -> Option<&str> {
+        let annotation = annotations::is_retained(key).then(|| self.annotations.get_str(key));
+        annotation.flatten().or(self.labels.get_str(key))
+    }
+
     /// Returns the managing controller, if any
     /// (`k8s.io/apimachinery/pkg/apis/meta/v1/controller_ref.go`).
     pub fn controller(&self) -> Option<&OwnerReference> {

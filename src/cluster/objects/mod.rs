@@ -8,6 +8,7 @@
 //! common, such as the spec of a workload's pods, are interned through `Shared` to save memory.
 
 mod affinity;
+mod annotations;
 mod budgets;
 mod common;
 mod creation;
@@ -40,6 +41,7 @@ use crate::pooled;
 use super::text_map::TextMap;
 
 pub use affinity::*;
+pub use annotations::*;
 pub use budgets::*;
 pub use common::*;
 pub use creation::*;

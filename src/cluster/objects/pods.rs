@@ -66,8 +66,8 @@ slim! {
         last_state: ContainerState,
         /// Whether the container has passed its startup probe.
         started: Option<bool>,
-        /// Set only if [`Self::keeps_times`], because other statuses are shared between pods.
-        times: RunTimes,
+        /// `None` unless [`Self::keeps_times`], because other statuses are shared between pods.
+        times: Option<RunTimes>,
         /// Requests and limits that the runtime applies. They can differ from the spec during an
         /// in-place resize.
         resources: Option<ResourceRequirements>,
@@ -175,6 +175,8 @@ impl Pod {
     }
 }
 
+impl Copy for RunTimes {}
+
 impl ContainerStatus {
     /// The restarts from which a container that is not in its back-off may count as crash-looping.
     pub(crate) const MIN_LOOP_RESTARTS: i64 = 3;
@@ -188,9 +190,13 @@ impl ContainerStatus {
         self.state.waiting.is_none() && self.state.terminated.is_none()
     }
 
-    /// Returns whether a rule needs its times, because it may loop or hang.
+    /// Returns whether a rule needs its times, because it may loop or hang, or may date a reboot under Docker.
     pub(super) fn keeps_times(&self) -> bool {
-        self.restart_count >= Self::MIN_LOOP_RESTARTS || !self.ready && self.is_running()
+        let may_date_reboot =
+            self.last_exit().is_some_and(|exit| exit.exit_code == 255 && exit.reason == "Error");
+        self.restart_count >= Self::MIN_LOOP_RESTARTS
+            || !self.ready && self.is_running()
+            || may_date_reboot
     }
 }
 
@@ -391,7 +397,11 @@ impl<'de> Deserialize<'de> for Pod {
         let creation_timestamp =
             if spec.node_name.is_empty() { metadata.creation_timestamp } else { Time::default() };
         Ok(Self {
-            metadata: Meta::from(ObjectMeta { uid: String::new(), creation_timestamp, ..metadata }),
+            metadata: Meta::from(ObjectMeta {
+                uid: Default::default(),
+                creation_timestamp,
+                ..metadata
+            }),
             node_name: spec.node_name,
             spec: spec.spec,
             status: status.into(),

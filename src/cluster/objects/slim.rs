@@ -13,6 +13,14 @@ pub(super) fn nullable<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>
     Ok(Option::<T>::deserialize(deserializer)?.unwrap_or_default())
 }
 
+/// Fails a test that asks for a key which the reader drops. `list` names the keys that it keeps.
+pub(super) fn expect_retained(is_retained: bool, key: &str, list: &str) {
+    // Only the builds for tests unwind, and they have no debug assertions.
+    if cfg!(panic = "unwind") {
+        assert!(is_retained, "add {key} to {list}");
+    }
+}
+
 /// Returns whether `value` is the zero value, which is also what a missing field gives.
 pub(super) fn is_zero<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()

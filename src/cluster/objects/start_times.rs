@@ -209,11 +209,11 @@ impl From<WrittenContainer> for ContainerStatus {
             state: written.state.without_times(),
             last_state: written.last_state.without_times(),
             started: written.started,
-            times: RunTimes::default(),
+            times: None,
             resources: written.resources,
             allocated_resources: written.allocated_resources,
         };
-        if status.keeps_times() { Self { times, ..status } } else { status }
+        if status.keeps_times() { Self { times: Some(times), ..status } } else { status }
     }
 }
 
@@ -233,7 +233,7 @@ impl TimedList for TimedContainers {
             for (status, written) in
                 own.iter_mut().zip(&times).filter(|(status, _)| status.keeps_times())
             {
-                status.times = run_times(&written.state, &written.last_state);
+                status.times = Some(run_times(&written.state, &written.last_state));
             }
             list = Shared::new(own);
         }
@@ -289,15 +289,15 @@ impl Serialize for TimedConditions {
 impl Serialize for TimedContainers {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(self.list.iter().cloned().map(|container| {
-            let mut state = WrittenState::new(&container.state, &container.times);
+            let times = container.times.unwrap_or_default();
+            let mut state = WrittenState::new(&container.state, &times);
             if container.keeps_times() {
-                state.running.started_at = container.times.running_since;
+                state.running.started_at = times.running_since;
             } else if container.is_running() {
                 state.running.started_at = to_time(self.started);
             }
             // Only the times of the last finished run are kept.
-            let earlier =
-                if state.terminated.is_some() { RunTimes::default() } else { container.times };
+            let earlier = if state.terminated.is_some() { RunTimes::default() } else { times };
             WrittenContainer {
                 name: container.name,
                 ready: container.ready,

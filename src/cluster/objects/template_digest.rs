@@ -162,7 +162,8 @@ impl PodTemplate {
     pub(super) fn finish(&mut self, workload: &Meta) {
         if let Some(template) = &self.metadata.digest.source {
             self.metadata.reloader =
-                ReloaderFacts::if_annotated(&workload.annotations, template).map(Box::new);
+                ReloaderFacts::if_annotated(workload.annotations.retained(), template)
+                    .map(Box::new);
         }
         self.metadata.digest.finish(workload);
     }

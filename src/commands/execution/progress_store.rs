@@ -8,6 +8,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use crate::cluster::live::ServerClock;
+use crate::cluster::objects::HasUid;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::object_change::PlanObject;
 use crate::maintenance::records::RENEWAL_SECONDS;
@@ -49,7 +50,7 @@ impl ProgressStore {
         let hosts = own
             .map(|(node, _, text)| Host {
                 name: node.metadata.name.clone(),
-                uid: node.metadata.uid.clone(),
+                uid: node.uid().to_owned(),
                 node: Value::Null,
                 text: Some(text.to_owned()),
             })
@@ -136,7 +137,7 @@ impl Copies {
     /// Adds hosts until there are enough, and one is outside the current step. It prefers the last nodes of the run.
     fn choose_hosts(&mut self, nodes: &Snapshot) {
         self.hosts.retain(|host| {
-            nodes.nodes.find("", &host.name).is_some_and(|node| node.metadata.uid == host.uid)
+            nodes.nodes.find("", &host.name).is_some_and(|node| node.uid() == host.uid)
         });
         let is_outside = |name: &String| !self.progress.step.nodes.contains_key(name);
         let own =
@@ -148,7 +149,7 @@ impl Copies {
             if is_needed && self.hosts.iter().all(|host| host.name != *name) {
                 self.hosts.push(Host {
                     name: name.clone(),
-                    uid: node.metadata.uid.clone(),
+                    uid: node.uid().to_owned(),
                     node: Value::Null,
                     text: None,
                 });

@@ -4,6 +4,7 @@
 
 use super::volumes::class_name_of_volume;
 use super::{Decision, FilterPlugin, NodeState, Placement, Undecided, combine_decisions};
+use crate::cluster::objects::HasUid;
 use crate::cluster::objects::{
     PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, ResourceList, StorageClass,
     TopologySelectorTerm,
@@ -93,7 +94,7 @@ impl<'a> DelayedClaim<'a> {
                 ),
             };
         }
-        match self.claim.and_then(|claim| claim.metadata.annotations.get(SELECTED_NODE)) {
+        match self.claim.and_then(|claim| claim.metadata.annotations.get_str(SELECTED_NODE)) {
             Some(selected) if selected != node.name() => {
                 return PLUGIN.reject(NOTHING_TO_BIND);
             }
@@ -172,7 +173,7 @@ impl<'a> DelayedClaim<'a> {
             (Some(reference), Some(claim)) => {
                 reference.name == claim.metadata.name
                     && reference.namespace == claim.metadata.namespace
-                    && (reference.uid.is_empty() || reference.uid == claim.metadata.uid)
+                    && (reference.uid.is_empty() || reference.uid == claim.uid())
             }
             _ => false,
         }

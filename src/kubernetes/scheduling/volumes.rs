@@ -56,9 +56,7 @@ pub(crate) fn class_of_new_claim<'a>(
 
 fn is_default_class(class: &StorageClass) -> bool {
     let annotations = &class.metadata.annotations;
-    DEFAULT_CLASS_ANNOTATIONS
-        .iter()
-        .any(|key| annotations.get(*key).is_some_and(|value| value == "true"))
+    DEFAULT_CLASS_ANNOTATIONS.iter().any(|key| annotations.get_str(key) == Some("true"))
 }
 
 /// Returns whether a claim is fully bound (isPVCFullyBound). The phase is also accepted, because

@@ -173,7 +173,7 @@ pub(crate) fn loss_fails_index(job: &Job, pod: &Pod, effect: FailureEffect) -> b
 pub(crate) fn index_failures(pod: &Pod) -> i64 {
     pod.metadata
         .annotations
-        .get(INDEX_FAILURES_ANNOTATION)
+        .get_str(INDEX_FAILURES_ANNOTATION)
         .and_then(|text| text.parse().ok())
         .unwrap_or(0)
 }

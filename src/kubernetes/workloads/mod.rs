@@ -184,13 +184,7 @@ fn owner_from_lookup<'a, T: Object>(
 ) -> Owner<'a> {
     match lookup {
         Err(missing) => Owner::Unknown(reference, missing),
-        Ok(Some(object))
-            if object.meta().uid.is_empty()
-                || reference.uid.is_empty()
-                || object.meta().uid == reference.uid =>
-        {
-            owner(object)
-        }
+        Ok(Some(object)) if object.meta().may_be(reference) => owner(object),
         Ok(_) => Owner::Gone(reference),
     }
 }

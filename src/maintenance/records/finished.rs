@@ -3,6 +3,8 @@
 //! The progress has no room to repeat the name of each node. So a finished node's entry in the
 //! schedule holds this in place of its UID, which only a node before its work needs.
 
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
@@ -10,14 +12,14 @@ use serde::{Deserialize, Serialize};
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::object_change::is_name;
-use crate::kubernetes::taints;
+use crate::kubernetes::{selectors, taints};
 use crate::maintenance::inventory::Inventory;
 
 use super::progress::Progress;
 
 /// The progress is an argument of kubectl, which Linux limits to 128 KiB. This leaves space for a
 /// step and for quoting.
-const MAX_PROGRESS_BYTES: usize = 100_000;
+const MAX_PROGRESS_BYTES: usize = 106_000;
 
 /// A name up to this length adds little to the UID that it replaces.
 const MAX_SHORT_NAME_BYTES: usize = 40;
@@ -60,8 +62,8 @@ pub(crate) struct Change {
 impl fmt::Display for Change {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.other_nodes {
-            0 => write!(out, "on {}, {}", self.first_node, self.text),
-            more => write!(out, "on {} and {more} more, {}", self.first_node, self.text),
+            0 => write!(out, "On {}, {}", self.first_node, self.text),
+            more => write!(out, "On {} and {more} more, {}", self.first_node, self.text),
         }
     }
 }
@@ -138,22 +140,61 @@ impl Progress {
         self.inventories.get(entry.inventory?)
     }
 
-    /// Returns a finished node, or its replacement, that is not Ready or has lost all its accelerators.
-    pub(crate) fn failed_finished_node(&self, nodes: &Snapshot) -> Option<FailedNode> {
-        let mut checked = self
+    /// Returns whether a node matches the run's selector. A replacement need not, because the selector
+    /// may name the old version.
+    pub(crate) fn is_in_pool(&self, node: &Node) -> bool {
+        let selector = self.selector.as_ref();
+        selector.is_none_or(|selector| selectors::matches(selector, &node.metadata.labels))
+    }
+
+    /// Returns the finished nodes, or their replacements, that are not Ready or have lost all accelerators.
+    pub(crate) fn failed_finished_nodes(&self, nodes: &Snapshot) -> Vec<FailedNode> {
+        let spare = LazyCell::new(|| self.unclaimed_new_nodes(nodes));
+        let checked = self
             .finished_entries()
             .filter(|(name, _)| !self.skipped.contains(*name) && !self.deleted.contains(name));
-        checked.find_map(|(name, entry)| {
-            let node: &Node = nodes.nodes.find("", entry.replacement.unwrap_or(name))?;
+
+        let mut failed: Vec<FailedNode> = Vec::new();
+        for (name, entry) in checked {
+            let Some(node) = nodes.nodes.find("", entry.replacement.unwrap_or(name)) else {
+                continue;
+            };
             let inventory = entry.inventory.and_then(|index| self.inventories.get(index));
-            let works = node.is_ready()
-                && inventory.is_none_or(|inventory| !inventory.lacks_all_accelerators(node));
-            if works || taints::is_being_removed(node) {
-                return None;
+            let has_failed = |node: &&Node| {
+                let lacks_accelerators =
+                    inventory.is_some_and(|own| own.lacks_all_accelerators(node));
+                (!node.is_ready() || lacks_accelerators) && !taints::is_being_removed(node)
+            };
+            // A node of another pool may have joined first, and the real replacement later.
+            let is_doubtful = entry.replacement.is_some() && !self.is_in_pool(node);
+            let others = if is_doubtful { &spare[..] } else { &[] };
+            let Some(node) = [node].iter().chain(others).copied().find(has_failed) else {
+                continue;
+            };
+
+            let replacement = Some(node.metadata.name.clone()).filter(|new| new != name);
+            if replacement.is_none() || failed.iter().all(|known| known.replacement != replacement)
+            {
+                failed.push(FailedNode {
+                    name: name.clone(),
+                    replacement,
+                    is_ready: node.is_ready(),
+                });
             }
-            let replacement = entry.replacement.filter(|new| new != name).map(str::to_owned);
-            Some(FailedNode { name: name.clone(), replacement, is_ready: node.is_ready() })
-        })
+        }
+        failed
+    }
+
+    /// Returns the nodes of the pool that have joined during the run, and count as no replacement.
+    fn unclaimed_new_nodes<'a>(&self, nodes: &'a Snapshot) -> Vec<&'a Node> {
+        let claimed =
+            BTreeSet::from_iter(self.finished_entries().filter_map(|(_, own)| own.replacement));
+        let unclaimed = nodes.nodes.loaded().iter().filter(|node| {
+            node.metadata.creation_timestamp.get() > Some(self.started)
+                && self.is_in_pool(node)
+                && !claimed.contains(node.metadata.name.as_str())
+        });
+        unclaimed.collect()
     }
 }
 
@@ -255,8 +296,31 @@ mod tests {
             begin_step(&mut progress, 1);
             progress.remember_finished("a", replacement);
             end_step(&mut progress);
-            let failed = progress.failed_finished_node(&nodes).map(|failed| failed.to_string());
+            let failed =
+                progress.failed_finished_nodes(&nodes).pop().map(|failed| failed.to_string());
             assert_eq!(failed.unwrap_or_default(), expected);
+        }
+    }
+
+    #[test]
+    fn a_node_of_another_pool_hides_no_broken_replacement() {
+        let node = |name: &str, pool: &str, gpus: u8| {
+            format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: {name}, labels: {{pool: {pool}}}, \
+                 creationTimestamp: '2026-01-01T00:00:00Z'}}, status: {{allocatable: \
+                 {{nvidia.com/gpu: '{gpus}'}}, conditions: [{{type: Ready, status: 'True'}}]}}}}\n---\n"
+            )
+        };
+        for (first_pool, expected) in [("other", vec!["late"]), ("gpu", vec![])] {
+            let mut progress = new_run(&["a".to_owned()]);
+            progress.selector = selectors::parse("pool=gpu").ok();
+            begin_step(&mut progress, 1);
+            progress.remember_finished("a", Some("first"));
+            end_step(&mut progress);
+
+            let nodes = snapshot(&(node("first", first_pool, 8) + &node("late", "gpu", 0)));
+            let failed = progress.failed_finished_nodes(&nodes);
+            assert_eq!(Vec::from_iter(failed.iter().map(FailedNode::current_name)), expected);
         }
     }
 }

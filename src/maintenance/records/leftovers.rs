@@ -92,10 +92,11 @@ fn of_stopped_maintenance(
     let mut left = if records.is_empty() {
         Vec::new()
     } else {
-        of_run(snapshot, &records, true, kubectl).evidence
+        let left = of_run(snapshot, &records, true, kubectl).evidence;
+        left.into_iter().map(|change| format!("it has left {change}")).collect()
     };
     left.push("giving it up deletes its progress".to_owned());
-    let repair = if progress.step.fault.is_some() { "repair that node. Then " } else { "" };
+    let repair = if progress.step.fault.is_some() { "repair what is broken. Then " } else { "" };
 
     let undo = kubectl.script(PlanAction::Shell(kubectl.command_to_undo_run(&nodes)));
     Some(

@@ -212,7 +212,7 @@ pub(crate) fn annotation_key(run: &str) -> String {
 /// Returns the node, the run and the text of every copy.
 pub(crate) fn copies(snapshot: &Snapshot) -> impl Iterator<Item = (&Node, &str, &str)> {
     snapshot.nodes.loaded().iter().flat_map(|node| {
-        node.metadata.annotations.iter().filter_map(move |(key, text)| {
+        node.metadata.annotations.retained().iter().filter_map(move |(key, text)| {
             Some((node, key.strip_prefix(PROGRESS_ANNOTATION_PREFIX)?, text.as_str()))
         })
     })

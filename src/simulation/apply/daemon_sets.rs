@@ -1,6 +1,7 @@
 //! The DaemonSet controller (`pkg/controller/daemon/daemon_controller.go`). Its pods never move,
 //! but they take room and host ports that evicted pods may need.
 
+use crate::cluster::objects::HasUid;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Node};
 use crate::cluster::snapshot::Snapshot;
@@ -100,7 +101,7 @@ fn create_missing_pods(
     }
     let key = daemon_set_key(set);
     let existing = pods::active_pods(new, new, &key);
-    let owner = pods::owner_reference("DaemonSet", &key.name, &set.metadata.uid);
+    let owner = pods::owner_reference("DaemonSet", &key.name, set.uid());
     let model = pods::from_template(new, &key, &set.spec.template, owner);
     let mut created = Vec::new();
     let baseline = Baseline::new(new);

@@ -16,7 +16,7 @@ pub(crate) fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]
     let name = new_node_name(number.unwrap_or(1));
     let mut node = old.clone();
     node.metadata.name.clone_from(&name);
-    node.metadata.uid = String::new();
+    node.metadata.uid = Default::default();
     node.metadata.deletion_timestamp = Default::default();
     let others = pool.iter().filter(|other| **other != old.metadata.name);
     let others: Vec<&Node> = others.filter_map(|other| snapshot.nodes.find("", other)).collect();

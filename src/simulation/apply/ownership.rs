@@ -1,5 +1,6 @@
 //! Releases and adopts relabeled pods (`pkg/controller/controller_ref_manager.go`).
 
+use crate::cluster::objects::HasUid;
 use crate::cluster::objects::{OwnerReference, Pod, ReplicaSet, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
@@ -74,7 +75,7 @@ fn adopting_replica_set(snapshot: &Snapshot, pod: &Pod) -> Option<OwnerReference
     }
     let mut sets = snapshot.replica_sets.loaded_in_namespace(&pod.metadata.namespace).iter();
     let set = sets.find(|set| selects(snapshot, set, &pod.metadata.labels))?;
-    Some(owner_reference("ReplicaSet", &set.metadata.name, &set.metadata.uid))
+    Some(owner_reference("ReplicaSet", &set.metadata.name, set.uid()))
 }
 
 fn selects(snapshot: &Snapshot, set: &ReplicaSet, labels: &StringMap) -> bool {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::slice;
 
 use crate::cluster::listing::Listing;
+use crate::cluster::objects::HasUid;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{OwnerReference, Pod, PodStatus, PodTemplate, ReplicaSet};
 use crate::cluster::shared::Shared;
@@ -296,7 +297,7 @@ pub(super) fn next_replica_set(snapshot: &Snapshot, key: &WorkloadKey) -> Option
     set.metadata.name = format!("{}-{hash}", key.name);
     set.metadata.labels = set.spec.template.metadata.labels.clone();
     set.metadata.owner_references =
-        Shared::new(vec![owner_reference("Deployment", &key.name, &deployment.metadata.uid)]);
+        Shared::new(vec![owner_reference("Deployment", &key.name, deployment.uid())]);
     Some(set)
 }
 

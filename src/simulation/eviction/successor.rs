@@ -7,6 +7,7 @@ use typed_arena::Arena;
 
 use crate::catalog::models;
 use crate::cluster::ids::{NodeId, PodId};
+use crate::cluster::objects::REPLACES_ANNOTATION;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, Job, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
@@ -224,9 +225,6 @@ fn jobs_with_failures<'c, 'a: 'c>(
     jobs.into_values().collect()
 }
 
-/// The annotation that holds the name of the original pod on a simulated replacement.
-const REPLACES_ANNOTATION: &str = "gpustack-ha/replaces";
-
 /// The end of every simulated replacement's name.
 pub(crate) const REPLACEMENT_SUFFIX: &str = " (its replacement)";
 
@@ -240,7 +238,7 @@ fn name_replacement(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
         let failures = job::index_failures(old).saturating_add(1);
         annotations.insert(job::INDEX_FAILURES_ANNOTATION.into(), failures.to_string().into());
     }
-    pod.metadata.annotations = Shared::new(annotations);
+    pod.metadata.annotations = annotations.into();
 }
 
 /// Returns the original pod's name if this pod is a simulated replacement.

@@ -160,7 +160,7 @@ impl Owner {
                 snapshot.objects.metas(*kind).filter(|meta| meta.owner_references.is_empty())
             {
                 let id = deletions::id_of(*kind, meta);
-                let mark = |key: &str| meta.annotations.get_str(key).or(meta.labels.get_str(key));
+                let mark = |key: &str| meta.mark(key);
                 if (Self::from_marks(&id, mark).as_ref() == Some(self) || self.is_label_of(meta))
                     && members.iter().all(|known| !ObjectId::of(known).is_same(&id))
                 {

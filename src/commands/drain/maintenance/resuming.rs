@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::objects::HasUid;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::execution::stop::Stop;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
@@ -138,7 +139,7 @@ fn resolve_broken_node(
     if !can_redo(progress, &name, nodes) {
         return Some(format!("The work on {name} cannot run again now, so the run waits for it."));
     }
-    let uid = nodes.nodes.find("", &name)?.metadata.uid.clone();
+    let uid = nodes.nodes.find("", &name)?.uid().to_owned();
     if is_finished {
         reopen(progress, &name, &uid, nodes)?;
     }

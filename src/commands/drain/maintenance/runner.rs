@@ -226,8 +226,9 @@ impl<'a> Runner<'a> {
 
         let next = self.next_action();
         if next_action::needs_finished_nodes(next.as_ref().map(|(action, _)| *action)) {
-            if let Some(failed) = self.progress.failed_finished_node(&self.cluster.snapshot) {
-                return self.wait_for_finished(&failed).await.map(|()| false);
+            let failed = self.progress.failed_finished_nodes(&self.cluster.snapshot);
+            if let [first, others @ ..] = failed.as_slice() {
+                return self.wait_for_finished(first, others).await.map(|()| false);
             }
             self.end_wait_for_repair()?;
         }

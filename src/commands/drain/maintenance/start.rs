@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 
 use crate::checks::acceptance;
 use crate::checks::drain::preflight::DrainRequest;
+use crate::cluster::objects::HasUid;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::failure::Failure;
@@ -224,9 +225,9 @@ fn schedule_of_script(
     for (name, uid) in schedule.steps.iter_mut().flatten() {
         let Some(node) = cluster.node(name) else { continue };
         if uid.is_empty() {
-            uid.clone_from(&node.metadata.uid);
+            node.uid().clone_into(uid);
         }
-        is_same_cluster |= *uid == node.metadata.uid;
+        is_same_cluster |= *uid == node.uid();
     }
 
     let finished: Vec<String> =

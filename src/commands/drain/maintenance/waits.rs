@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::commands::execution::stop::Stop;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::maintenance::inventory::Lack;
 use crate::maintenance::next_action::{NodeEvent, WorkEnd};
 use crate::maintenance::records::finished::FailedNode;
@@ -68,11 +69,16 @@ impl Runner<'_> {
             _ => format!("node {name}"),
         };
         let names = Vec::from_iter(missing.iter().map(|lack| lack.name.as_str())).join(", ");
+        let others =
+            self.step.recoveries.iter().filter(|(other, recovery)| {
+                *other != name && !recovery.comparison.missing.is_empty()
+            });
         let states = Vec::from_iter(missing.iter().map(Lack::with_state)).join(", ");
         let wait = RepairWait {
             node: recovery
                 .and_then(|recovery| recovery.replacement.clone())
                 .unwrap_or(name.to_owned()),
+            others: others.map(|(other, _)| other.clone()).collect(),
             log: format!("waiting for {subject}, which lacks {names}"),
             fault: format!("{subject} lacks {names}"),
             overdue: format!("{subject} still lacks {states}"),
@@ -80,13 +86,17 @@ impl Runner<'_> {
         self.wait_for_repair(name, wait).await
     }
 
-    pub(super) async fn wait_for_finished(&mut self, failed: &FailedNode) -> Result<(), Stop> {
-        let fault = failed.to_string();
+    pub(super) async fn wait_for_finished(
+        &mut self,
+        failed: &FailedNode,
+        others: &[FailedNode],
+    ) -> Result<(), Stop> {
         let wait = RepairWait {
             node: failed.current_name().to_owned(),
-            log: format!("waiting, because {fault}"),
-            overdue: fault.clone(),
-            fault,
+            others: others.iter().map(|other| other.current_name().to_owned()).collect(),
+            log: format!("waiting, because {failed}"),
+            fault: failed.to_string(),
+            overdue: failed.to_string(),
         };
         self.wait_for_repair(&failed.name, wait).await
     }
@@ -99,7 +109,11 @@ impl Runner<'_> {
             // Each node gets the whole timeout.
             self.step.wait = None;
         }
-        let awaited = (Some(name.to_owned()), Some(wait.fault));
+        let also = match wait.others.as_slice() {
+            [] => String::new(),
+            others => format!(". Also broken: {}", abbreviated_list(others, MAX_LISTED_NAMES)),
+        };
+        let awaited = (Some(name.to_owned()), Some(format!("{}{also}", wait.fault)));
         if (&step.stopped_at, &step.fault) != (&awaited.0, &awaited.1) {
             (step.stopped_at, step.fault) = awaited;
             self.save()?;
@@ -119,6 +133,7 @@ impl Runner<'_> {
             Some(_) => because.push_str(&format!(". Node {} is not cordoned", wait.node)),
             None => {}
         }
+        because.push_str(&also);
         let redo = if resuming::can_redo(&self.progress, name, &self.cluster.snapshot) {
             ", or --resume redo to drain it and run the work again, which may be a rollback"
         } else {
@@ -148,6 +163,8 @@ impl Runner<'_> {
 struct RepairWait {
     /// The node to repair, which may be a replacement.
     node: String,
+    /// The nodes for which the run would wait next.
+    others: Vec<String>,
     log: String,
     /// What the progress records.
     fault: String,
