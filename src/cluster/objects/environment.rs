@@ -9,7 +9,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 /// The variables that override kured's drain flags (kubereboot/kured: `cmd/kured/main.go`,
 /// LoadFromEnv).
-const RETAINED_VARIABLES: [&str; 6] = [
+const RETAINED_VARIABLES: [&str; 7] = [
+    "KURED_BLOCKING_POD_SELECTOR",
     "KURED_CONCURRENCY",
     "KURED_DRAIN_GRACE_PERIOD",
     "KURED_DRAIN_POD_SELECTOR",
