@@ -188,11 +188,16 @@ pub(crate) fn can_return(snapshot: &Snapshot, node: &Node) -> bool {
 }
 
 /// Advises to bring back such nodes. Returns `None` without a node.
-pub(crate) fn return_of_nodes(nodes: &[&Node], kubectl: &CommandBuilder) -> Option<Remedy> {
-    let (mut down, mut cordoned) = (Vec::new(), Vec::new());
+pub(crate) fn return_of_nodes(
+    snapshot: &Snapshot,
+    nodes: &[&Node],
+    kubectl: &CommandBuilder,
+) -> Option<Remedy> {
+    let (mut down, mut joining, mut cordoned) = (Vec::new(), Vec::new(), Vec::new());
     let mut pressed: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for node in nodes {
         let names = match health::pressure(node) {
+            _ if health::is_joining(snapshot, node) => &mut joining,
             _ if health::is_down(node) => &mut down,
             Some(condition) => pressed.entry(condition).or_default(),
             None => &mut cordoned,
@@ -208,6 +213,10 @@ pub(crate) fn return_of_nodes(nodes: &[&Node], kubectl: &CommandBuilder) -> Opti
     if !down.is_empty() {
         let is = singular_or_plural(down.len(), "is", "are");
         steps.push(format!("bring {} back, which {is} NotReady", describe_nodes(&down)));
+    }
+    if !joining.is_empty() {
+        let is = singular_or_plural(joining.len(), "is", "are");
+        steps.push(format!("wait until {} {is} Ready", describe_nodes(&joining)));
     }
     if !cordoned.is_empty() {
         let its = singular_or_plural(cordoned.len(), "its", "their");

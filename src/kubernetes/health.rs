@@ -398,14 +398,15 @@ pub(crate) fn is_new(snapshot: &Snapshot, meta: &Meta) -> bool {
     })
 }
 
-/// Returns whether a node has just registered, and has not run a pod yet.
+/// Returns whether a node has just registered, and has never been Ready. Until then, its kubelet
+/// starts only pods in the host's network, such as kube-proxy (`pkg/kubelet/kubelet.go`, SyncPod).
 pub(crate) fn is_joining(snapshot: &Snapshot, node: &Node) -> bool {
-    !node.is_ready()
-        && is_new(snapshot, &node.metadata)
-        && snapshot
-            .pods
-            .loaded_on_node(&node.metadata.name)
-            .all(|pod| pod.status.phase == "Pending")
+    if node.is_ready() || !is_new(snapshot, &node.metadata) {
+        return false;
+    }
+    let is_reporting = reported_fault(node).is_some();
+    let mut pods = snapshot.pods.loaded_on_node(&node.metadata.name);
+    pods.all(|pod| pod.status.phase == "Pending" || is_reporting && pod.spec.host_network)
 }
 
 #[cfg(test)]

@@ -39,7 +39,9 @@ pub(super) fn advise(
     missing.retain(|node| {
         !request.nodes.contains(&node.metadata.name) && repair::can_return(snapshot, node)
     });
-    let Some(remedy) = repair::return_of_nodes(&missing, &request.kubectl) else { return };
+    let Some(remedy) = repair::return_of_nodes(snapshot, &missing, &request.kubectl) else {
+        return;
+    };
 
     let after = preflight::assess(&with_nodes_back(snapshot, &missing), installations, request);
     if after.findings.verdict() == Verdict::Unknown {

@@ -1,4 +1,4 @@
-# n4 is joining for a pod of web, and a member of ingester is in its long grace period.
+# n4 is joining for a pod of web, and already runs kube-proxy. A member of ingester is in its long grace period.
 nodes: [n1, n2, n3, n4]
 allNodes: {object: {status: {conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '2026-03-02T10:00:00Z'}]}}}
 nodeFields:
@@ -11,12 +11,33 @@ run:
   shop/web:
     on: [n1, n2, n3, '']
     requests: {cpu: '10'}
+    budget: {maxUnavailable: 1}
     each:
       - {}
       - {}
       - {}
       - metadata: {creationTimestamp: '2026-03-02T09:59:00Z'}
         status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, lastTransitionTime: '2026-03-02T09:59:00Z'}]}
+  kube-system/kube-proxy:
+    on: [n1, n2, n3, n4]
+    kind: DaemonSet
+    spec: {hostNetwork: true, tolerations: [{operator: Exists}]}
+  kube-system/cni:
+    on: [n1, n2, n3, n4]
+    kind: DaemonSet
+    spec: {hostNetwork: true, tolerations: [{operator: Exists}]}
+    each:
+      - {}
+      - {}
+      - {}
+      - &starting
+        metadata: {creationTimestamp: '2026-03-02T09:59:41Z'}
+        status: {phase: Pending, conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:59:41Z'}], containerStatuses: [{name: main, ready: false, state: {waiting: {reason: ContainerCreating}}}]}
+  shop/agent:
+    on: [n1, n2, n3, n4]
+    kind: DaemonSet
+    spec: {tolerations: [{operator: Exists}]}
+    each: [{}, {}, {}, *starting]
   logs/ingester:
     on: [n1, n2, n3]
     kind: StatefulSet
@@ -34,3 +55,26 @@ cases:
     outcome: hangs
     findings: [pdb-blocks-drain: at-risk]
     shows: [wait until all pods of ingester are Ready]
+  the audit only waits:
+    ask: [audit]
+    verdict: at-risk
+    exit: 1
+    findings: [pdb-blocks-drain]
+    shows: [wait until n4 is Ready]
+    hides: [repair what, bring n4 back, kube-proxy]
+  a drain waits for the node:
+    ask: [n1, --pod-selector, app=web]
+    verdict: at-risk
+    exit: 1
+    outcome: hangs
+    findings: [pdb-blocks-drain]
+    shows: [wait until n4 is Ready]
+  a member in its grace period is awaited:
+    {ask: [placement, -n, logs], verdict: at-risk, exit: 0, findings: [replicas-not-ready], shows: [wait until ingester-1 has stopped, n4 is still joining]}
+  pods that are spread are not told to spread:
+    ask: [node-failure, n1]
+    verdict: at-risk
+    exit: 1
+    findings: [quorum-lost]
+    shows: [only 2 of its pods are Ready now, get all pods of ingester Ready]
+    hides: [spread the pods]

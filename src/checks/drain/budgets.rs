@@ -127,7 +127,10 @@ fn blocking_budget_finding(
         !never_allows && any_replacement_matches(end, entry, ReplacementStage::is_waiting)
     });
     let rescued = waiting.find(|key| context.circumstances.new_node(key).is_some());
-    let frequency = if rescued.is_some() { Frequency::Sometimes } else { blocks };
+    let lacking = if never_allows { Vec::new() } else { workloads_lacking_members(context, entry) };
+    let joining = lacking.iter().find_map(WorkloadPods::awaited_node);
+    let may_get_node = rescued.is_some() || joining.is_some();
+    let frequency = if may_get_node { Frequency::Sometimes } else { blocks };
     let (severity, certainty) = grade_by_frequency(frequency, Severity::Unsafe, Severity::AtRisk)?;
     let budget = entry.budget;
     let name = &budget.metadata.name;
@@ -201,7 +204,8 @@ fn blocking_budget_finding(
         let doubt = controllers.find_map(|controller| controller.doubt.as_ref());
         message.extend(doubt.map(|why| format!(". That may fail, as {why}")));
     }
-    let finding = build_finding(Code::PdbBlocksDrain, message).with_evidence(evidence);
+    let mut finding = build_finding(Code::PdbBlocksDrain, message).with_evidence(evidence);
+    finding.condition = joining.map(|node| format!("only until {} has joined", node.metadata.name));
     let finding = match timed_out {
         true => finding
             .with_consequence(format!(

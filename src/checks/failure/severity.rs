@@ -343,11 +343,7 @@ fn to_finding(
     finding.stays_up = *lowest > 0;
     finding.harm = row.recovery.harm();
     if code == Code::QuorumLost {
-        // The finding about the workload's loss has the other advice.
-        let text = format!("spread the pods of {name} so that no majority of them fails together");
-        return finding
-            .with_consequence("if it needs a majority, it accepts no writes")
-            .with_remedy(Remedy::new(text));
+        return advise_on_quorum(finding, row);
     }
     let has_recovered = row.recovery.recovery == Recovery::Automatic;
     // A spread that keeps only some replacements Pending does not cause the outage.
@@ -358,6 +354,20 @@ fn to_finding(
         finding.cause = advice::cause_of_risk(row.recovery.cause);
     }
     finding.with_remedy(advice::describe_fix(context, &row.recovery))
+}
+
+/// The finding about the workload's loss has the other advice.
+fn advise_on_quorum(finding: Finding, row: &RecoveryRow) -> Finding {
+    let WorkloadRecovery { name, before, lowest, .. } = &row.recovery;
+    let finding = finding.with_consequence("if it needs a majority, it accepts no writes");
+    let members = row.role.voters.unwrap_or(*before);
+    if row.role.loses_quorum(members, lowest + members - before) {
+        let text = format!("spread the pods of {name} so that no majority of them fails together");
+        return finding.with_remedy(Remedy::new(text));
+    }
+    finding
+        .because(format!("only {before} of its pods are Ready now"))
+        .with_remedy(Remedy::new(format!("get all pods of {name} Ready, then check again")))
 }
 
 fn describe_spot_node(context: &FailureContext<'_>) -> Option<String> {

@@ -87,19 +87,20 @@ impl RootCause {
     }
 
     pub(super) fn node_down(facts: &ClusterFacts<'_>, node: &str) -> Self {
-        let (predicate, text) =
-            match facts.snapshot.nodes.find("", node).and_then(health::reported_fault) {
-                Some(message) => (
-                    format!("is NotReady ({message})"),
-                    format!("repair what the kubelet of {node} reports"),
-                ),
-                None => (
-                    "is NotReady".to_owned(),
-                    format!(
-                        "bring {node} back. If it is lost, `node-failure {node}` has the steps"
-                    ),
-                ),
-            };
+        let found = facts.snapshot.nodes.find("", node);
+        let (predicate, text) = match found.and_then(health::reported_fault) {
+            _ if found.is_some_and(|node| health::is_joining(facts.snapshot, node)) => {
+                ("is still joining".to_owned(), format!("wait until {node} is Ready"))
+            }
+            Some(message) => (
+                format!("is NotReady ({message})"),
+                format!("repair what the kubelet of {node} reports"),
+            ),
+            None => (
+                "is NotReady".to_owned(),
+                format!("bring {node} back. If it is lost, `node-failure {node}` has the steps"),
+            ),
+        };
         let remedy = inspect(facts, text, &["describe", "node", node]);
         Self::new(Fault::NodeDown, object_ref("Node", "", node), predicate, remedy)
     }
@@ -164,6 +165,11 @@ impl RootCause {
             Some(pod) => {
                 let text = "wait for its pod, or fix what keeps it from becoming Ready";
                 ("is not Ready", describe_pod(facts, text, pod))
+            }
+            None if let Some(old) = state.pods.iter().find(|pod| state.is_being_replaced(pod)) => {
+                let text =
+                    format!("wait until {} has stopped and is Ready again", old.metadata.name);
+                ("has no new pod yet", describe_pod(facts, text, old))
             }
             None => {
                 let args = ["describe", &key.kubectl_ref(), "-n", &key.namespace];

@@ -37,7 +37,9 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 (Severity::AtRisk, format!("it has pods of {}", join_names(&distinct_names(keys))))
             }
         };
-        let (object, message) = (object_ref("Node", "", name), format!("{name} is NotReady"));
+        let state =
+            if health::is_joining(snapshot, node) { "is still joining" } else { "is NotReady" };
+        let (object, message) = (object_ref("Node", "", name), format!("{name} {state}"));
         let mut finding =
             new_finding(Code::NodeNotReady, severity, Certainty::Certain, object, message)
                 .on_node(name)

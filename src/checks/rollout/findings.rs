@@ -170,7 +170,7 @@ Stall::Webhook(name, _) => {
                 .to_owned()
         }
         Stall::DeadNode { node, .. } => {
-            format!("bring {node} back first, or delete the Node if it will not return")
+            format!("bring {node} back first. If it is lost, make sure that it is off, and delete the Node")
         }
         Stall::Finalizer { finalizer, why: Some(_), .. } => {
             format!("first repair the controller that removes finalizer {finalizer}")
@@ -407,7 +407,8 @@ impl Assessment<'_> {
         }
         let down: Vec<_> =
             self.snapshot.nodes.loaded().iter().filter(|node| health::is_down(node)).collect();
-        repair::return_of_nodes(&down, &self.options.request.kubectl).map(Advice::from)
+        repair::return_of_nodes(self.snapshot, &down, &self.options.request.kubectl)
+            .map(Advice::from)
     }
 
     /// Returns a patch as a remedy, with its simulated result as a cost.
@@ -562,7 +563,7 @@ pub(crate) fn advice_for_cause(
         Stall::NoNode { waits_for, .. } => {
             let nodes = waits_for.iter().filter_map(|name| snapshot.nodes.find("", name));
             let nodes: Vec<_> = nodes.filter(|node| repair::can_return(snapshot, node)).collect();
-            repair::return_of_nodes(&nodes, kubectl).map(Advice::from)
+            repair::return_of_nodes(snapshot, &nodes, kubectl).map(Advice::from)
         }
         _ => None,
     }

@@ -146,7 +146,9 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
     });
     let remedy = match first.cause {
         _ if first.lead().is_standing() => return step_without_fix(first, kubectl),
-        _ if let Some(step) = repair::return_of_nodes(&missing_nodes(context, first), kubectl) => {
+        _ if let Some(step) =
+            repair::return_of_nodes(context.snapshot, &missing_nodes(context, first), kubectl) =>
+        {
             step
         }
         Cause::NeedsFencing => return fencing_step(context, first, kubectl),

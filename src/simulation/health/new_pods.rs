@@ -3,15 +3,15 @@
 //! A stuck pod shows that another pod of its template may fail, too. That is only a doubt: the
 //! simulations try both outcomes. It takes longer to arise than a fault, because a kubelet retries.
 
-use crate::cluster::objects::{ContainerStatus, Pod};
+use crate::cluster::objects::{ContainerStatus, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::health::{self, PodFault, StartStep};
 use crate::kubernetes::new_pod::Admission;
-use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeConstraints, Placement};
 use crate::kubernetes::{clock, crash_loops};
 
-use super::{Health, Symptom, WorkloadPods, daemon_sets};
+use super::{Health, Progress, Symptom, WorkloadPods, daemon_sets};
 
 /// The time that a pod with an accelerator gets for its image and its model.
 const MODEL_PATIENCE_SECONDS: u32 = 3600;
@@ -52,6 +52,16 @@ impl WorkloadPods<'_> {
             && pod.metadata.finalizers.is_empty()
             && self.snapshot.is_kubelet_responsive(pod)
             && clock::has_passed(self.snapshot, None, deadline.as_second()) == Some(false)
+    }
+
+    /// Returns a node that is still joining, and may then run its new Pending pod.
+    pub(crate) fn awaited_node(&self) -> Option<&Node> {
+        let Health::Starting(Progress::AwaitsNode(pod)) = self.health() else { return None };
+        let constraints = NodeConstraints::from_spec(&pod.spec);
+        self.snapshot.nodes.loaded().iter().find(|node| {
+            health::is_joining(self.snapshot, node)
+                && scheduling::could_ever_run(self.snapshot, node, &constraints) == Decision::Fits
+        })
     }
 
     /// Returns whether its pods that are not Ready are expected to be, without help.

@@ -141,7 +141,7 @@ impl<'a> Simulator<'a> {
     }
 
     /// Returns the nodes on which a DaemonSet has a Ready pod that its rollout does not replace
-    /// (`pkg/controller/daemon/update.go`). A node that is being removed does not count.
+    /// (`pkg/controller/daemon/update.go`). A node that is joining or being removed does not count.
     pub(crate) fn abandoned_nodes(&self, rollout: &Rollout, old_pods: &[&Pod]) -> Vec<String> {
         let Workload::DaemonSet(set) = &rollout.workload else { return Vec::new() };
         let snapshot = self.placement.snapshot();
@@ -153,7 +153,9 @@ impl<'a> Simulator<'a> {
             } else {
                 !daemon_set::selects(set, node)
             };
-            loses_pod && current_hold(snapshot, node).is_none()
+            loses_pod
+                && current_hold(snapshot, node).is_none()
+                && !health::is_joining(snapshot, node)
         });
         lost.map(|node| node.metadata.name.clone()).collect()
     }
@@ -173,10 +175,7 @@ impl<'a> Simulator<'a> {
         let mut pods = workloads::pods_of(snapshot, key);
         if key.kind == WorkloadKind::DaemonSet {
             let node_of = |pod: &Pod| snapshot.nodes.find("", daemon_set::target_node(pod)?);
-            pods.retain(|pod| {
-                pod.is_ready()
-                    || !node_of(pod).is_some_and(|node| health::is_joining(snapshot, node))
-            });
+            pods.retain(|pod| !node_of(pod).is_some_and(|node| health::is_joining(snapshot, node)));
         }
         // These controllers wait until the object of a finished pod has been removed.
         let waits_for_removal = key.kind != WorkloadKind::Deployment;
@@ -270,7 +269,7 @@ pub(super) struct StartConditions {
 pub(super) enum ReadinessDoubt {
     /// They may fail for this reason.
     Failing(String),
-    /// The same, because the workload is broken now.
+    /// They may fail like the workload's broken pods, for this reason.
     Broken(String),
     /// A probe newly allows less time than the old pods took, which this describes.
     ShortProbe(String),
