@@ -21,6 +21,7 @@ mod plan;
 pub(crate) mod revision;
 mod run;
 mod scheduler;
+mod simulator;
 mod stall;
 
 use std::collections::BTreeSet;
@@ -37,12 +38,12 @@ use super::frequency::Frequency;
 use super::parallel;
 
 pub(crate) use group_set::{GroupSet, GroupUpdate, Part};
-pub(crate) use model::Simulator;
 pub(crate) use plan::{
     PodDeletion, REVISION_HASH, Replaces, Rollout, Strategy, TEMPLATE_HASH, Workload,
     next_template_hash,
 };
 pub(crate) use run::likely_seed;
+pub(crate) use simulator::Simulator;
 pub(crate) use stall::Stall;
 
 use model::{GroupModel, RolloutModel};
