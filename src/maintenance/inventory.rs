@@ -48,9 +48,9 @@ pub(crate) enum Return {
 /// How a node differs from its inventory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Comparison {
-    /// What the run waits for.
+    /// The DaemonSets and devices that the run waits for.
     pub missing: Vec<Lack>,
-    /// What may be meant, as after a new kernel. Each is a clause.
+    /// The changes that may be intended, as after a new kernel. Each is a clause.
     pub changes: Vec<String>,
 }
 
@@ -131,8 +131,8 @@ impl Inventory {
 
         let pods: Vec<(String, &Pod)> = view.daemon_pods().collect();
         for (name, before) in &self.daemon_sets {
-            let own =
-                Vec::from_iter(pods.iter().filter(|(set, _)| set == name).map(|(_, pod)| *pod));
+            let own: Vec<&Pod> =
+                pods.iter().filter(|(set, _)| set == name).map(|(_, pod)| *pod).collect();
             let is_stale = |pod: &Pod| {
                 how == Return::Rebooted && *before != 0 && containers_checksum(pod) == *before
             };
@@ -165,15 +165,16 @@ impl Inventory {
         // Other kinds of accelerators, such as other MIG profiles, have other numbers.
         let has_other_kinds = now.keys().any(|name| !self.accelerators.contains_key(name));
         if has_other_kinds && self.has_accelerators() {
-            let list =
-                |counts: &BTreeMap<String, i64>| Vec::from_iter(counts.keys().cloned()).join(", ");
+            let list = |counts: &BTreeMap<String, i64>| {
+                counts.keys().cloned().collect::<Vec<_>>().join(", ")
+            };
             let (new, old) = (list(&now), list(&self.accelerators));
             result.changes.push(format!("the accelerators are {new} instead of {old}"));
         }
         if how == Return::Replaced {
-            result
-                .missing
-                .extend(self.lacks_all_accelerators(node).then(|| Lack::new("an accelerator")));
+            if self.lacks_all_accelerators(node) {
+                result.missing.push(Lack::new("an accelerator"));
+            }
             return;
         }
 
@@ -195,14 +196,18 @@ impl Inventory {
 /// Counts the working accelerators of each kind that has some.
 fn working_accelerators(node: &Node) -> BTreeMap<String, i64> {
     let names = node.status.allocatable.keys().map(|name| name.as_str());
-    let names = Vec::from_iter(names.filter(|name| is_accelerator(name)));
+    let names: Vec<&str> = names.filter(|name| is_accelerator(name)).collect();
 
     let mut counts = BTreeMap::new();
     for name in &names {
         // A kubelet keeps a name that no plugin offers any more, with a capacity of 0.
-        let modes = Vec::from_iter(names.iter().filter(|other| {
-            device_family(other) == device_family(name) && amount(&node.status.capacity, other) > 0
-        }));
+        let modes: Vec<_> = names
+            .iter()
+            .filter(|other| {
+                device_family(other) == device_family(name)
+                    && amount(&node.status.capacity, other) > 0
+            })
+            .collect();
         // With GPUStack's plugin, a pod that takes a device in one mode lowers `allocatable` in the others.
         let is_offered_in_modes =
             modes.len() > 1 && modes.iter().any(|mode| allocatable(node, mode) > 0);
@@ -236,8 +241,8 @@ fn amount(resources: &ResourceList, name: &str) -> i64 {
 /// Identifies the current run of a pod's containers without comparing clocks. Each new pod of a
 /// DaemonSet has a new name.
 fn containers_checksum(pod: &Pod) -> u32 {
-    let restarts =
-        Vec::from_iter(pod.status.container_statuses.iter().map(|own| own.restart_count));
+    let restarts: Vec<_> =
+        pod.status.container_statuses.iter().map(|own| own.restart_count).collect();
     if restarts.is_empty() {
         return 0;
     }
@@ -259,7 +264,7 @@ fn describe_state(pod: &Pod) -> String {
     format!("pod {} {state}", pod.metadata.name)
 }
 
-/// What a DaemonSet would do on a node without its pod.
+/// The reaction of a DaemonSet to a node that lacks its pod.
 enum Expectation {
     /// It creates one, or may.
     Pod,

@@ -53,7 +53,7 @@ const MAX_SEARCHED_NODES: usize = 5;
 /// Grace period in seconds before a drained node that is still cordoned is reported as forgotten.
 const MAINTENANCE_GRACE_SECONDS: i64 = 3600;
 
-/// The same for a controller, whose drain or soak time may take hours.
+/// Grace period in seconds for the cordon of a controller, whose drain or soak time may take hours.
 const CONTROLLER_GRACE_SECONDS: i64 = 24 * 3600;
 
 /// Returns the names of the nodes that are closed to new pods, being deleted or unreachable.
@@ -129,10 +129,9 @@ pub(crate) fn assess(
             );
         }
         findings.extend(findings_blocking_drain(&drain).cloned());
-        findings.extend(
-            (state == HeldState::Forgotten)
-                .then(|| forgotten_node_finding(snapshot, node, &hold, options)),
-        );
+        if state == HeldState::Forgotten {
+            findings.push(forgotten_node_finding(snapshot, node, &hold, options));
+        }
         nodes.push(held_node_row(snapshot, node, hold, state, drain));
     }
     let mut failed_nodes = unreachable_nodes_with_pods(snapshot, &nodes, options);

@@ -68,11 +68,11 @@ pub(super) fn behind_looser_budgets<'d, 'a>(
         }
         _ => None,
     });
-    let loosened = Vec::from_iter(loosened);
+    let loosened: Vec<_> = loosened.collect();
 
     let short = drain.losses.iter().filter(|loss| loss.before < loss.desired);
-    let mut short =
-        Vec::from_iter(short.map(|loss| (loss, WorkloadPods::find(snapshot, &loss.key()))));
+    let mut short: Vec<_> =
+        short.map(|loss| (loss, WorkloadPods::find(snapshot, &loss.key()))).collect();
     short.retain(|(_, workload)| {
         let mut pods = workload.pods.iter();
         pods.any(|pod| loosened.iter().any(|budget| eviction::selects(budget, pod)))

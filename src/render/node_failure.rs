@@ -44,7 +44,7 @@ impl Report for NodeFailure {
         let opens_with_failure =
             answer.first_risk().and_then(Risk::code) == Some(Code::NodeNotResponding);
         let unsaid = failed.filter(|_| !opens_with_failure);
-        let mut summary = Vec::from_iter(unsaid.map(|failed| failed.message.clone()));
+        let mut summary: Vec<String> = unsaid.iter().map(|failed| failed.message.clone()).collect();
         if answer.first_risk().is_none() && failed.is_none() {
             summary.push(format!("{start}{}", phrasing::join_sentences(&describe_effects(self))));
         }
@@ -93,9 +93,10 @@ impl Report for NodeFailure {
 fn recovery_steps(doc: &NodeFailure) -> Vec<Step> {
     let nodes = phrasing::describe_nodes(&doc.nodes);
     let has_failed = doc.findings.iter().any(|finding| finding.code == Code::NodeNotResponding);
-    let when = match has_failed && doc.nodes.len() == 1 {
-        true => format!("To release the pods of {nodes}"),
-        false => format!("If you lose {nodes}"),
+    let when = if has_failed && doc.nodes.len() == 1 {
+        format!("To release the pods of {nodes}")
+    } else {
+        format!("If you lose {nodes}")
     };
     let mut steps = emergency_steps(&when, &doc.emergency_steps, &doc.after_repair);
     if doc.risks.iter().any(|risk| risk.cause == Cause::WebhookDeadlock) {

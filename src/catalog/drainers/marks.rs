@@ -88,9 +88,10 @@ impl Drainer {
     /// Returns the drainer's exclusion if the node carries it.
     pub(crate) fn exclusion_of(&self, snapshot: &Snapshot, node: &str) -> Option<Exclusion> {
         let (exclusion, meta) = (self.exclusion?, &snapshot.nodes.find("", node)?.metadata);
-        let value = match exclusion.is_label {
-            true => meta.labels.get_str(exclusion.key),
-            false => meta.annotations.get_str(exclusion.key),
+        let value = if exclusion.is_label {
+            meta.labels.get_str(exclusion.key)
+        } else {
+            meta.annotations.get_str(exclusion.key)
         };
         (value == Some("true")).then_some(exclusion)
     }

@@ -87,9 +87,15 @@ pub(crate) fn check_conditions(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         };
 
         let (name, kind) = (node.metadata.name.as_str(), condition.kind.as_str());
-        let keys = match lacks_network {
-            true => residents.get(name).map_or(&[][..], Vec::as_slice),
-            false => &[],
+        let (keys, consequence, step) = if lacks_network {
+            (
+                residents.get(name).map_or(&[][..], Vec::as_slice),
+                "its pods stay Ready, but other nodes may not reach them",
+                format!("repair the network plugin or the routes of {name}"),
+            )
+        } else {
+            let step = format!("find the cause of the {kind} of {name}");
+            (&[][..], "its pods may be evicted or may fail", step)
         };
         let severity = if keys.is_empty() { Severity::Info } else { Severity::AtRisk };
         let (object, message) = (object_ref("Node", "", name), format!("{name} reports {kind}"));
@@ -97,20 +103,13 @@ pub(crate) fn check_conditions(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             new_finding(Code::NodeUnhealthy, severity, Certainty::Certain, object.clone(), message)
                 .on_node(name)
                 .with_fact(format!("its condition {kind} is True"))
-                .with_consequence(match lacks_network {
-                    true => "its pods stay Ready, but other nodes may not reach them",
-                    false => "its pods may be evicted or may fail",
-                });
+                .with_consequence(consequence);
         if !condition.message.is_empty() {
             finding = finding.because(format!("its status says \"{}\"", quote(&condition.message)));
         } else if lacks_network {
             finding = finding.because("its pod network is not set up, although its pods are Ready");
         }
 
-        let step = match lacks_network {
-            true => format!("repair the network plugin or the routes of {name}"),
-            false => format!("find the cause of the {kind} of {name}"),
-        };
         let remedy = inspect(facts, step, &["describe", "node", name]);
         // A pod that is stuck because of pressure has the same fault, and so shares its block.
         let is_pressure = health::pressure(node) == Some(kind);

@@ -621,11 +621,13 @@ impl<'a> Assessment<'a> {
             finding.code == Code::RolloutStalls && finding.remedy.timing == RemedyTiming::First
         };
         let broken = findings.iter().filter(|finding| needs_repair(finding)).count();
-        header.assumed.extend((self.rows.len() > broken).then(|| Assumption {
-            what: "the new pods start and become Ready".to_owned(),
-            why: "a manifest does not tell whether its image exists and works".to_owned(),
-            basis: AssumptionBasis::Unknowable,
-        }));
+        if self.rows.len() > broken {
+            header.assumed.push(Assumption {
+                what: "the new pods start and become Ready".to_owned(),
+                why: "a manifest does not tell whether its image exists and works".to_owned(),
+                basis: AssumptionBasis::Unknowable,
+            });
+        }
         header.assumed.extend(self.assumptions.into_iter().chain(timeout_assumption));
 
         RolloutPreflight {

@@ -36,7 +36,7 @@ slim! {
     struct NodeStatus {
         /// Total resources that pods can request.
         allocatable: Shared<ResourceList>,
-        /// The same, with the devices that are unhealthy. Older snapshots lack it.
+        /// Total resources, including unhealthy devices. Older snapshots lack it.
         capacity: Shared<ResourceList>,
         /// Conditions, including `Ready`.
         conditions: Shared<Vec<NodeCondition>>,

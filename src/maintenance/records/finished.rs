@@ -1,4 +1,4 @@
-//! What a maintenance remembers of its finished nodes.
+//! The records that a maintenance keeps of its finished nodes.
 //!
 //! The progress has no room to repeat the name of each node. So a finished node's entry in the
 //! schedule holds this in place of its UID, which only a node before its work needs.

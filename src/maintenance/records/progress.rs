@@ -59,7 +59,7 @@ pub(crate) struct StepProgress {
     pub is_moving_models: bool,
     /// The node that `--resume` refers to.
     pub stopped_at: Option<String>,
-    /// What is wrong with that node, as a clause, while the run waits for its repair.
+    /// The fault of that node, as a clause, while the run waits for its repair.
     pub fault: Option<String>,
 }
 

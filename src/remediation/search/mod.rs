@@ -84,7 +84,7 @@ pub(crate) enum Purpose {
     Execution,
     /// It is for one node of `drain-plan`. It loosens no PDB of a workload with a stuck member.
     Step,
-    /// The same, before a run over a whole pool, which would evict a restarted pod again.
+    /// Like `Step`, but for a run over a whole pool, which would evict a restarted pod again.
     Run,
 }
 

@@ -26,7 +26,7 @@ const CONSEQUENCES: [&str; 2] = ["rollout-stalls", "pdb-blocks-drain"];
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Row {
     name: String,
-    /// What has become of the affected pods.
+    /// The state of the affected pods.
     pods: PodState,
     /// For how long that has been so.
     #[serde(default = "two_hours")]

@@ -270,7 +270,7 @@ mod tests {
             progress.step.stopped_at = Some("first".to_owned());
             resolve(&mut progress, how, &nodes());
             assert_eq!(phases(&progress), [Return, Drain]);
-            assert_eq!(Vec::from_iter(&progress.skipped).len(), usize::from(how == Resume::Skip));
+            assert_eq!(progress.skipped.len(), usize::from(how == Resume::Skip));
         }
     }
 

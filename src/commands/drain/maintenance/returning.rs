@@ -209,6 +209,9 @@ fn compare_replacement(
     }
 
     // The node that an autoscaler has removed may have been one of another pool.
-    let missing = Vec::from_iter(inventory.has_accelerators().then(|| Lack::new("an accelerator")));
-    (Comparison { missing, ..Comparison::default() }, None)
+    let mut comparison = Comparison::default();
+    if inventory.has_accelerators() {
+        comparison.missing.push(Lack::new("an accelerator"));
+    }
+    (comparison, None)
 }

@@ -68,12 +68,12 @@ impl Runner<'_> {
             WorkEnd::Replacement => format!("the replacement of {name}"),
             _ => format!("node {name}"),
         };
-        let names = Vec::from_iter(missing.iter().map(|lack| lack.name.as_str())).join(", ");
+        let names = missing.iter().map(|lack| lack.name.as_str()).collect::<Vec<_>>().join(", ");
         let others =
             self.step.recoveries.iter().filter(|(other, recovery)| {
                 *other != name && !recovery.comparison.missing.is_empty()
             });
-        let states = Vec::from_iter(missing.iter().map(Lack::with_state)).join(", ");
+        let states = missing.iter().map(Lack::with_state).collect::<Vec<_>>().join(", ");
         let wait = RepairWait {
             node: recovery
                 .and_then(|recovery| recovery.replacement.clone())
@@ -166,9 +166,9 @@ struct RepairWait {
     /// The nodes for which the run would wait next.
     others: Vec<String>,
     log: String,
-    /// What the progress records.
+    /// The clause that the progress records for `stuck`.
     fault: String,
-    /// Why the run stops.
+    /// The reason of the stop after the timeout.
     overdue: String,
 }
 
