@@ -174,6 +174,11 @@ impl Remedy {
         Self { text: text.into(), timing: RemedyTiming::First, ..Self::default() }
     }
 
+    /// Returns the start of a to-do that puts this repair before other steps.
+    pub(crate) fn before_other_steps(&self) -> String {
+        format!("{}. Then check again. If that cannot wait, ", self.text)
+    }
+
     /// Marks the remedy as one to apply after the drain.
     pub(crate) fn after_drain(self) -> Self {
         Self { timing: RemedyTiming::After, ..self }

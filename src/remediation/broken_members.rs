@@ -43,11 +43,7 @@ pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: 
         };
 
         let text = match finding.code {
-            // The to-do of a drain continues after this step, so later sentences would split it.
-            Code::PdbBlocksDrain => {
-                let step = repair.text.split(". ").next().unwrap_or_default();
-                format!("{}: {step}", finding.remedy.text)
-            }
+            Code::PdbBlocksDrain => format!("{}: {}", finding.remedy.text, repair.text),
             _ => repair.text.clone(),
         };
         let remedy = Remedy { text, timing: RemedyTiming::First, ..repair };

@@ -157,14 +157,14 @@ impl Prover for PlanParts<'_> {
                 && cure.advised_by.is_none()
                 && plan.is_some()
             {
-                cure.text = after_repair(repair, &cure.text);
+                cure.text = repair.before_other_steps() + &cure.text;
             }
             let mut remedies = hazards[0].problems.iter().map(|problem| &problem.finding.remedy);
             if let Some(remedy) = remedies.find(|remedy| remedy.timing == RemedyTiming::First)
                 && cure.advised_by.is_none()
                 && let Some(plan) = plan
             {
-                cure.text = after_repair(remedy, &plan::join_steps(plan));
+                cure.text = remedy.before_other_steps() + &plan::join_steps(plan);
                 parts.push(Part::new(hazards, cure));
                 continue;
             }
@@ -224,10 +224,6 @@ pub(super) fn risks(
         blocking.text.why = Some(join_clauses(&clauses));
     }
     risks
-}
-
-fn after_repair(repair: &Remedy, steps: &str) -> String {
-    format!("{}, then check again. If that cannot wait, {steps}", repair.text)
 }
 
 impl PlanParts<'_> {

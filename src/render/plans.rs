@@ -68,7 +68,7 @@ pub(super) fn only_uncordon(plan: &Plan) -> Option<(&PlanCommand, &[String])> {
 pub(crate) fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
     let mut remedies = findings.into_iter().filter(|it| it.affects_verdict()).map(|it| &it.remedy);
     let repair = remedies.find(|remedy| remedy.timing == RemedyTiming::First)?;
-    Some(format!("{}, then check again. If that cannot wait, ", repair.text))
+    Some(repair.before_other_steps())
 }
 
 /// Describes a plan's outcome: the remaining downtime and any other side effects.
