@@ -10,10 +10,10 @@ use serde::{Deserialize, Serialize};
 use crate::cluster::objects::{Node, Pod, ResourceList, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::accelerators::{device_family, is_accelerator};
-use crate::kubernetes::health;
 use crate::kubernetes::quantity::Quantity;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::workloads::replica_set;
+use crate::kubernetes::{autoscaling, health};
 
 use super::records::checksum;
 
@@ -26,6 +26,9 @@ pub(crate) struct Inventory {
     accelerators: BTreeMap<String, i64>,
     /// The other extended resources that were above 0.
     resources: BTreeSet<String>,
+    /// The label that names its pool, as `key=value`. Older records lack it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pool: Option<String>,
 }
 
 /// A node as it is now.
@@ -85,6 +88,7 @@ impl Inventory {
             daemon_sets: ready.map(|(name, pod)| (name, containers_checksum(pod))).collect(),
             accelerators: working_accelerators(view.node),
             resources: resources.map(ToString::to_string).collect(),
+            pool: autoscaling::pool_label(view.node),
         }
     }
 

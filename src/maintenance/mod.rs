@@ -15,6 +15,7 @@ pub(crate) mod each_failure;
 pub(crate) mod inventory;
 pub(crate) mod next_action;
 pub(crate) mod records;
+pub(crate) mod replacements;
 pub(crate) mod stuck;
 pub(crate) mod view_failures;
 mod window;

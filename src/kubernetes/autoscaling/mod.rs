@@ -95,6 +95,18 @@ pub(crate) fn is_in_managed_pool(node: &Node) -> bool {
     CLOUD_POOLS.iter().chain([&KARPENTER_POOL]).any(|key| node.metadata.labels.contains_key(*key))
 }
 
+/// Returns the label that names the pool of a node, as `key=value`. Clusters without a cloud's label
+/// often have one of their own, such as `pool` or `kops.k8s.io/instancegroup`.
+pub(crate) fn pool_label(node: &Node) -> Option<String> {
+    let labels = &node.metadata.labels;
+    let known = CLOUD_POOLS.into_iter().chain([KARPENTER_POOL]);
+    let own = labels.iter().map(|(key, _)| key.as_str()).filter(|key| {
+        let name = key.trim_end_matches("-name");
+        name.ends_with("pool") || name.ends_with("group")
+    });
+    known.chain(own).find_map(|key| Some(format!("{key}={}", labels.get_str(key)?)))
+}
+
 /// Returns whether the cluster is GKE or AKS, whose Cluster Autoscaler runs outside the cluster.
 pub(crate) fn may_hide_autoscaler(snapshot: &Snapshot) -> bool {
     let mut labels = snapshot.nodes.loaded().iter().map(|node| &node.metadata.labels);
@@ -178,6 +190,22 @@ mod tests {
                     {{name: {name}}}"
         )))
         .map(|it| it.title().to_owned())
+    }
+
+    #[test]
+    fn a_pool_is_named_by_the_label_of_a_cloud_or_by_a_similar_one() {
+        for (labels, expected) in [
+            ("a-pool: x, karpenter.sh/nodepool: gpu", Some("karpenter.sh/nodepool=gpu")),
+            ("alpha.eksctl.io/nodegroup-name: a", Some("alpha.eksctl.io/nodegroup-name=a")),
+            ("pool: a, zone: b", Some("pool=a")),
+            ("zone: b", None),
+        ] {
+            let node = format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: n, labels: {{{labels}}}}}}}"
+            );
+            let cluster = crate::kubernetes::testing::snapshot(&node);
+            assert_eq!(pool_label(&cluster.nodes.loaded()[0]).as_deref(), expected);
+        }
     }
 
     #[test]

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::object_change::is_name;
-use crate::kubernetes::{selectors, taints};
+use crate::kubernetes::{autoscaling, selectors, taints};
 use crate::maintenance::inventory::Inventory;
 
 use super::progress::Progress;
@@ -140,9 +140,13 @@ impl Progress {
         self.inventories.get(entry.inventory?)
     }
 
-    /// Returns whether a node matches the run's selector. A replacement need not, because the selector
-    /// may name the old version.
-    pub(crate) fn is_in_pool(&self, node: &Node) -> bool {
+    /// Returns the names of the nodes that have replaced finished ones.
+    pub(crate) fn replacements(&self) -> impl Iterator<Item = &str> {
+        self.finished_entries().filter_map(|(_, entry)| entry.replacement)
+    }
+
+    /// Returns whether a node matches the run's selector, if it has one.
+    pub(crate) fn selects(&self, node: &Node) -> bool {
         let selector = self.selector.as_ref();
         selector.is_none_or(|selector| selectors::matches(selector, &node.metadata.labels))
     }
@@ -166,9 +170,15 @@ impl Progress {
                 (!node.is_ready() || lacks_accelerators) && !taints::is_being_removed(node)
             };
             // A node of another pool may have joined first, and the real replacement later.
-            let is_doubtful = entry.replacement.is_some() && !self.is_in_pool(node);
-            let others = if is_doubtful { &spare[..] } else { &[] };
-            let Some(node) = [node].iter().chain(others).copied().find(has_failed) else {
+            let pool = inventory.and_then(|own| own.pool.clone());
+            let is_in_pool = |node: &Node| {
+                self.selects(node) && (pool.is_none() || autoscaling::pool_label(node) == pool)
+            };
+            let mut suspects = vec![node];
+            if entry.replacement.is_some() && !is_in_pool(node) {
+                suspects.extend(spare.iter().filter(|node| is_in_pool(node)));
+            }
+            let Some(node) = suspects.into_iter().find(has_failed) else {
                 continue;
             };
 
@@ -185,13 +195,11 @@ impl Progress {
         failed
     }
 
-    /// Returns the nodes of the pool that have joined during the run, and count as no replacement.
+    /// Returns the nodes that have joined during the run, and count as no replacement.
     fn unclaimed_new_nodes<'a>(&self, nodes: &'a Snapshot) -> Vec<&'a Node> {
-        let claimed =
-            BTreeSet::from_iter(self.finished_entries().filter_map(|(_, own)| own.replacement));
+        let claimed: BTreeSet<&str> = self.replacements().collect();
         let unclaimed = nodes.nodes.loaded().iter().filter(|node| {
             node.metadata.creation_timestamp.get() > Some(self.started)
-                && self.is_in_pool(node)
                 && !claimed.contains(node.metadata.name.as_str())
         });
         unclaimed.collect()
@@ -311,10 +319,17 @@ mod tests {
                  {{nvidia.com/gpu: '{gpus}'}}, conditions: [{{type: Ready, status: 'True'}}]}}}}\n---\n"
             )
         };
-        for (first_pool, expected) in [("other", vec!["late"]), ("gpu", vec![])] {
+        for (has_selector, first_pool, expected) in
+            [(true, "other", vec!["late"]), (false, "other", vec!["late"]), (true, "gpu", vec![])]
+        {
             let mut progress = new_run(&["a".to_owned()]);
-            progress.selector = selectors::parse("pool=gpu").ok();
             begin_step(&mut progress, 1);
+            if has_selector {
+                progress.selector = selectors::parse("pool=gpu").ok();
+            } else {
+                let node = progress.step.nodes.get_mut("a").unwrap();
+                node.inventory.as_mut().unwrap().pool = Some("pool=gpu".to_owned());
+            }
             progress.remember_finished("a", Some("first"));
             end_step(&mut progress);
 

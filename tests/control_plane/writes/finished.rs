@@ -17,7 +17,10 @@ pub const SCENARIOS: &[Scenario] = &[
     ("finished-loses-gpus", "", loses_gpus),
     ("finished-replacement-dies", "", replacement_dies),
     ("finished-dies-in-next-drain", "web:aabbcc", dies_in_next_drain),
+    ("finished-two-break", "", two_break),
     ("finished-healthy", "", healthy),
+    ("finished-other-pool-grows", "", other_pool_grows),
+    ("finished-moves-to-other-pool", "", moves_to_other_pool),
 ];
 
 /// Returns the arguments of a run whose work waits until `release` has been called for its node.
@@ -93,6 +96,65 @@ fn replacement_dies(scene: &Scene<'_>) -> Step {
 
     finish(running).expect(1, &format!("node d has replaced {first}, but is not Ready"))?;
     ensure(worked(scene).len() == 2, "the third node got the work")
+}
+
+/// Puts a and b into the pool `blue`, and c into `green`. Then starts to replace a and b.
+fn replace_blue_pool(scene: &Scene<'_>, timeout: &str) -> Result<RunningCommand, String> {
+    scene.admin("kubectl label node a b pool=blue && kubectl label node c pool=green")?;
+    let flags = format!("--until replaced --yes --return-timeout {timeout}");
+    Ok(scene.plugin(&format!("drain a b {flags} --exec '{NOTE_WORK}'")))
+}
+
+fn add_node(scene: &Scene<'_>, name: &str, pool: &str) -> Step {
+    let mut node = scene.get("c");
+    node["metadata"] = json!({"name": name, "labels": {"pool": pool}});
+    scene.write("node.json", &node);
+    scene.admin("kubectl create --validate=false -f node.json").map(drop)
+}
+
+/// A node of another pool joins first, and the real replacement never becomes Ready.
+fn other_pool_grows(scene: &Scene<'_>) -> Step {
+    let running = replace_blue_pool(scene, "30s")?;
+    let first = until_working(scene, 1)?;
+    add_node(scene, "x", "green")?;
+    scene.admin(&format!("kubectl delete node {first}"))?;
+    until_printed(&running, "x is in another pool")?;
+
+    let unready = json!({"conditions": [{"type": "Ready", "status": "False"}]});
+    let node = json!({"metadata": {"name": "d", "labels": {"pool": "blue"}}, "status": unready});
+    scene.api.post("/api/v1/nodes", &node).expect("a node");
+    scene.kubelets.make_unresponsive(scene.api, "d");
+    finish(running).expect(1, &format!("{first} has no Ready replacement"))?;
+    expect_worked(scene, &first)
+}
+
+/// The work moves the capacity to another pool. The run waits for its own pool only once.
+fn moves_to_other_pool(scene: &Scene<'_>) -> Step {
+    let running = replace_blue_pool(scene, "20s")?;
+    for (count, new) in [(1, "x"), (2, "y")] {
+        let old = until_working(scene, count)?;
+        add_node(scene, new, "green")?;
+        scene.admin(&format!("kubectl delete node {old}"))?;
+    }
+
+    let result = finish(running);
+    result.expect(0, "x is in another pool")?;
+    result.expect(0, "DONE 2 nodes")?;
+    ensure(!result.output.contains("y is in another pool"), "the run has waited twice")
+}
+
+fn two_break(scene: &Scene<'_>) -> Step {
+    let (running, [first, second]) = until_second_work(scene, &paced("a b c"))?;
+    release(scene, &second);
+    let third = until_working(scene, 3)?;
+    for node in [&first, &second] {
+        scene.kubelets.make_unresponsive(scene.api, node);
+    }
+    release(scene, &third);
+
+    let result = finish(running);
+    result.expect(1, &format!("{first} is finished, but is not Ready"))?;
+    result.expect(1, &format!("Also broken: {second}"))
 }
 
 fn dies_in_next_drain(scene: &Scene<'_>) -> Step {

@@ -122,13 +122,7 @@ impl Runner<'_> {
         awaited.sort_by_key(|(_, _, inventory)| !inventory.has_accelerators());
 
         let replaces = self.args.maintenance.work_end() == WorkEnd::Replacement;
-        let mut new_nodes: Vec<&Node> =
-            if replaces { self.new_nodes().collect() } else { Vec::new() };
-        // Other pools may grow meanwhile. Their nodes count only if this one has too few new ones.
-        let own_count = new_nodes.iter().filter(|node| self.progress.is_in_pool(node)).count();
-        if own_count >= awaited.len() {
-            new_nodes.retain(|node| self.progress.is_in_pool(node));
-        }
+        let mut new_nodes = if replaces { self.new_nodes().candidates } else { Vec::new() };
         let own = awaited.iter().map(|(name, ..)| *name);
         let names = own.chain(new_nodes.iter().map(|node| &node.metadata.name));
         let mut lists: Vec<_> = names.map(|name| (Kind::Pod, Scope::Node(name.clone()))).collect();

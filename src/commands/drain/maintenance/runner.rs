@@ -6,7 +6,6 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
-use crate::cluster::objects::Node;
 use crate::commands::drain::DrainArgs;
 use crate::commands::execution::checks::Question;
 use crate::commands::execution::child::KubectlRunner;
@@ -22,6 +21,7 @@ use crate::maintenance::next_action::{self, NextAction, NodeChange, NodeFacts, W
 use crate::maintenance::records::progress::{
     self, NodePhase, NodeProgress, Progress, StepProgress,
 };
+use crate::maintenance::replacements::NewNodes;
 
 use super::cluster::LiveNodes;
 use super::done_file::DoneFile;
@@ -68,6 +68,8 @@ pub(super) struct StepMemory {
     pub heartbeats: BTreeMap<String, Heartbeats>,
     /// The nodes whose kubelet has reported since then.
     pub alive: BTreeSet<String>,
+    /// The number of removed nodes, and the time at which the last of them was seen to be gone.
+    removal: Option<(usize, Instant)>,
     pub recoveries: BTreeMap<String, Recovery>,
     /// Whether all nodes have had their DaemonSets and devices again.
     pub is_recovered: bool,
@@ -221,6 +223,7 @@ impl<'a> Runner<'a> {
             self.start().await?;
         }
 
+        self.observe_removals();
         self.observe_kubelets().await?;
         self.observe_recovery().await?;
 
@@ -345,20 +348,38 @@ impl<'a> Runner<'a> {
         actions.into_iter().min()
     }
 
-    fn has_replacements(&self) -> bool {
+    fn count_removed_nodes(&self) -> usize {
         let Progress { step, deleted, .. } = &self.progress;
         let removed = step.nodes.iter().filter(|(name, node)| {
             !deleted.contains(name)
                 && NodeChange::between(node, self.cluster.node(name)).is_removal()
         });
-        self.new_nodes().filter(|node| node.is_ready()).count() >= removed.count()
+        removed.count()
     }
 
-    /// Returns the nodes that have joined during the step. They need not match the selector, which
-    /// may name the old version.
-    pub(super) fn new_nodes(&self) -> impl Iterator<Item = &Node> {
-        let nodes = self.cluster.snapshot.nodes.loaded().iter();
-        nodes.filter(|node| node.metadata.creation_timestamp.get() > self.progress.step.newest_node)
+    fn has_replacements(&self) -> bool {
+        let ready = self.new_nodes().candidates.into_iter().filter(|node| node.is_ready());
+        ready.count() >= self.count_removed_nodes()
+    }
+
+    /// Returns how long the run waits for a new node of its own pool before it accepts another.
+    pub(super) fn own_pool_patience(&self) -> Duration {
+        self.args.maintenance.return_timeout() / 3
+    }
+
+    pub(super) fn new_nodes(&self) -> NewNodes<'_> {
+        let waited = self.step.removal.map(|(_, since)| since.elapsed());
+        let has_waited = waited > Some(self.own_pool_patience());
+        let needed = self.count_removed_nodes();
+        NewNodes::find(&self.progress, &self.cluster.snapshot, needed, has_waited)
+    }
+
+    /// Restarts the wait for the own pool whenever another node has been removed.
+    fn observe_removals(&mut self) {
+        let count = self.count_removed_nodes();
+        if count > self.step.removal.map_or(0, |(known, _)| known) {
+            self.step.removal = Some((count, Instant::now()));
+        }
     }
 
     fn label_step(&self) {

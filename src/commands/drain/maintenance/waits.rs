@@ -41,8 +41,13 @@ impl Runner<'_> {
             awaited
         };
 
+        let waited = self.step.log_wait(text);
+        if event == NodeEvent::Replacement {
+            self.log_deferred_nodes();
+        }
+
         let timeout = self.args.maintenance.return_timeout();
-        if self.step.log_wait(text) > timeout {
+        if waited > timeout {
             let stop =
                 self.stop_at(name, format!("node {name} {overdue} after {}", format_time(timeout)));
             return Err(if is_missing {
@@ -53,6 +58,17 @@ impl Runner<'_> {
         }
         tokio::time::sleep(NODE_POLL_INTERVAL).await;
         Ok(())
+    }
+
+    fn log_deferred_nodes(&mut self) {
+        let patience = format_time(self.own_pool_patience());
+        let deferred = self.new_nodes().deferred;
+        let names: Vec<String> = deferred.iter().map(|node| node.metadata.name.clone()).collect();
+        for name in names {
+            self.step.log_wait(&format!(
+                "{name} is in another pool, so it counts only if the old node's pool gets no new node within {patience}"
+            ));
+        }
     }
 
     async fn wait_for_recovery(&mut self, name: &str) -> Result<(), Stop> {
