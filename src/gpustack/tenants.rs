@@ -160,7 +160,8 @@ pub(crate) fn has_kueue_finalizer(pod: &Pod) -> bool {
 /// (`pkg/controller/jobs/pod/pod_controller.go`, FindMatchingWorkloads). The pods of built-in
 /// controllers and of GPUStack have rules of their own.
 pub(crate) fn holding_pod_group(pod: &Pod) -> Option<&str> {
-    let group = pod.metadata.labels.get_str(POD_GROUP_LABEL)?;
+    // Since 0.18, it may be an annotation (`pkg/util/pod/pod.go`).
+    let group = pod.metadata.mark(POD_GROUP_LABEL)?;
     let has_own_rule = pod.metadata.controller().is_some_and(workloads::is_built_in)
         || classify_tenant(pod).is_some();
     (has_kueue_finalizer(pod) && !has_own_rule).then_some(group)

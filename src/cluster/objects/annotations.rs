@@ -61,6 +61,7 @@ const RETAINED_ANNOTATIONS: &[&str] = &[
     LAST_APPLIED_ANNOTATION,
     OPENSHIFT_RELEASE_ANNOTATION,
     "kubernetes.io/config.mirror",
+    "kueue.x-k8s.io/pod-group-name",
     "kustomize.toolkit.fluxcd.io/force",
     "kustomize.toolkit.fluxcd.io/prune",
     "kustomize.toolkit.fluxcd.io/reconcile",
