@@ -14,10 +14,12 @@ pub(crate) struct Chart {
     checked: (Version, Version),
     /// The subcharts that have workloads or Services.
     subcharts: &'static [&'static str],
+    /// The versions whose templates ignore one of the keys.
+    faulty: &'static [Version],
 }
 
 const fn chart(name: &'static str, oldest: Version, newest: Version) -> Chart {
-    Chart { name, checked: (oldest, newest), subcharts: &[] }
+    Chart { name, checked: (oldest, newest), subcharts: &[], faulty: &[] }
 }
 
 /// argoproj/argo-helm: `charts/argo-cd`.
@@ -43,8 +45,9 @@ pub(super) const VAULT: Chart = chart("vault", (0, 27), (0, 34));
 const KUEUE: Chart = chart("kueue", (0, 9), (0, 18));
 /// kubernetes-sigs/node-feature-discovery: `deployment/helm/node-feature-discovery`.
 const NFD: Chart = chart("node-feature-discovery", (0, 18), (0, 19));
-/// kubernetes-csi/csi-driver-nfs: `charts`.
-const NFS: Chart = chart("csi-driver-nfs", (4, 6), (4, 13));
+/// kubernetes-csi/csi-driver-nfs: `charts`. In 4.9.0, `templates/csi-nfs-controller.yaml` drops any
+/// `controller.affinity`.
+const NFS: Chart = Chart { faulty: &[(4, 9)], ..chart("csi-driver-nfs", (4, 6), (4, 13)) };
 
 /// Returns the public chart of a component that GPUStack's operator bundles.
 pub(crate) const fn of_component(id: ComponentId) -> Option<&'static Chart> {
@@ -69,7 +72,8 @@ impl Chart {
     fn has_keys(&self, version: Version) -> bool {
         let (oldest, newest) = self.checked;
         // Some charts have 0.0.0 in git, and get their version when they are packaged.
-        version == (0, 0) || version >= oldest && version.0 <= newest.0
+        version == (0, 0)
+            || version >= oldest && version.0 <= newest.0 && !self.faulty.contains(&version)
     }
 }
 
@@ -96,6 +100,8 @@ mod tests {
             assert_eq!(ARGO_CD.is_top_level(&[label]), expected, "{label}");
         }
         assert!(CERT_MANAGER.is_top_level(&["cert-manager-v1.16.2"]));
+        assert!(!NFS.is_top_level(&["csi-driver-nfs-v4.9.0"]));
+        assert!(NFS.is_top_level(&["csi-driver-nfs-4.10.0"]));
     }
 
     #[test]
