@@ -67,6 +67,13 @@ impl Rollout {
         }
     }
 
+    /// Returns whether it may be a rollback to a ControllerRevision, which is not read.
+    pub(super) fn may_reuse_revision(&self) -> bool {
+        !matches!(self.workload, Workload::Deployment(_))
+            && self.previous.is_some()
+            && !self.keeps_template()
+    }
+
     /// Returns the object that the pods belong to.
     pub(crate) fn owner(&self) -> WorkloadKey {
         self.hook.clone().unwrap_or_else(|| self.key())

@@ -302,7 +302,11 @@ impl GroupRun<'_> {
     /// Returns why the API server rejects the ReplicaSet or the ControllerRevision now.
     fn revision_rejection(&self, rollout: usize) -> Option<Stall> {
         let webhook = self.unavailable_webhook(rollout, Stage::Revision);
-        webhook.or_else(|| self.model.rollouts[rollout].full_quota.clone())
+        let model = &self.model.rollouts[rollout];
+        if self.luck == Luck::Best && model.plan.rollout.may_reuse_revision() {
+            return webhook;
+        }
+        webhook.or_else(|| model.full_quota.clone())
     }
 
     /// Returns why the API server rejects a pod now.
