@@ -271,6 +271,7 @@ impl Account {
             }
             self.summary.dropped_values.extend_from_slice(&release.dropped_values);
             self.effects.releases.extend(waiting::helm_run(manifests, release, after));
+            self.effects.findings.extend(waiting::storage_quota_finding(release, after));
         }
     }
 

@@ -242,7 +242,7 @@ impl<'a> Staging<'a> {
         self.snapshot.assumptions.extend(assumed.into_iter().chain(fields.assumptions));
         let Account { summary, mut effects, mut gaps, .. } = self.account;
         gaps.append(&mut fields.gaps);
-        effects.findings = fields.findings;
+        effects.findings.extend(fields.findings);
         effects.configured = apply::store_all(&self.snapshot, &self.withheld)?.0;
         Ok(Change {
             summary: Some(summary),

@@ -1,11 +1,15 @@
-//! Collects what Helm waits for before it reports success (`pkg/kube/ready.go`,
+//! Collects what Helm needs and waits for before it reports success (`pkg/kube/ready.go`,
 //! `pkg/kube/statuswait.go`).
 
 use serde_json::Value;
 
 use crate::checks::rollout::{Awaited, HelmRun};
+use crate::checks::{new_finding, object_ref};
 use crate::cluster::change_lookups::Readiness;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::kubernetes::pod_admission::quota;
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 
 use super::claims::NO_PROVISIONER;
@@ -29,6 +33,25 @@ pub(super) fn helm_run(
         is_install: release.is_install,
         awaited: awaited.collect(),
     })
+}
+
+/// Reports a quota that has no room for the Secret in which Helm stores the new revision. Helm first
+/// deletes an old one if it has ten (`pkg/storage/storage.go`), so the failure is only possible.
+pub(super) fn storage_quota_finding(release: &Release, snapshot: &Snapshot) -> Option<Finding> {
+    let (namespace, name) = (&release.namespace, &release.name);
+    let mut resources = ["secrets", "count/secrets"].into_iter();
+    let (quota, resource) = resources.find_map(|resource| {
+        Some((&quota::exhausted_by(snapshot, namespace, resource, 1)?.metadata.name, resource))
+    })?;
+
+    let object = object_ref("ResourceQuota", namespace, quota);
+    let message = format!("Helm may fail to store release {name}");
+    let finding =
+        new_finding(Code::RolloutRejected, Severity::AtRisk, Certainty::Possible, object, message)
+            .because(format!("each revision needs a Secret, and quota {quota} allows no more"))
+            .with_fact(format!("{resource} of quota {quota} is used up"))
+            .with_consequence("Helm stops before it changes anything");
+    Some(finding.with_remedy(Remedy::new(format!("raise {resource} of quota {quota} by 1"))))
 }
 
 fn awaited(
