@@ -70,5 +70,8 @@ fn block(finding: &Finding, options: &PageOptions) -> RiskBlock {
         block.excerpt.clone_from(&finding.location);
         block.fix = Fixes::new(options).of_cure(&Cure::from_remedy(finding, &finding.remedy), "it");
     }
+    for step in block.fix.iter_mut().filter(|step| !step.values.is_empty()) {
+        "Put this into the file".clone_into(&mut step.heading);
+    }
     block
 }

@@ -362,7 +362,8 @@ fn fault_to_finding(sources: &[SourceFile], fault: Fault) -> Finding {
             .into_iter()
             .collect(),
         consequence: fault.consequence,
-        remedy: Remedy::new(fault.advice).with_values_key(fault.setting),
+        remedy: Remedy::new(fault.advice)
+            .with_values(fault.setting.iter().chain(&fault.more_settings)),
         location: Some(Location {
             file: source.name.clone(),
             line: excerpt.line,

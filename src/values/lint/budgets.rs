@@ -1,6 +1,7 @@
 //! Lints PDBs that are missing, never allow an eviction, or are rejected by the API server.
 
 use crate::document::codes::Code;
+use crate::document::finding::Severity;
 use crate::document::helm_values::HelmSetting;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::settings::budget_setting;
@@ -8,13 +9,43 @@ use crate::values::reader::{YamlData, YamlNode};
 
 use super::{ConfiguredChart, Fault, TextEdit};
 
-/// Appends the PDB faults to `faults`.
+/// Appends the PDB faults to `faults`, which already has those of wrong keys.
 pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
-    faults.extend(
-        chart
-            .enabled_components()
-            .filter_map(|id| invalid_or_blocking_pdb(chart, id).or_else(|| missing_pdb(chart, id))),
-    );
+    for id in chart.enabled_components() {
+        let mut fault = invalid_or_blocking_pdb(chart, id, chart.replicas(id));
+        let blocks = fault.as_ref().is_some_and(|own| own.code == Code::ValuesBudgetBlocks);
+        if blocks && let Some((cause, replicas)) = misspelt_replicas(chart, id, faults) {
+            cause.severity = Severity::Unsafe;
+            cause.consequence =
+                "one replica runs, so its PDB never allows an eviction, and drains hang".to_owned();
+            fault = invalid_or_blocking_pdb(chart, id, replicas);
+        }
+        faults.extend(fault.or_else(|| missing_pdb(chart, id)));
+    }
+}
+
+/// Returns the fault of a key that was meant to set several replicas, and their number.
+fn misspelt_replicas<'f>(
+    chart: &ConfiguredChart<'_>,
+    id: ComponentId,
+    faults: &'f mut [Fault],
+) -> Option<(&'f mut Fault, i64)> {
+    let key = id.info().replicas_key;
+    if chart.get(key).is_some() {
+        return None;
+    }
+    let fault = faults.iter_mut().find(|fault| fault.intended_path.as_deref() == Some(key))?;
+    let replicas = chart.values.get(&fault.path)?.value.as_integer()?;
+    (replicas > 1).then_some((fault, replicas))
+}
+
+/// Returns the setting with which a PDB still allows an eviction with fewer replicas, if it needs one.
+pub(super) fn for_fewer_replicas(
+    chart: &ConfiguredChart<'_>,
+    id: ComponentId,
+    replicas: u32,
+) -> Option<HelmSetting> {
+    invalid_or_blocking_pdb(chart, id, replicas.into())?.setting
 }
 
 /// Reports multiple replicas without a PDB, which a drain may evict all at once.
@@ -92,7 +123,11 @@ fn pdb_keys(id: ComponentId) -> Option<PdbKeys> {
 }
 
 /// Reports an enabled PDB that is invalid or never allows an eviction.
-fn invalid_or_blocking_pdb(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
+fn invalid_or_blocking_pdb(
+    chart: &ConfiguredChart<'_>,
+    id: ComponentId,
+    replicas: i64,
+) -> Option<Fault> {
     let keys = pdb_keys(id)?;
     let info = id.info();
     let title = info.title;
@@ -103,7 +138,6 @@ fn invalid_or_blocking_pdb(chart: &ConfiguredChart<'_>, id: ComponentId) -> Opti
     let nfd = matches!(id, ComponentId::NfdMaster | ComponentId::NfdGc);
     let min = chart.get(keys.min);
     let max = chart.get(keys.max).filter(|entry| nfd && entry.value.data != YamlData::Null);
-    let replicas = chart.replicas(id);
     let blocks = "every drain of a node with one of them hangs, until the PDB is changed";
     let wanted = match (min.map(|entry| &entry.value), max) {
         (Some(YamlNode { data: YamlData::Null, .. }), Some(max)) => {

@@ -47,6 +47,8 @@ pub struct Fault {
     pub span: Span,
     /// The dotted path of the key.
     pub path: String,
+    /// The path that a wrong key was meant to be.
+    intended_path: Option<String>,
     /// A one-sentence description of the problem.
     pub message: String,
     pub renders: String,
@@ -56,6 +58,8 @@ pub struct Fault {
     pub advice: String,
     /// The correct setting.
     pub setting: Option<HelmSetting>,
+    /// The settings that have to change with it.
+    pub more_settings: Vec<HelmSetting>,
     /// Edits that fix the file, if the fix is unambiguous.
     pub edits: Vec<TextEdit>,
 }
@@ -142,7 +146,7 @@ impl Fault {
             return;
         }
         self.path = location.full_key(&self.path);
-        if let Some(setting) = &mut self.setting {
+        for setting in self.setting.iter_mut().chain(&mut self.more_settings) {
             setting.path = location.full_key(&setting.path);
         }
     }
@@ -162,13 +166,19 @@ impl Fault {
             severity,
             span: at,
             path: path.into(),
+            intended_path: None,
             message: message.into(),
             renders: String::new(),
             consequence: String::new(),
             advice: String::new(),
             setting: None,
+            more_settings: Vec::new(),
             edits: Vec::new(),
         }
+    }
+
+    fn meant_as(self, path: &str) -> Self {
+        Self { intended_path: Some(path.to_owned()), ..self }
     }
 
     fn with_info_severity(self) -> Self {

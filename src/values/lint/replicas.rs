@@ -1,14 +1,15 @@
 //! Lints replica counts that conflict with the available nodes, host ports or the rollout strategy.
 
 use crate::document::codes::Code;
-use crate::document::helm_values::HelmSetting;
+use crate::document::helm_values::{HelmSetting, HelmValue};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install;
+use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::gpustack::values::settings::replicas_setting;
 use crate::values::reader::MapEntry;
 
 use super::spread::{Separation, node_separation};
-use super::{ConfiguredChart, Fault, NodeInfo};
+use super::{ConfiguredChart, Fault, NodeInfo, budgets};
 
 const NFS: ComponentId = ComponentId::NfsController;
 
@@ -122,10 +123,34 @@ fn too_many_replicas(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fau
         info.title
     ));
     let suggested = u32::try_from(nodes.max(1)).ok()?;
-    let fault = fault.with_advice(
-        "run as many as there are nodes, or make the constraint a preference (ScheduleAnyway)",
-    );
-    Some(fault.with_setting(Some(replicas_setting(id, suggested))))
+    let fault = fault
+        .with_advice("run as many as there are nodes, or use ScheduleAnyway and remove minDomains");
+    let more_settings = [
+        budgets::for_fewer_replicas(chart, id, suggested),
+        lower_min_domains(chart, id, suggested),
+    ];
+    Some(Fault {
+        more_settings: more_settings.into_iter().flatten().collect(),
+        ..fault.with_setting(Some(replicas_setting(id, suggested)))
+    })
+}
+
+/// Returns the spread constraints with a `minDomains` over nodes of at most `nodes`, if one is higher.
+fn lower_min_domains(
+    chart: &ConfiguredChart<'_>,
+    id: ComponentId,
+    nodes: u32,
+) -> Option<HelmSetting> {
+    let key = id.info().spread_key?;
+    let stated = chart.get(key)?.value.to_json();
+    let mut constraints = stated.clone();
+    for constraint in constraints.as_array_mut()? {
+        let is_higher = constraint["minDomains"].as_u64() > Some(nodes.into());
+        if is_higher && constraint["topologyKey"] == HOSTNAME_LABEL {
+            constraint["minDomains"] = nodes.into();
+        }
+    }
+    (constraints != stated).then(|| HelmSetting::new(key, HelmValue::from(&constraints)))
 }
 
 /// Reports extra worker replicas if the cluster calls the worker at one external address, so that

@@ -178,6 +178,7 @@ impl ShapeChecker<'_> {
         let fault =
             Fault::at(code_for_path(path, Code::ValuesWrongKey), entry.span, path, String::new());
         let fault = fault
+            .meant_as(intended)
             .with_rendered(describe_default(path, intended))
             .with_consequence(consequence_if_unset(intended));
         let [path, target] = [path, intended].map(|it| self.chart.full_key(it));
@@ -316,6 +317,7 @@ impl ShapeChecker<'_> {
         };
         self.faults.push(
             fault
+                .meant_as(&intended)
                 .with_consequence(consequence_if_unset(&intended))
                 .with_advice(fix)
                 .with_edit(rename.flatten()),

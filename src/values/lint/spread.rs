@@ -61,13 +61,21 @@ fn rejection_reason(item: &YamlNode, (key, mode): (&str, &str), repeated: bool) 
             "a constraint needs a whenUnsatisfiable: DoNotSchedule or ScheduleAnyway".to_owned(),
         );
     }
+    if let Some(count) = item.find(&["minDomains"]).and_then(YamlNode::as_integer) {
+        if count < 1 {
+            return Some("minDomains has to be 1 or more".to_owned());
+        }
+        if mode != "DoNotSchedule" {
+            return Some("minDomains needs whenUnsatisfiable: DoNotSchedule".to_owned());
+        }
+    }
     repeated.then(|| format!("there is another {mode} constraint on {key}"))
 }
 
 fn rejected_constraint(item: &YamlNode, path: &str, why: &str) -> Fault {
     Fault::at(Code::ValuesRefused, item.span, path, why)
         .with_consequence("the API server rejects the Deployment, and the install or upgrade fails")
-        .with_advice("complete the constraint, or remove it")
+        .with_advice("correct the constraint, or remove it")
 }
 
 /// Reports a constraint whose label selector is missing, empty or selects the wrong pods.
