@@ -156,6 +156,9 @@ pub struct Remedy {
     /// An alternative that avoids the problem but has no command, such as adding a node.
     #[serde(skip)]
     pub alternative: Option<String>,
+    /// The Service of a webhook that is down already, if its repair is the remedy.
+    #[serde(skip)]
+    pub broken_service: Option<Box<ObjectRef>>,
 }
 
 impl Remedy {

@@ -50,6 +50,18 @@ pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: 
         *finding = finding.clone().with_remedy(remedy).with_fault(&why);
     }
     findings.extend(all);
+    advise_on_webhooks(findings, context, kubectl);
+}
+
+/// Gives the pods that a webhook rejects the fix of its outage, such as a scale-up from 0.
+fn advise_on_webhooks(findings: &mut Findings, context: FixContext<'_>, kubectl: &CommandBuilder) {
+    let outages =
+        LazyCell::new(|| present::outages(context.snapshot, context.installs.first(), kubectl));
+    findings.set_advice(|finding| {
+        let service = finding.remedy.broken_service.as_deref().filter(|_| finding.fix.is_none())?;
+        let fix = outages.iter().find(|outage| outage.object == *service)?.fix.as_deref()?;
+        Some(Remedy { timing: RemedyTiming::First, ..remedies::from_fix(fix, kubectl) }.into())
+    });
 }
 
 /// Returns the workloads that already lack a pod, and lose another because a plan loosens their PDB.

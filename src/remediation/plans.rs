@@ -187,6 +187,10 @@ fn search_plans(
         // Report the reasons for the best plan, which is the first.
         if plans.is_empty() && !evaluation.problems.is_solved() {
             document.no_way_out = reasons::no_fix_reasons(&search, &evaluation);
+            for reason in &mut document.no_way_out {
+                let mut shown = document.findings.iter().filter(|own| own.affects_verdict());
+                reason.repeats_finding = shown.any(|finding| finding.message == reason.why);
+            }
         }
         // Reject a scale-up that leaves pods of other workloads without a node.
         let crowds_out = problems.unfinished == 0

@@ -13,6 +13,14 @@ run:
     service: {ports: [{port: 443}]}
   shop/web: {on: [n1, n2]}
 cases:
+  a drain advises the scale-up:
+    ask: [n2]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [replacement-not-created]
+    shows: [kubectl scale deployment/kueue-controller-manager]
+    hides: [No plan was found]
   more nodes do not help:
     ask: [node-failure, --each]
     verdict: at-risk

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::checks::join_names;
+use crate::checks::{join_names, object_ref};
 use crate::document::finding::Remedy;
 use crate::fixes::repair;
 use crate::simulation::eviction::api_call::ApiCall;
@@ -66,7 +66,8 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
         let pods = (!namespace.is_empty()).then(|| {
             context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"])
         });
-        Some(Remedy::repair(repair).with_command(pods))
+        let broken_service = Some(Box::new(object_ref("Service", namespace, name)));
+        Some(Remedy { broken_service, ..Remedy::repair(repair).with_command(pods) })
     }
 
     /// Returns the remedy for webhooks that the drain itself takes down.
