@@ -186,7 +186,9 @@ pub(super) fn describe_change(
     new: &[TopologySpreadConstraint],
 ) -> String {
     let changed = old.iter().zip(new).find(|(old, new)| old != new);
-    let Some((old, new)) = changed else { return format!("spread {name} over nodes") };
+    let Some((old, new)) = changed else {
+        return format!("add a topology spread constraint to {name}");
+    };
     let change = if old.label_selector != new.label_selector {
         "set a matching labelSelector in"
     } else if old.when_unsatisfiable != new.when_unsatisfiable {

@@ -23,7 +23,7 @@ cases:
     exit: 1
     document: {/fixes/0/text: "run 2 replicas of blog on different nodes, if it supports that", /fixes/0/commands: []}
   replicas on one node get a spread:
-    {ask: [audit, deployment/shop, -n, team], verdict: at-risk, exit: 1, document: {/fixes/0/text: spread shop over nodes}}
+    {ask: [audit, deployment/shop, -n, team], verdict: at-risk, exit: 1, document: {/fixes/0/text: add a topology spread constraint to shop}}
   a namespace without problems is safe:
     {ask: [audit, -n, other], verdict: safe, exit: 0, document: {/fixes: []}}
   an outage blocks nothing:

@@ -23,11 +23,11 @@ cases:
   a controller without leader election gets no second pod:
     {ask: [audit, -n, certs], verdict: at-risk, exit: 1, document: {/fixes: []}, shows: [turn on the leader election]}
   the command for a Helm release is a stopgap:
-    {ask: [audit, -n, shop], verdict: at-risk, exit: 1, document: {/risks/0/cause: replicas-share-node}, shows: [spread web over nodes, Helm release shop]}
+    {ask: [audit, -n, shop], verdict: at-risk, exit: 1, document: {/risks/0/cause: replicas-share-node}, shows: [add a topology spread constraint to web, Helm release shop]}
   a failure gets the same fix:
-    {ask: [node-failure, n5], verdict: at-risk, exit: 1, document: {/risks/0/cure/text: spread web over nodes}}
+    {ask: [node-failure, n5], verdict: at-risk, exit: 1, document: {/risks/0/cure/text: add a topology spread constraint to web}}
   a drain names it beside its temporary plan:
-    {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, document: {/risks/0/cure/lasting: spread web over nodes}}
+    {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, document: {/risks/0/cure/lasting: add a topology spread constraint to web}}
   a Knative predictor is scaled in its InferenceService:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, document: {/risks/0/cause: one-replica}, shows: [InferenceService/iris], hides: [minReplicas of Revision]}
   an operator's workload is scaled in its resource:

@@ -22,7 +22,7 @@ cases:
     findings: [replicas-not-ready]
     absent: [strategy-recreate]
     opens: [another replica holds host port 29652]
-    shows: [spread csi-nfs-controller over nodes]
+    shows: [add a topology spread constraint to csi-nfs-controller]
     hides: [free the port, add a node]
   placement advises the spread:
     ask: [placement]
@@ -31,14 +31,14 @@ cases:
     findings: [replicas-not-ready]
     absent: [strategy-recreate]
     opens: [another replica holds host port 29652]
-    shows: [spread csi-nfs-controller over nodes]
+    shows: [add a topology spread constraint to csi-nfs-controller]
     hides: [free the port, add a node]
   so does a rollout:
     ask: [rollout-preflight, deployment/csi-nfs-controller, -n, gpustack-system]
     verdict: at-risk
     exit: 1
     findings: [rollout-stalls]
-    shows: [spread csi-nfs-controller over nodes]
+    shows: [add a topology spread constraint to csi-nfs-controller]
     hides: [free the port]
 ---
 apiVersion: coordination.k8s.io/v1

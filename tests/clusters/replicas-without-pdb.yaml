@@ -10,7 +10,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
-    document: {/findings/0/remedy/text: "spread web over nodes. This change restarts web"}
+    document: {/findings/0/remedy/text: "add a topology spread constraint to web. This change restarts web"}
   drain-plan puts the nodes of the two replicas in separate steps:
     ask: [drain-plan, n2, n3, --max-unavailable, "2"]
     verdict: safe

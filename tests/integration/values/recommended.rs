@@ -75,8 +75,30 @@ fn the_nfs_trap_has_one_fix() {
         let to_do = risk.unwrap()["cure"]["text"].as_str().unwrap();
         assert_eq!(
             to_do.split(". ").next(),
-            Some("spread csi-nfs-controller over nodes"),
+            Some("add a topology spread constraint to csi-nfs-controller"),
             "{line}"
         );
     }
+}
+
+#[test]
+fn the_values_that_the_linter_prints_for_fewer_nodes_pass_it() {
+    let lint = ["values", "lint", "--nodes", "2", "-o", "json", "examples/values.yaml"];
+    let document: Value = serde_json::from_str(&stdout_of(&run(&lint))).unwrap();
+    let risks = document["findings"].as_array().unwrap().iter();
+    let mut values = serde_json::json!({});
+    for remedy in risks.map(|finding| &finding["remedy"]) {
+        let more = remedy["moreValues"].as_array().into_iter().flatten();
+        for setting in [&remedy["valuesKey"]].into_iter().chain(more).filter_map(Value::as_str) {
+            let (path, value) = setting.split_once(": ").unwrap();
+            let slot = path.split('.').fold(&mut values, |map, key| &mut map[key]);
+            *slot = serde_yaml::from_str(value).unwrap();
+        }
+    }
+    assert_eq!(values["worker"]["topologySpreadConstraints"][0]["minDomains"], 2);
+
+    let file = tempfile::NamedTempFile::with_suffix(".yaml").unwrap();
+    std::fs::write(&file, serde_yaml::to_string(&values).unwrap()).unwrap();
+    let again = run(&[&lint[..], &[file.path().to_str().unwrap()]].concat());
+    assert!(again.status.success(), "{}", stdout_of(&again));
 }
