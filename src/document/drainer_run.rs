@@ -57,6 +57,9 @@ pub struct DrainerRun {
     /// Whether only protections that expire hold up the run.
     #[serde(skip)]
     pub wait_expires: bool,
+    /// Whether it leaves out nodes only because their pods fit nowhere else.
+    #[serde(skip)]
+    pub lacks_room: bool,
     /// Pods that fit on no node at the end, as `namespace/name`.
     pub pending: Vec<String>,
     /// Number of additional nodes that those pods need; `null` if more nodes would not help.
@@ -246,6 +249,15 @@ impl DrainerRun {
         all.into_iter().cloned().collect()
     }
 
+    /// Returns false if some pods keep the drainer from starting, so that its timeout does not apply.
+    pub(crate) fn begins_drain(&self) -> bool {
+        let is_held = self.findings.iter().any(|finding| {
+            matches!(finding.code, Code::PodAwaited | Code::DrainRefused)
+                && finding.severity > Severity::Info
+        });
+        self.by.end == "breaks" || !is_held && !self.lacks_room
+    }
+
     /// Returns one sentence that says how the run ends and why.
     pub fn summary(&self) -> String {
         let subject = self.by.subject.clone();
@@ -254,14 +266,10 @@ impl DrainerRun {
         let verb = |certain: &str, possible: &str| {
             if may { format!("may {possible}") } else { certain.to_owned() }
         };
-        // Some pods keep the drainer from starting at all, so its timeout does not apply.
-        let begins = self.by.end == "breaks"
-            || !self.findings.iter().any(|finding| {
-                matches!(finding.code, Code::PodAwaited | Code::DrainRefused)
-                    && finding.severity > Severity::Info
-            });
         let after = match self.by.patience_minutes {
-            Some(time) if time > 0 && begins => format!(" after {}", format_minutes(time)),
+            Some(time) if time > 0 && self.begins_drain() => {
+                format!(" after {}", format_minutes(time))
+            }
             _ => String::new(),
         };
         let finishes = self.finishes();

@@ -141,7 +141,9 @@ fn step_table(doc: &DrainerRun, wide: bool) -> Table {
 fn describe_run(doc: &DrainerRun) -> Vec<String> {
     let mut lines = Vec::new();
     let is_troubled = doc.drain.outcome != DrainOutcome::Finishes || !doc.forced.is_empty();
-    if is_troubled && !doc.by.timeout_message.is_empty() {
+    // The Cluster Autoscaler reports no failure for a node that it never tries.
+    let is_silent = doc.by.end == "skips" && !doc.begins_drain();
+    if is_troubled && !is_silent && !doc.by.timeout_message.is_empty() {
         lines.push(format!("You see {}", doc.by.timeout_message));
     }
     if !doc.forced.is_empty() && doc.waits_minutes.most > 0 {

@@ -30,14 +30,18 @@ use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
 use crate::checks::drain::sequence::{DrainSequence, Successors};
 use crate::checks::results::build_header;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::each::{NodePreflight, PerNodePreflights, findings_for_summary};
-use crate::document::finding::{Certainty, Verdict};
+use crate::document::finding::{Certainty, Remedy, Verdict};
 use crate::document::findings::Findings;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainPreflight, EvictionRow, PodAction};
+use crate::fixes::FixContext;
+use crate::fixes::recommended::Recommended;
 use crate::gpustack::install::Installations;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation;
 use crate::simulation::apply::{self, node_pool, scheduler};
 use crate::simulation::eviction::baseline::Baseline;
@@ -161,6 +165,25 @@ fn nodes_replaced_up_front(snapshot: &Snapshot, options: &RunOptions<'_>) -> Vec
     }
 }
 
+/// Replaces the advice for a component of GPUStack whose spread keeps the node on purpose.
+fn explain_kept_node(drain: &mut DrainPreflight, context: FixContext<'_>) {
+    drain.findings.set_advice(|finding| {
+        let key = WorkloadKey::new(
+            &finding.object.kind,
+            finding.object.namespace.as_deref()?,
+            &finding.object.name,
+        );
+        let recommended = Recommended::find(context, &key)?.recommendation;
+        let count =
+            recommended.min_domains().filter(|_| finding.code == Code::ReplacementPending)?;
+        let mut text = format!("nothing, because minDomains keeps {count} nodes on purpose");
+        if count > 2 {
+            text.push_str(&format!(". For fewer, use `values generate --nodes {}`", count - 1));
+        }
+        Some(Remedy::no_fix(text).into())
+    });
+}
+
 /// The drain of one batch of nodes.
 #[derive(Debug)]
 struct BatchDrain {
@@ -168,6 +191,8 @@ struct BatchDrain {
     document: DrainPreflight,
     /// How certain it is that the drain does not finish, or `None` if it finishes.
     blocked: Option<Certainty>,
+    /// Whether the drainer does not start it, because a pod fits on no other node.
+    lacks_room: bool,
     /// Pods that the drainer deletes although their eviction is blocked.
     forced: Vec<EvictionRow>,
     /// Workloads that go down, and for how long.
@@ -256,16 +281,17 @@ impl<'a> DrainerSimulation<'a> {
         let (mut document, successors) = self.preflight_batch(&sequence, nodes, false);
         let mut blocked =
             (document.drain.outcome != DrainOutcome::Finishes).then_some(document.drain.certainty);
-        if drainer.pod_selection == PodSelection::Movable && document.after.pending_pods.least > 0 {
-            blocked = Some(Certainty::Certain);
-            document.drain.why = "its pods fit on no other node".to_owned();
-            document.drain.cause = None;
+        let without_room = self.drain_without_room(&sequence, &document);
+        let lacks_room = without_room.is_some();
+        if let Some(drain) = without_room {
+            (document, blocked) = (drain, Some(Certainty::Certain));
         }
         let mut batch = BatchDrain {
             nodes: nodes.to_vec(),
             downtime: remediation::drain_downtime(&document, snapshot, &self.request),
             document,
             blocked,
+            lacks_room,
             forced: Vec::new(),
         };
         match (blocked, drainer.on_timeout) {
@@ -289,6 +315,35 @@ impl<'a> DrainerSimulation<'a> {
             (Some(Certainty::Certain), _) => self.current = untouched,
         }
         batch
+    }
+
+    /// Returns the drain of all pods, if the Cluster Autoscaler finds no node for one of them. It then
+    /// keeps the node, whatever their annotations (`simulator/cluster.go`, findPlaceFor).
+    fn drain_without_room(
+        &self,
+        sequence: &DrainSequence<'a>,
+        drain: &DrainPreflight,
+    ) -> Option<DrainPreflight> {
+        if self.options.drainer.pod_selection != PodSelection::Movable {
+            return None;
+        }
+        let mut whole = if drain.drain.outcome == DrainOutcome::Finishes {
+            drain.clone()
+        } else {
+            let mut request = DrainRequest { nodes: drain.nodes.clone(), ..self.request.clone() };
+            request.flags.drainer_rule = None;
+            let options = EvaluationOptions { max_successors: 1, brief: true, quick: false };
+            sequence.simulate_drain(self.installations, &request, options).0
+        };
+        if whole.after.pending_pods.least == 0 {
+            return None;
+        }
+
+        whole.drain.outcome = DrainOutcome::Fails;
+        whole.drain.why = "its pods fit on no other node".to_owned();
+        whole.drain.cause = None;
+        explain_kept_node(&mut whole, FixContext::new(self.start, self.installations.single()));
+        Some(whole)
     }
 
     fn preflight_batch(

@@ -35,6 +35,9 @@ pub(super) fn search_and_attach_plan(
     installations: &Installations<'_>,
     options: &RunOptions<'_>,
 ) {
+    if run.lacks_room {
+        return;
+    }
     let (steps, before, after, costs, interrupted) = Default::default();
     let start = CandidatePlan {
         steps,

@@ -124,7 +124,7 @@ pub(super) fn build_run_document(
     let stopped: Vec<&BatchDrain> =
         batches.iter().filter(|batch| batch.blocked.is_some()).collect();
     let drain = overall_drain_result(drainer, &batches, &refusing, &excluded, &findings);
-    let held = !stopped.is_empty() || !refusing.is_empty();
+    let held = stopped.iter().any(|batch| !batch.lacks_room) || !refusing.is_empty();
     let held = held || batches.iter().any(|batch| !batch.forced.is_empty());
     let (pending, more_nodes) = match options.skip_plan_search {
         true => (Vec::new(), None),
@@ -166,6 +166,7 @@ pub(super) fn build_run_document(
         wait_expires: stopped
             .iter()
             .all(|batch| all_blocking_protections_expire(options, batch, end.snapshot)),
+        lacks_room: !stopped.is_empty() && stopped.iter().all(|batch| batch.lacks_room),
         pending,
         more_nodes,
         steps: batches.iter().map(build_run_step).collect(),
