@@ -159,6 +159,9 @@ pub(super) fn not_running_issue(
     let all = names(&reasons.values().flat_map(NodeSet::iter).collect());
     let reasons: Vec<(String, &str)> =
         reasons.iter().map(|(why, nodes)| (names(nodes), *why)).collect();
+    let is_risk = model
+        .controllers_of(index)
+        .any(|controller| context.role(index).is_obstructed_by(&controller.obstacles));
     let runs = if frequency == Frequency::Always { "does not run" } else { "may not run" };
     let where_and_why = match reasons.as_slice() {
         [(nodes, why)] => format!("{runs} on {nodes}. {}", capitalize(why)),
@@ -169,7 +172,7 @@ pub(super) fn not_running_issue(
         statement: None,
         code: Code::ReplacementNotRunning,
         frequency,
-        min_severity: Severity::AtRisk,
+        min_severity: if is_risk { Severity::AtRisk } else { Severity::Info },
         message: remaining::describe_loss(context.trace, index, entry, frequency, &where_and_why),
         evidence: reasons.iter().map(|(nodes, why)| format!("{nodes}: {why}")).collect(),
         remedy: Remedy::new(format!(

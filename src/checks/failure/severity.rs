@@ -118,7 +118,7 @@ fn loss_finding(
     // As in a drain, a node that takes a pod and cannot run it is a risk of its own.
     let mut controllers = row.id.into_iter().flat_map(|id| context.model.controllers_of(id));
     let is_obstructed = row.recovery.cause == RecoveryCause::NotRunning
-        && controllers.any(|controller| !controller.obstacles.is_empty());
+        && controllers.any(|controller| row.role.is_obstructed_by(&controller.obstacles));
     let least = if is_obstructed { Severity::AtRisk } else { Severity::Info };
     let severity = grade.map_or(least, |grade| grade.severity.max(least));
     let finding = Finding {

@@ -12,6 +12,7 @@ use crate::document::harm::{Importance, NotTolerated};
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::install::Install;
 use crate::gpustack::serving::{self, ServingComponent};
+use crate::kubernetes::runnability::StartupObstacle;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::model::{Model, Workload};
 use crate::simulation::frequency::Frequency;
@@ -72,6 +73,13 @@ impl Role {
             _ if self.is_dns => Importance::Dependency,
             _ => backend.map_or(Importance::Ordinary, Criticality::importance),
         }
+    }
+
+    /// Returns whether nodes that cannot run its pods are a risk of their own. A mere doubt about an
+    /// architecture is none for a workload that nothing waits for.
+    pub(crate) fn is_obstructed_by(&self, obstacles: &[StartupObstacle]) -> bool {
+        let is_awaited = self.loss != LossImpact::Housekeeping;
+        obstacles.iter().any(|obstacle| is_awaited || !obstacle.only_as_last_resort)
     }
 
     /// Returns whether the workload had a majority of its members, and drops to half or fewer.

@@ -7,8 +7,10 @@
 use super::StartupObstacle;
 use super::kubelet_admission::{OS_LABEL, declared_os_names, nodes_with_other_value};
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{Node, Pod};
-use crate::kubernetes::scheduling::{IncomingPod, NodeSet, Placement};
+use crate::cluster::objects::{Node, Pod, PodSpec};
+use crate::kubernetes::scheduling::{
+    Decision, IncomingPod, NodeConstraints, NodeSet, Placement, could_ever_run,
+};
 
 /// Architecture label that the kubelet sets on its node.
 const ARCH_LABEL: &str = "kubernetes.io/arch";
@@ -31,7 +33,7 @@ pub(super) fn obstacles(
 }
 
 /// Returns the nodes whose value of the platform `label` differs from that of `ran_on`, unless a
-/// replica proves that it works. `kind` names the label in the message.
+/// pod proves that it works. `kind` names the label in the message.
 fn other_platform(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
@@ -131,34 +133,67 @@ fn is_replica(incoming: &IncomingPod<'_>, pod: &Pod) -> bool {
     pod.is_ready() && labels.all(|(key, value)| pod.metadata.labels.get(key) == Some(value))
 }
 
-/// Removes from `nodes` those whose value of `label` is known to work because a replica is Ready on
-/// such a node.
+/// Removes from `nodes` those whose value of `label` is known to work, because a replica is Ready on
+/// such a node, or each image runs in a Ready pod on one.
 fn without_proven_platforms(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
     label: &str,
     nodes: NodeSet,
 ) -> NodeSet {
-    if nodes.is_empty() || incoming.labels.is_empty() {
+    if nodes.is_empty() {
         return nodes;
     }
-    let domains = placement.domains(label);
+    let pods = placement.snapshot().pods.loaded_in_namespace(incoming.namespace).iter();
+    let replicas = pods.filter(|pod| !incoming.labels.is_empty() && is_replica(incoming, pod));
+    let with_replica: NodeSet = replicas.filter_map(|pod| placement.node_id(pod.node()?)).collect();
+
     let mut remaining = nodes;
-    for pod in placement
-        .snapshot()
-        .pods
-        .loaded_in_namespace(incoming.namespace)
-        .iter()
-        .filter(|pod| is_replica(incoming, pod))
-    {
-        let node = pod
-            .node()
-            .and_then(|node| placement.node_id(node))
-            .filter(|node| remaining.contains(*node));
-        let proven = node.and_then(|node| domains.values().find(|nodes| nodes.contains(node)));
-        if let Some(proven) = proven {
-            remaining = remaining.split(proven).0;
+    for platform in placement.domains(label).values() {
+        let has_replica = !platform.split(&with_replica).1.is_empty();
+        if has_replica || first_unproven_image(placement, incoming.spec, platform).is_none() {
+            remaining = remaining.split(platform).0;
         }
     }
     remaining
+}
+
+/// Returns an image of a pod that no Ready pod runs on any of the nodes.
+fn first_unproven_image<'s>(
+    placement: &Placement<'_>,
+    spec: &'s PodSpec,
+    nodes: &NodeSet,
+) -> Option<&'s str> {
+    let running = placement.nodes_by_image();
+    let mut images = spec.all_containers().map(|container| container.image.as_str());
+    images.find(|image| running.get(*image).is_none_or(|own| own.split(nodes).1.is_empty()))
+}
+
+/// An image that may be scheduled on an architecture on which it does not run yet.
+pub(crate) struct UnprovenImage {
+    pub image: String,
+    pub node: String,
+    pub architecture: String,
+}
+
+/// Finds such an image among those of a pod, if its nodes have several architectures.
+pub(crate) fn unproven_architecture(
+    placement: &Placement<'_>,
+    spec: &PodSpec,
+) -> Option<UnprovenImage> {
+    let (snapshot, domains) = (placement.snapshot(), placement.domains(ARCH_LABEL));
+    if domains.len() < 2 {
+        return None;
+    }
+    let constraints = NodeConstraints::from_spec(spec);
+    snapshot.nodes.loaded().iter().find_map(|node| {
+        let architecture = node.metadata.labels.get_str(ARCH_LABEL)?;
+        let image = first_unproven_image(placement, spec, domains.get(architecture)?)?;
+        let is_eligible = could_ever_run(snapshot, node, &constraints) == Decision::Fits;
+        is_eligible.then(|| UnprovenImage {
+            image: image.to_owned(),
+            node: node.metadata.name.clone(),
+            architecture: architecture.to_owned(),
+        })
+    })
 }

@@ -19,6 +19,7 @@ use super::new_pod::{Cause, NewPod};
 use super::scheduling::{NodeSet, Placement};
 
 pub(super) use drivers::unread_inline_driver;
+pub(crate) use images::{UnprovenImage, unproven_architecture};
 
 /// A set of nodes that pass scheduling, but on which the pod does not run or does not last.
 #[derive(Clone, Debug, PartialEq, Eq)]

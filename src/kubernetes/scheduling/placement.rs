@@ -52,6 +52,7 @@ pub(super) struct InitialState<'a> {
     pub(super) prefer_no_schedule: NodeSet,
     /// For each CSI driver, the nodes on which it is registered.
     pub(super) drivers: OnceLock<HashMap<String, NodeSet>>,
+    nodes_by_image: OnceLock<HashMap<String, NodeSet>>,
     pub(super) decisions: Cache<DecisionCache>,
     pub(super) changed_decisions: Cache<ChangedDecisionCache>,
     /// The nodes changed by each call to [`Placement::advance_to`]. Its length is the generation.
@@ -166,6 +167,7 @@ impl<'a> Placement<'a> {
             domains: Cache::default(),
             domain_numbers: Cache::default(),
             drivers: OnceLock::new(),
+            nodes_by_image: OnceLock::new(),
             ready: nodes_where(&|node| node.node.is_ready()),
             unreachable: nodes
                 .iter()
@@ -309,6 +311,21 @@ impl<'a> Placement<'a> {
                 }
             }
             Arc::new(domains)
+        })
+    }
+
+    /// Returns the nodes on which a Ready pod of the snapshot has each image.
+    pub(crate) fn nodes_by_image(&self) -> &HashMap<String, NodeSet> {
+        self.initial.nodes_by_image.get_or_init(|| {
+            let mut nodes: HashMap<&str, NodeSet> = HashMap::default();
+            for pod in self.snapshot().pods.loaded().iter().filter(|pod| pod.is_ready()) {
+                let Some(node) = pod.node().and_then(|name| self.node_id(name)) else { continue };
+                let images = pod.spec.all_containers().map(|container| container.image.as_str());
+                for image in images.filter(|image| !image.is_empty()) {
+                    nodes.entry(image).or_default().insert(node);
+                }
+            }
+            nodes.into_iter().map(|(image, nodes)| (image.to_owned(), nodes)).collect()
         })
     }
 

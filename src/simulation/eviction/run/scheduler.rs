@@ -187,8 +187,11 @@ impl<'a> Run<'_, 'a, '_> {
         );
         let obstacles = &self.model.controllers[state.replacements[index].controller].obstacles;
         let mut on_node = obstacles.iter().filter(|obstacle| obstacle.nodes.contains(node));
+        // As in a rollout, a pod that is merely added is assumed to run on another architecture.
+        let is_evicting = !self.model.nodes.is_empty();
         runs && on_node.any(|obstacle| {
-            !obstacle.only_as_last_resort || nodes.split(&obstacle.nodes).0.is_empty()
+            !obstacle.only_as_last_resort
+                || is_evicting && nodes.split(&obstacle.nodes).0.is_empty()
         })
     }
 
