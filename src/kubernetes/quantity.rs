@@ -46,6 +46,13 @@ impl Quantity {
 
     /// One unit.
     pub(crate) const ONE: Self = Self(NANOS_PER_UNIT);
+
+    /// Multiplies a quantity, saturating.
+    #[must_use]
+    pub(crate) fn times(self, factor: usize) -> Self {
+        let factor = i128::try_from(factor).unwrap_or(i128::MAX);
+        Self(self.0.saturating_mul(factor).clamp(-MAX_NANOS, MAX_NANOS))
+    }
 }
 
 impl std::fmt::Display for Quantity {

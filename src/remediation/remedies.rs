@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::document::audit::EventKind;
 use crate::document::finding::{Advice, Remedy};
 use crate::document::findings::Findings;
 use crate::document::fix::{Cost, Fix, script_of};
@@ -11,8 +12,18 @@ use crate::document::risk::Risk;
 /// Sets the remedy of each finding: the fix that its risk has chosen, or else the one that its check
 /// has proposed. A finding without either keeps the check's step in words.
 pub fn write_remedies(findings: &mut Findings, risks: &[Risk], kubectl: &CommandBuilder) {
-    let mut chosen = BTreeMap::new();
+    let (mut chosen, mut repairs) = (BTreeMap::new(), BTreeMap::new());
     for risk in risks {
+        // More nodes do not end an outage that only follows from a present fault.
+        for problem in
+            risk.problems.iter().filter(|problem| problem.event == EventKind::NodeFailure)
+        {
+            if let Some(fault) = risk.lead().filter(|lead| lead.is_present())
+                && problem.finding.origin.as_ref().is_some_and(|origin| origin.is_consequence)
+            {
+                repairs.insert((problem.code, &problem.object, &problem.message), &fault.remedy);
+            }
+        }
         let proposed =
             risk.problems.iter().map(|problem| (problem, problem.finding.fix.as_deref()));
         let proven = risk
@@ -25,7 +36,8 @@ pub fn write_remedies(findings: &mut Findings, risks: &[Risk], kubectl: &Command
     }
 
     findings.set_advice(|finding| {
-        let fix = match chosen.get(&(finding.code, &finding.object, &finding.message)) {
+        let key = (finding.code, &finding.object, &finding.message);
+        let fix = match chosen.get(&key) {
             Some(fix) => *fix,
             None => Some(finding.fix.as_deref()?),
         };
@@ -33,7 +45,7 @@ pub fn write_remedies(findings: &mut Findings, risks: &[Risk], kubectl: &Command
             Some(fix) => {
                 from_fix(fix, kubectl).with_alternative(finding.remedy.alternative.clone())
             }
-            None => finding.remedy.clone(),
+            None => repairs.get(&key).copied().unwrap_or(&finding.remedy).clone(),
         };
         Some(Advice { remedy, fix: fix.cloned().map(Box::new) })
     });

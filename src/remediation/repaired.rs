@@ -164,7 +164,9 @@ impl Faults {
         for finding in self.0.iter().filter(|finding| finding.affects_verdict()) {
             let Some(origin) = finding.origin.as_deref() else { continue };
             if matches!(origin.fault, Fault::Unschedulable | Fault::NotCreated | Fault::Rejected) {
-                by_workload.entry(&origin.object).or_default().push(finding);
+                for workload in &origin.workloads {
+                    by_workload.entry(workload).or_default().push(finding);
+                }
             }
         }
         for problem in problems.into_iter().filter(|problem| !problem.needs_repair()) {
@@ -238,6 +240,7 @@ fn follows_from(problem: &Problem, faults: &[&Finding]) -> bool {
             .iter()
             .any(|fault| fault.code == Code::PdbHoldsPods && fault.object == problem.object),
         (Code::LocalData, _) => false,
+        (Code::WebhookSingleEndpoint, _) => is_short,
         (_, Cause::NoRoom | Cause::SpreadCountsFailedNode) => is_short,
         // Any other cause, such as a shared node, holds with all pods, too.
         (
@@ -246,7 +249,11 @@ fn follows_from(problem: &Problem, faults: &[&Finding]) -> bool {
             | Code::SingleReplica
             | Code::FailureFewerReplicas
             | Code::FailureOutage
-            | Code::FailureStaysDown,
+            | Code::FailureStaysDown
+            | Code::WebhookUnserved
+            | Code::ApiServiceUnserved
+            | Code::ConversionWebhookUnserved
+            | Code::LeaderWithoutStandby,
             Cause::Other(_),
         ) => is_short,
         _ => false,

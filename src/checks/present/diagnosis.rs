@@ -130,6 +130,7 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
             Health::Healthy | Health::Waiting(Wait::Deleted) => None,
             // The extra pod of a rollout is no loss.
             _ if self.is_complete() => None,
+            Health::Starting(_) if let Some(cause) = missing::held_by_quota(self) => Some(cause),
             // A cordon or a dead node keeps a pod Pending for certain, however new the pod is.
             Health::Starting(Progress::AwaitsNode(pod)) => Some(pending::cause(self, pod, false)),
             Health::Waiting(Wait::Queue(pod)) if self.is_refused_by_scheduler(pod) => {

@@ -1,5 +1,6 @@
 //! Names why a workload lacks pods, or lacks pods of its current template.
 
+use crate::checks::object_ref;
 use crate::cluster::objects::{DeploymentCondition, Node, Pod};
 use crate::document::finding::Remedy;
 use crate::document::origin::Fault;
@@ -17,6 +18,8 @@ use super::diagnosis::WorkloadState;
 struct Obstacle {
     why: String,
     step: String,
+    /// The name of the quota that rejects them.
+    quota: Option<String>,
 }
 
 fn describe_workload(state: &WorkloadState<'_, '_>, step: impl Into<String>) -> Remedy {
@@ -50,6 +53,9 @@ pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&str>) ->
         }
     };
     let remedy = match (obstacle, error) {
+        (Some(Obstacle { quota: Some(quota), step, .. }), _) => {
+            return full_quota(state, &quota, predicate, step);
+        }
         (Some(obstacle), _) => describe_workload(state, obstacle.step),
         // Its ReplicaSet has the events.
         (None, _) if state.deployment().is_some() => {
@@ -59,6 +65,42 @@ pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&str>) ->
         (None, _) => describe_workload(state, step),
     };
     RootCause::in_workload(state, Fault::NotCreated, predicate, remedy)
+}
+
+/// Returns the cause of a workload whose missing pods a quota rejects, however new they are.
+pub(super) fn held_by_quota(state: &WorkloadState<'_, '_>) -> Option<RootCause> {
+    let (snapshot, namespace) = (state.snapshot, &state.key.namespace);
+    if state.count_missing() == 0 || snapshot.quotas.loaded_in_namespace(namespace).is_empty() {
+        return None;
+    }
+    // A pod that is stopping frees its share.
+    let frees_quota =
+        snapshot.pods.in_namespace(namespace).ok()?.any(|pod| pod.metadata.is_terminating());
+    if frees_quota || state.is_partly_read() {
+        return None;
+    }
+    admission_obstacle(state)?.quota?;
+    Some(not_created(state, None))
+}
+
+/// Makes the quota the object to repair, so that all workloads under it share one risk.
+fn full_quota(
+    state: &WorkloadState<'_, '_>,
+    quota: &str,
+    predicate: String,
+    general_step: String,
+) -> RootCause {
+    let namespace = &state.key.namespace;
+    let needs = state.facts.quota_needs(namespace);
+    let step = match needs.iter().find(|need| need.name == quota) {
+        Some(need) => format!("{}, or free some of it", need.describe_step()),
+        None => general_step,
+    };
+    let remedy = inspect(state.facts, step, &["describe", "resourcequota", quota, "-n", namespace]);
+    RootCause {
+        object: object_ref("ResourceQuota", namespace, quota),
+        ..RootCause::in_workload(state, Fault::NotCreated, predicate, remedy)
+    }
 }
 
 fn name_missing_pods(state: &WorkloadState<'_, '_>) -> String {
@@ -92,7 +134,7 @@ fn admission_obstacle(state: &WorkloadState<'_, '_>) -> Option<Obstacle> {
     });
     if let Some((quota, message)) = exceeded {
         let step = format!("raise quota {quota}, or free some of it");
-        return Some(Obstacle { why: reason_in(&message), step });
+        return Some(Obstacle { why: reason_in(&message), step, quota: Some(quota.to_owned()) });
     }
     // The missing pods show that the namespace is not exempt.
     if let Some((level, violation)) = pod_security::violation(snapshot, &new) {
@@ -101,6 +143,7 @@ fn admission_obstacle(state: &WorkloadState<'_, '_>) -> Option<Obstacle> {
             step: format!(
                 "make the pods of {name} meet that level, or lower it for namespace {namespace}"
             ),
+            quota: None,
         });
     }
     let why = reason_in(&admission.refusal?);
@@ -109,7 +152,7 @@ fn admission_obstacle(state: &WorkloadState<'_, '_>) -> Option<Obstacle> {
         Ok(None) if !account.is_empty() => format!("create ServiceAccount {account}"),
         _ => format!("fix what rejects the pods of {name}"),
     };
-    Some(Obstacle { why, step })
+    Some(Obstacle { why, step, quota: None })
 }
 
 fn first_under_pressure<'n>(

@@ -153,7 +153,7 @@ pub(crate) fn outage(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<Find
 /// prediction already names the nodes that have to return.
 pub(crate) fn repair_of(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<(String, Advice)> {
     let state = WorkloadState { facts, workload: WorkloadPods::against_spec(facts.snapshot, key) };
-    let cause = state.cause().filter(|cause| cause.is_stuck && cause.object.is_workload())?;
+    let cause = state.cause().filter(|cause| cause.is_stuck && cause.object.kind != "Node")?;
     Some((cause.describe(None), cause.advice))
 }
 

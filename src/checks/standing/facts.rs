@@ -11,6 +11,7 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::placement::ReplicaState;
 use crate::fixes::FixContext;
+use crate::fixes::quota_needs::{self, QuotaNeed};
 use crate::gpustack::components::{
     ComponentId, Election, INSTANCE_LABEL, NAME_LABEL, PART_OF_LABEL,
 };
@@ -57,6 +58,8 @@ pub(crate) struct ClusterFacts<'a> {
     budgets: OnceCell<BudgetAnalyses<'a>>,
     /// Cache for `suitable_nodes`, keyed by the pod's node constraints.
     suitable_nodes: RefCell<HashMap<NodeConstraints, Rc<[&'a Node]>>>,
+    /// Cache for `quota_needs`, keyed by namespace.
+    quota_needs: RefCell<HashMap<String, Rc<[QuotaNeed]>>>,
 }
 
 /// A workload with its pods and leader elections.
@@ -171,6 +174,7 @@ impl<'a> ClusterFacts<'a> {
             rollouts: OnceCell::new(),
             budgets: OnceCell::new(),
             suitable_nodes: RefCell::default(),
+            quota_needs: RefCell::default(),
         }
     }
 
@@ -311,6 +315,15 @@ impl<'a> ClusterFacts<'a> {
         let mut cache = self.suitable_nodes.borrow_mut();
         let suitable = cache.entry(constraints.clone());
         Ok(suitable.or_insert_with(|| nodes.iter().filter(suits).collect()).clone())
+    }
+
+    /// Returns the quotas of a namespace that are too small for its missing pods.
+    pub(crate) fn quota_needs(&self, namespace: &str) -> Rc<[QuotaNeed]> {
+        let find = || {
+            let demands = quota_needs::unmet_demands(self.snapshot, namespace);
+            quota_needs::find(self.snapshot, &demands).into()
+        };
+        self.quota_needs.borrow_mut().entry(namespace.to_owned()).or_insert_with(find).clone()
     }
 
     /// Returns the pod's node, if it was read.

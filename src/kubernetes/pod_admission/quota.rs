@@ -37,6 +37,19 @@ impl QuotaUsage {
         }
     }
 
+    /// Returns the usage of this many such pods.
+    pub(crate) fn times(&self, pods: usize) -> Self {
+        Self(self.0.iter().map(|(name, amount)| (name.clone(), amount.times(pods))).collect())
+    }
+
+    /// Raises each amount to that of another usage.
+    pub(crate) fn raise_to(&mut self, other: &Self) {
+        for (name, amount) in &other.0 {
+            let entry = self.0.entry(name.clone()).or_default();
+            *entry = (*amount).max(*entry);
+        }
+    }
+
     /// Subtracts a deleted pod's usage.
     pub(crate) fn subtract(&mut self, other: &Self) {
         for (name, amount) in &other.0 {
