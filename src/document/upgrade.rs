@@ -13,6 +13,10 @@ pub(crate) struct UpgradeReport {
     pub obstacle: Option<UpgradeObstacle>,
     /// The patches without which the API server rejects the upgrade.
     pub patches: Vec<String>,
+    /// The patches without which Helm 4 cannot roll the upgrade back.
+    pub rollback_patches: Vec<String>,
+    /// Whether the workloads of the release already have all recommended settings.
+    pub is_applied: bool,
     pub route: Route,
     /// The costs and the limits of the values, one clause each.
     pub notes: Vec<String>,

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use serde_json::json;
 
 use crate::catalog::charts;
-use crate::cluster::objects::IntOrPercent;
+use crate::cluster::objects::{Applier, IntOrPercent};
 use crate::document::action::PlanAction;
 use crate::document::helm_values::{HelmSetting, ReleaseRef, ordered_map};
 use crate::document::phrasing::pluralize;
@@ -37,9 +37,9 @@ pub(crate) struct Recommended<'a> {
 }
 
 enum Target {
-    /// The release that has the operator, and the prefix of its keys.
+    /// The release for which `values generate` writes, and the prefix of its keys.
     Operator(ReleaseRef, &'static str),
-    /// A release of GPUStack's own chart without the operator.
+    /// A release of GPUStack's own chart, beside an operator that is installed in another way.
     Server(ReleaseRef),
     /// A release of the component's public chart.
     OwnChart(ReleaseRef),
@@ -98,7 +98,7 @@ impl<'a> Recommended<'a> {
         serving::identify_component(context.snapshot, key)?;
         let (name, namespace) = serving::find_release(context.snapshot)?;
         let release = ReleaseRef { name: name.to_owned(), namespace: namespace.to_owned() };
-        if context.installs.iter().any(|install| install.is_subchart) {
+        if context.installs.iter().any(|install| install.is_subchart && install.takes_values()) {
             Some(Target::Operator(release, ""))
         } else {
             Some(Target::Server(release))
@@ -133,6 +133,16 @@ impl<'a> Recommended<'a> {
         let mut steps = self.steps().unwrap_or_default();
         steps.retain(|step| step.costs.contains(&Cost::PatchFirst));
         steps.iter().flat_map(|step| step.simulated_actions().to_vec()).collect()
+    }
+
+    /// Returns whether the values leave `Recreate`, and their owner may apply them on the server.
+    pub(crate) fn needs_patch_before_rollback(&self) -> bool {
+        let deployment = self.context.deployment(&self.key);
+        let applier = deployment.and_then(|own| own.metadata.managed_fields.applier());
+        self.recommendation.subject.current.recreates
+            && !self.recommendation.wanted.recreates
+            && self.setting(Field::Strategy).is_some()
+            && applier != Some(Applier::Client)
     }
 
     /// Adds the values that make a fix at its source.
@@ -178,6 +188,9 @@ impl<'a> Recommended<'a> {
             fix.costs.extend(step.costs);
         }
         fix.costs.extend(self.limits().into_iter().map(Cost::Trade));
+        if self.needs_patch_before_rollback() {
+            fix.costs.push(Cost::PatchBeforeRollback(self.key.name.clone()));
+        }
 
         let fields = Field::ALL.into_iter().filter(|field| scales || *field != Field::Budget);
         let changed = fields.filter(|field| recommendation.changes(*field));
@@ -287,6 +300,9 @@ impl<'a> Recommended<'a> {
             let place = if is_apart { " on different nodes" } else { "" };
             let text = format!("run {} replicas of {name}{place}", wanted.replicas);
             (FixKind::Replicas, text, "run more replicas of")
+        } else if recommendation.only_adds_zones() {
+            let (text, plural) = describe_zones(name);
+            (FixKind::PreferredSpread, text, plural)
         } else if recommendation.changes_placement() {
             let text = spread::describe_change(
                 name,
@@ -329,7 +345,10 @@ impl<'a> Recommended<'a> {
                 taint.key
             ));
         }
-        if recommendation.changes(Field::Spread) && recommendation.min_domains().is_some() {
+        if recommendation.changes(Field::Spread)
+            && !recommendation.only_adds_zones()
+            && recommendation.min_domains().is_some()
+        {
             let text =
                 "if a node is lost, drains may wait for its replacement, because of minDomains";
             limits.push(text.to_owned());
@@ -371,6 +390,20 @@ pub(crate) fn fix(context: FixContext<'_>, key: &WorkloadKey, field: Field) -> O
 /// Returns the fix that gives a GPUStack component all recommended settings, if it lacks some.
 pub(crate) fn whole_fix(context: FixContext<'_>, key: &WorkloadKey) -> Option<Fix> {
     Recommended::find(context, key)?.whole_fix()
+}
+
+/// Returns the fix for a GPUStack component that lacks the preference for zones.
+pub(crate) fn zone_fix(context: FixContext<'_>, key: &WorkloadKey) -> Option<Fix> {
+    let recommended = Recommended::find(context, key)?;
+    if !recommended.recommendation.adds_zones() {
+        return None;
+    }
+    let (text, plural) = describe_zones(&key.name);
+    Some(Fix { text, plural, ..recommended.whole_fix()? })
+}
+
+fn describe_zones(name: &str) -> (String, &'static str) {
+    (format!("let the replicas of {name} prefer different zones"), "prefer different zones for")
 }
 
 /// Returns the fix for a GPUStack component that has more replicas than nodes for them.

@@ -175,6 +175,14 @@ pub(crate) fn change(
     patch_only(context, workload, patch)
 }
 
+/// Returns the patch that lets a server-side apply return these Deployments to `Recreate`. The server
+/// has defaulted their `rollingUpdate`, which no manager owns, and which `Recreate` forbids.
+pub(crate) fn restore_recreate(namespace: &str, names: &[&str]) -> PlanAction {
+    let patch = r#"{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}"#;
+    let words = [&["patch", "deployment"], names, &["-n", namespace, "--type=merge", "-p", patch]];
+    PlanAction::Kubectl(words.concat().into_iter().map(str::to_owned).collect())
+}
+
 /// Like [`change`], without the other settings that a component of GPUStack needs for it.
 pub(crate) fn patch_only(
     context: FixContext<'_>,

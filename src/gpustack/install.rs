@@ -32,6 +32,8 @@ pub enum InstallMode {
     Image,
     /// The worker runs outside the cluster and is called by URL.
     Outside,
+    /// There is no worker. GPUStack's own chart has only the server and its gateway.
+    ServerOnly,
 }
 
 /// An installation of GPUStack's operator, or of GPUStack's own chart without the operator.
@@ -131,7 +133,7 @@ fn find_standalone_chart(snapshot: &Snapshot) -> Option<Install<'_>> {
         release,
         namespace,
         chart_version: None,
-        mode: InstallMode::Image,
+        mode: InstallMode::ServerOnly,
         is_subchart: true,
         components,
         separate: Vec::new(),
@@ -420,7 +422,12 @@ impl<'a> Install<'a> {
         all.into_iter().map(Arc::new).collect()
     }
 
-    /// Returns where this installation's Helm values are set, or `None` if values do not apply.
+    /// Returns whether the user's Helm values configure its release.
+    pub(crate) const fn takes_values(&self) -> bool {
+        matches!(self.mode, InstallMode::Chart | InstallMode::ServerOnly)
+    }
+
+    /// Returns where the operator's Helm values are set, or `None` if they do not apply.
     pub fn values_location(&self) -> Option<ValuesLocation> {
         let prefix = if self.is_subchart { SUBCHART_PREFIX } else { "" };
         let version = self.chart_version.as_deref().and_then(parse_chart_version);

@@ -125,9 +125,27 @@ impl Recommendation {
         }
     }
 
+    pub(crate) fn changes_anything(&self) -> bool {
+        Field::ALL.into_iter().any(|field| self.changes(field))
+    }
+
     /// Returns whether it adds or corrects the rule that keeps the replicas apart.
     pub(crate) fn changes_placement(&self) -> bool {
         self.changes(Field::Spread) || self.changes(Field::Affinity)
+    }
+
+    /// Returns whether it adds the preference for different zones.
+    pub(crate) fn adds_zones(&self) -> bool {
+        separation::has_zone_rule(&self.wanted) && !separation::has_zone_rule(&self.subject.current)
+    }
+
+    /// Returns whether that preference is the only change of its placement.
+    pub(crate) fn only_adds_zones(&self) -> bool {
+        let (old, new) = (&self.subject.current.spread, &self.wanted.spread);
+        self.adds_zones()
+            && !self.changes(Field::Affinity)
+            && new.len() == old.len() + 1
+            && new.starts_with(old)
     }
 
     pub(crate) const fn raises_replicas(&self) -> bool {

@@ -85,6 +85,10 @@ impl Prover for FirstCandidates<'_> {
             } else {
                 Cure {
                     costs: vec!["`audit` prints the commands for that".to_owned()],
+                    leads_to_generate: fixes
+                        .iter()
+                        .flat_map(|fix| &fix.values)
+                        .any(|value| value.is_generated),
                     ..Cure::in_words(describe_fixes(&Vec::from_iter(&fixes)))
                 }
             };

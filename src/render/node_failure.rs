@@ -287,6 +287,7 @@ impl Report for NodeFailures {
             table.grade_last(row.verdict, worst.is_some_and(|worst| worst.nodes == row.nodes));
         }
 
+        let details = worst.map(|worst| details_step(worst, options));
         let (summary, caption) = answer.place_outcome(describe_failures(self, noun), false);
         Page {
             title: format!("Failure of each {noun}"),
@@ -294,7 +295,7 @@ impl Report for NodeFailures {
             summary: answer.summary(summary),
             risks: answer.blocks(|_| false),
             tables: vec![Listing::new("Failures", table).with_caption(caption)],
-            steps: worst.map(|worst| details_step(worst, options)).into_iter().collect(),
+            steps: details.into_iter().chain(answer.upgrade_step()).collect(),
             footer: answer.footer([]),
             picture: if options.wide { super::pictures::tiles::failures(self) } else { None },
             ..Page::default()

@@ -17,12 +17,18 @@ pub(crate) struct Invocation<'a> {
     pub file: Option<&'a str>,
     /// The Helm command that applies them, if Helm can.
     pub helm_command: Option<String>,
+    /// The Helm command that undoes that one.
+    pub rollback_command: Option<String>,
     pub verify_command: String,
 }
 
 pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page {
     let what = invocation.file.unwrap_or("the values");
     let summary = match &report.release {
+        Some(release) if report.is_applied => format!(
+            "Wrote {what} for Helm release {}. Its workloads already match these values.",
+            release.name
+        ),
         Some(release) => format!("Wrote {what} for Helm release {}.", release.name),
         None => format!("Wrote {what} for the chart of GPUStack's operator."),
     };
@@ -45,6 +51,7 @@ pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page 
     }
     steps.push(upgrade_step(report, invocation).with_notes(report.notes.clone()));
     steps.push(Step::new("Then check the result", [invocation.verify_command.clone()]));
+    steps.extend(rollback_step(report, invocation));
 
     let hint =
         "`rollout-preflight --with 'helm upgrade …'` checks the upgrade against the chart itself.";
@@ -58,6 +65,28 @@ pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page 
         footer: if is_helm { vec![hint.to_owned()] } else { Vec::new() },
         ..Page::default()
     }
+}
+
+fn rollback_step(report: &UpgradeReport, invocation: &Invocation<'_>) -> Option<Step> {
+    let patches = &report.rollback_patches;
+    let Some(rollback) = &invocation.rollback_command else {
+        let notes = patches.iter().map(|patch| {
+            format!("a server-side apply rejects the old values, until you run `{patch}`")
+        });
+        return (!patches.is_empty()).then(|| Step::default().with_notes(notes));
+    };
+    if report.is_applied {
+        return None;
+    }
+
+    let commands = patches.iter().map(|patch| format!("{patch} &&")).chain([rollback.clone()]);
+    let step = Step { is_undo: true, ..Step::new("To go back", commands) };
+    if patches.is_empty() {
+        return Some(step);
+    }
+    let note = "without that patch, Helm 4 stops halfway, and leaves PDBs that block drains. So may \
+        --rollback-on-failure";
+    Some(step.with_notes([note.to_owned()]))
 }
 
 fn obstacle_block(obstacle: &UpgradeObstacle) -> RiskBlock {

@@ -24,11 +24,11 @@ run:
     spec: {containers: [{name: main, readinessProbe: {httpGet: {port: 31443}}}]}
 eachFlags: [--release, gpustack-operator, -n, zone]
 cases:
-  findings about the layout are infos if only one node is eligible:
+  a selector that leaves one of several nodes can be improved:
     ask: [placement, -n, lonely]
     verdict: unsafe
     exit: 0
-    findings: [replicas-share-node: info, below-ha-replicas: info, too-few-nodes: info]
+    findings: [replicas-share-node: info, below-ha-replicas: at-risk, too-few-nodes: info]
   a Pending replica is reported with the cordoned and tainted nodes:
     ask: [placement, -n, waits]
     verdict: unsafe

@@ -21,21 +21,21 @@ cases:
     ask: [placement]
     verdict: at-risk
     exit: 0
-    findings: [surge-port-collision: at-risk, below-ha-replicas: info]
+    findings: [surge-port-collision: at-risk, below-ha-replicas: at-risk]
     document:
-      /findings/1/certainty: possible
-      /findings/1/object/name: csi-nfs-controller
-      /findings/1/remedy/valuesKey: "csi-driver-nfs.controller.strategyType: Recreate"
+      /findings/2/certainty: possible
+      /findings/2/object/name: csi-nfs-controller
+      /findings/2/remedy/valuesKey: "csi-driver-nfs.controller.strategyType: Recreate"
   with one node per replica, a host port collides but maxUnavailable 1 avoids a stall:
     ask: [placement, -A]
     verdict: at-risk
     exit: 0
     absent: [rollout-stalls]
     document:
-      /findings/2/code: surge-port-collision
-      /findings/2/object: {kind: Deployment, namespace: gpustack-system, name: csi-nfs-controller}
-      /findings/1/object: {kind: Deployment, namespace: edge, name: declared}
-      /findings/1/certainty: certain
+      /findings/3/code: surge-port-collision
+      /findings/3/object: {kind: Deployment, namespace: gpustack-system, name: csi-nfs-controller}
+      /findings/2/object: {kind: Deployment, namespace: edge, name: declared}
+      /findings/2/certainty: certain
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -130,6 +130,12 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("clocks/{name}"), move || clocks::check(&input)));
     }
+    if has_laws {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("suggestions/{name}"), move || {
+            crate::suggestions::check(&input)
+        }));
+    }
     let has_budgets = input.objects.iter().any(|object| object["kind"] == "PodDisruptionBudget");
     if has_laws && has_budgets {
         let input = Arc::clone(&input);
@@ -188,6 +194,9 @@ impl Case {
     }
 
     fn check(&self, input: &Input, extent: Extent) -> Result<(), Failed> {
+        if self.ask[0] == "values" {
+            return self.check_report(input);
+        }
         let formats = self.formats(extent);
         self.require_named_cause()?;
         self.check_on(input, formats)?;
@@ -198,6 +207,32 @@ impl Case {
             })?;
         }
         Ok(())
+    }
+
+    /// Checks the report of `values generate`, which has no document.
+    fn check_report(&self, input: &Input) -> Result<(), Failed> {
+        let arguments = [self.ask.clone(), vec!["--complete".to_owned()]].concat();
+        let output = input.run_binary(&arguments, "", None)?;
+        let report = String::from_utf8_lossy(&output.stderr);
+        let mut problems = self.text_problems(&report);
+        check_equal(&mut problems, "exit", &json!(self.exit), &json!(output.status.code()));
+        fail_on_problems(problems)
+    }
+
+    fn text_problems(&self, page: &str) -> Vec<String> {
+        let text = page.split_whitespace().collect::<Vec<_>>().join(" ");
+        let first = text.split(" To do: ").next().unwrap_or_default();
+        let mut problems = Vec::new();
+        for part in self.opens.iter().filter(|part| !first.contains(*part)) {
+            problems.push(format!("the answer does not open with {part:?}:\n{page}"));
+        }
+        for part in self.shows.iter().filter(|part| !text.contains(*part)) {
+            problems.push(format!("{part:?} is not shown in:\n{page}"));
+        }
+        for part in self.hides.iter().filter(|part| text.contains(*part)) {
+            problems.push(format!("{part:?} is shown in:\n{page}"));
+        }
+        problems
     }
 
     /// Unusable nodes hide no stall.
@@ -310,17 +345,9 @@ impl Case {
         for page in answer.pages() {
             problems.extend(wording::wording_problems(document, page, &input.objects));
         }
-        let text = Vec::from_iter(answer.page.split_whitespace()).join(" ");
-        let first = text.split(" To do: ").next().unwrap_or_default();
-        for part in self.opens.iter().filter(|part| !first.contains(*part)) {
-            problems.push(format!("the answer does not open with {part:?}:\n{}", answer.page));
-        }
-        for part in self.shows.iter().filter(|part| !text.contains(*part)) {
-            problems.push(format!("{part:?} is not shown in:\n{}", answer.page));
-        }
-        for part in self.hides.iter().filter(|it| text.contains(*it) || answer.errors.contains(*it))
-        {
-            problems.push(format!("{part:?} is shown in:\n{}{}", answer.page, answer.errors));
+        problems.extend(self.text_problems(&answer.page));
+        for part in self.hides.iter().filter(|part| answer.errors.contains(*part)) {
+            problems.push(format!("{part:?} is said in:\n{}", answer.errors));
         }
         if !answer.errors.contains(&self.says) {
             problems.push(format!("{:?} is not said but {:?}", self.says, answer.errors));

@@ -40,6 +40,7 @@ mod snapshots;
 mod state;
 #[path = "../support/style.rs"]
 mod style;
+mod suggestions;
 #[path = "../support/switches.rs"]
 mod switches;
 mod variants;
@@ -79,7 +80,9 @@ fn main() {
     for file in yaml_files("tests/clusters") {
         trials.extend(cases::trials(&file, extent));
     }
-    libtest_mimic::run(&arguments, trials).exit();
+    let conclusion = libtest_mimic::run(&arguments, trials);
+    installations::print_coverage();
+    conclusion.exit();
 }
 
 fn seeded_trials(extent: Extent) -> impl Iterator<Item = Trial> {

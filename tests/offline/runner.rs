@@ -247,7 +247,7 @@ impl Input {
         Ok(child.wait_with_output()?)
     }
 
-    fn to_json_list(&self) -> String {
+    pub fn to_json_list(&self) -> String {
         if let [only] = self.objects.as_slice()
             && only["kind"] == "Snapshot"
         {
@@ -285,8 +285,16 @@ fn split_command(arguments: &[String]) -> (&str, &[String]) {
 }
 
 fn command_line<'a>(arguments: &'a [String], format: &'a str) -> impl Iterator<Item = &'a str> {
-    let (command, arguments) = split_command(arguments);
-    [command, "-o", format, "-f", "-"].into_iter().chain(arguments.iter().map(String::as_str))
+    let (command, rest) = split_command(arguments);
+    let words = match arguments {
+        // It has no formats.
+        [values, ..] if values == "values" => arguments.iter().map(String::as_str).collect(),
+        _ => [command, "-o", format]
+            .into_iter()
+            .chain(rest.iter().map(String::as_str))
+            .collect::<Vec<_>>(),
+    };
+    words.into_iter().chain(["-f", "-"])
 }
 
 /// Does what `pipeline::run` does, on a snapshot that is already read.

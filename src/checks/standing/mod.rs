@@ -152,10 +152,13 @@ pub(super) fn redundancy_severity(
     workload: &WorkloadFacts<'_>,
 ) -> Severity {
     let has_one_node = facts.suitable_nodes(workload).is_ok_and(|nodes| nodes.len() < 2);
-    // The recommended tolerations may open more nodes.
+    // The recommended tolerations may open more nodes, and so may a label.
     let gains_node = || {
         let recommended = Recommended::find(facts.fixes(), &workload.key);
-        recommended.is_some_and(|own| own.recommendation.nodes.eligible() > 1)
+        recommended.is_some_and(|own| {
+            let nodes = &own.recommendation.nodes;
+            nodes.eligible() > 1 || nodes.has_unselected()
+        })
     };
     if has_one_node && !gains_node() { Severity::Info } else { Severity::AtRisk }
 }

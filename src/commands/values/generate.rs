@@ -112,6 +112,10 @@ async fn read_target_cluster(
             let hint = "say how many take replicas with --nodes N".to_owned();
             Failure::unreadable(format!("cannot count the nodes: {missing}"), Some(hint))
         })?;
+    if target.is_empty() {
+        let hint = "it has only the server, which supports one replica".to_owned();
+        return Err(Failure::unreadable("no values make this release more available", Some(hint)));
+    }
     if !target.has_ready_node() {
         let hint = "a node has to be Ready, and to have no taint but the control plane's; \
             --nodes N assumes some"
@@ -157,8 +161,17 @@ fn print_report(report: &UpgradeReport, args: &GenerateArgs, connection: &Connec
         .extend(args.install.release.iter().map(|name| format!("--release {}", shell_quote(name))));
     verify.extend(connection.namespace.iter().map(|name| format!("-n {}", shell_quote(name))));
 
-    let invocation =
-        Invocation { file: file.as_deref(), helm_command, verify_command: verify.join(" ") };
+    // A patch before the upgrade has taken its field from Helm.
+    let release = report.release.as_ref().filter(|_| helm_command.is_some());
+    let rollback_command = release.map(|release| {
+        ValuesUpgrade::print_rollback(release, !report.patches.is_empty(), connection)
+    });
+    let invocation = Invocation {
+        file: file.as_deref(),
+        helm_command,
+        rollback_command,
+        verify_command: verify.join(" "),
+    };
     let page = render::upgrade::page(report, &invocation);
     // The values are written, so a closed standard error is no failure.
     let _ = terminal::write(&page, &Style::detect_for_stderr(), &mut io::stderr().lock());
@@ -167,7 +180,7 @@ fn print_report(report: &UpgradeReport, args: &GenerateArgs, connection: &Connec
 /// Returns the reason why Helm values cannot configure the installation, if any.
 fn why_values_do_not_apply(install: &Install<'_>) -> Option<&'static str> {
     match install.mode {
-        InstallMode::Chart => None,
+        InstallMode::Chart | InstallMode::ServerOnly => None,
         InstallMode::Outside => Some(
             "its worker runs outside the cluster and is called by one address: run one replica of \
                 it",

@@ -1,13 +1,13 @@
 //! Counts the nodes that can run a component, and says why the others cannot.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::objects::{Node, PodSpec, Toleration};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, singular_or_plural};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
-use crate::kubernetes::taints;
 use crate::kubernetes::versions::{AFFINITY_LABEL_KEYS, SPREAD_LABEL_KEYS, SPREAD_MIN_DOMAINS};
+use crate::kubernetes::{selectors, taints};
 
 use super::room::{Room, Space};
 use super::{MAX_USEFUL_NODES, Subject, ZONE_LABEL};
@@ -31,6 +31,8 @@ pub(crate) enum Hindrance {
     Full,
     /// It has the lasting taint with this key.
     Taint(String),
+    /// The pods' node selector or affinity excludes it. This names that rule.
+    Selector(String),
     Leaving,
     /// It has another operating system, or lacks a feature.
     Unsuitable,
@@ -53,6 +55,7 @@ impl Hindrance {
             Self::TemporaryTaint(key) | Self::Taint(key) => {
                 format!("{names} {has} the taint {key}")
             }
+            Self::Selector(rule) => format!("its {rule} excludes {names}"),
             Self::Full => format!("{names} {has} no room"),
             Self::Leaving => format!("{names} {is} being removed"),
             Self::Unsuitable => format!("{names} cannot run its pods"),
@@ -67,6 +70,7 @@ impl Hindrance {
             Self::NotReady | Self::TemporaryTaint(_) => Some(format!("bring {names} back")),
             Self::Full => Some(format!("make room on {names}")),
             Self::Taint(key) => Some(format!("tolerate the taint {key} of {names}")),
+            Self::Selector(rule) => Some(format!("let another node match its {rule}")),
             Self::Leaving | Self::Unsuitable => None,
         }
     }
@@ -79,10 +83,12 @@ pub(crate) struct NodePool {
     pub usable: usize,
     /// The usable nodes that have room wherever the other components run.
     pub(super) roomy: usize,
-    /// The other nodes that match the pod's node affinity. If there are enough usable nodes, only
-    /// those with a temporary hindrance are listed.
+    /// The other nodes, except those that are unselected and unusable. If there are enough usable
+    /// nodes, only those with a temporary hindrance are listed.
     pub hindered: Vec<(Hindrance, String)>,
     pub zones: usize,
+    /// The highest number of nodes in one zone. Full ones count, because their room comes and goes.
+    pub(super) largest_zone: usize,
     /// Whether the nodes were not read, so that the counts are only what the replicas need.
     pub is_assumed: bool,
     pub(super) lacks_spread_label_keys: bool,
@@ -114,13 +120,16 @@ impl NodePool {
             lacks_min_domains: !SPREAD_MIN_DOMAINS.is_enabled(snapshot),
             ..Self::default()
         };
-        let (mut usable, mut rejected, mut zones) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let (mut usable, mut rejected) = (Vec::new(), Vec::new());
+        let mut zones: BTreeMap<&str, usize> = BTreeMap::new();
         for node in snapshot.nodes.loaded() {
             if small.contains(&node.metadata.name) || !is_eligible(snapshot, node, &constraints) {
                 rejected.push(node);
                 continue;
             }
-            zones.extend(node.metadata.labels.get_str(ZONE_LABEL));
+            if let Some(zone) = node.metadata.labels.get_str(ZONE_LABEL) {
+                *zones.entry(zone).or_default() += 1;
+            }
             if let Some(hindrance) = temporary_hindrance(node) {
                 pool.hindered.push((hindrance, node.metadata.name.clone()));
                 continue;
@@ -135,10 +144,19 @@ impl NodePool {
             }
         }
         (pool.usable, pool.zones) = (usable.len(), zones.len());
+        pool.largest_zone = zones.into_values().max().unwrap_or(0);
 
         if pool.roomy < enough {
-            rejected.retain(|node| scheduling::matches_node_affinity(node, &constraints));
-            for node in rejected {
+            let (selected, mut others): (Vec<&Node>, Vec<&Node>) = rejected
+                .into_iter()
+                .partition(|node| scheduling::matches_node_affinity(node, &constraints));
+            let unselective = NodeConstraints::from_spec(&without_node_selection(&spec));
+            others.retain(|node| is_eligible(snapshot, node, &unselective));
+            for node in others {
+                let hindrance = Hindrance::Selector(describe_selection(&spec, node));
+                pool.hindered.push((hindrance, node.metadata.name.clone()));
+            }
+            for node in selected {
                 let hindrance = if taints::is_being_removed(node) {
                     Hindrance::Leaving
                 } else if small.contains(&node.metadata.name) || !is_linux(node) {
@@ -175,6 +193,11 @@ impl NodePool {
         self.total() + self.with(&Hindrance::Full).len()
     }
 
+    /// Returns whether only the pods' node selector or affinity excludes some node.
+    pub(crate) fn has_unselected(&self) -> bool {
+        self.hindered.iter().any(|(hindrance, _)| matches!(hindrance, Hindrance::Selector(_)))
+    }
+
     pub(crate) fn with(&self, hindrance: &Hindrance) -> Vec<String> {
         let matching = self.hindered.iter().filter(|(own, _)| own == hindrance);
         matching.map(|(_, name)| name.clone()).collect()
@@ -192,7 +215,10 @@ impl NodePool {
         self.hindered.iter().any(|(hindrance, _)| match hindrance {
             Hindrance::Full | Hindrance::Unsuitable => true,
             Hindrance::Taint(_) | Hindrance::Leaving => !honors_taints,
-            Hindrance::Cordoned | Hindrance::NotReady | Hindrance::TemporaryTaint(_) => false,
+            Hindrance::Cordoned
+            | Hindrance::NotReady
+            | Hindrance::TemporaryTaint(_)
+            | Hindrance::Selector(_) => false,
         })
     }
 
@@ -220,6 +246,24 @@ fn is_eligible(snapshot: &Snapshot, node: &Node, constraints: &NodeConstraints) 
     is_linux(node)
         && !taints::is_being_removed(node)
         && scheduling::could_ever_run(snapshot, node, constraints) == Decision::Fits
+}
+
+fn without_node_selection(spec: &PodSpec) -> PodSpec {
+    PodSpec { node_selector: Default::default(), affinity: Default::default(), ..spec.clone() }
+}
+
+/// Names the rule of a pod that excludes a node, such as `node selector pool=infra`.
+fn describe_selection(spec: &PodSpec, node: &Node) -> String {
+    let labels = &node.metadata.labels;
+    let unmet = selectors::required_node_labels(spec).find(|(key, values)| {
+        labels.get_str(key).is_none_or(|value| !values.is_empty() && !values.contains(&value))
+    });
+    let Some((key, values)) = unmet else { return "node affinity".to_owned() };
+    let rule = if spec.node_selector.contains_key(key) { "node selector" } else { "node affinity" };
+    match values.as_slice() {
+        [] => format!("{rule} {key}"),
+        values => format!("{rule} {key}={}", values.join(" or ")),
+    }
 }
 
 fn is_linux(node: &Node) -> bool {

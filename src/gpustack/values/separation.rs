@@ -138,7 +138,8 @@ pub(super) fn keep_apart(
         && nodes.lacks_min_domains
         && separation.has_node_each
         && !separation.revisions_overlap;
-    if separation.keep_anti_affinity(settings) {
+    let constraints_before = settings.spread.len();
+    let result = if separation.keep_anti_affinity(settings) {
         Ok(())
     } else if subject.keys.spread.is_some() && !prefers_affinity {
         separation.set_spread(&mut settings.spread)
@@ -148,7 +149,27 @@ pub(super) fn keep_apart(
         Err(SharedNode::NoChartKey)
     } else {
         Err(shortage)
+    };
+
+    // A new constraint restarts the pods. That is worth it if they can all end up in one zone.
+    let has_new_spread = settings.spread.len() > constraints_before;
+    let needs_zones = has_new_spread || nodes.largest_zone >= settings.replicas;
+    if subject.keys.spread.is_some() && nodes.zones > 1 && needs_zones && !has_zone_rule(settings) {
+        // Zones are only a preference, so that the loss of one blocks no pod.
+        settings.spread.push(separation.new_constraint(ZONE_LABEL, PREFERRED));
     }
+    result
+}
+
+/// Returns whether a spread or an anti-affinity is about zones, also by the deprecated label.
+pub(super) fn has_zone_rule(settings: &Settings) -> bool {
+    let rules = &settings.affinity.pod_anti_affinity;
+    let preferred = rules.preferred_during_scheduling_ignored_during_execution.iter();
+    let terms = preferred
+        .map(|own| &own.pod_affinity_term)
+        .chain(&rules.required_during_scheduling_ignored_during_execution);
+    let of_spread = settings.spread.iter().map(|constraint| &constraint.topology_key);
+    of_spread.chain(terms.map(|term| &term.topology_key)).any(|key| key.ends_with("/zone"))
 }
 
 fn count_by_revision(label_keys: &mut Vec<String>) {
@@ -200,11 +221,6 @@ impl Separation<'_> {
             None => {
                 let strength = if can_require { REQUIRED } else { PREFERRED };
                 constraints.push(self.new_constraint(HOSTNAME_LABEL, strength));
-                // Zones are only a preference, so that the loss of one blocks no pod.
-                let has_zones = constraints.iter().any(|own| own.topology_key == ZONE_LABEL);
-                if self.nodes.zones > 1 && !has_zones {
-                    constraints.push(self.new_constraint(ZONE_LABEL, PREFERRED));
-                }
             }
         }
 

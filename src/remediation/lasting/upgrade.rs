@@ -1,6 +1,7 @@
 //! Simulates the upgrade with the values of `values generate`, and reports its costs.
 
-use std::collections::BTreeSet;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::operators;
 use crate::checks::results::ViewOptions;
@@ -8,19 +9,25 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
-use crate::document::finding::Finding;
-use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, singular_or_plural};
+use crate::document::finding::{Certainty, Finding};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize, singular_or_plural,
+};
 use crate::document::risk::Cause;
 use crate::document::rollout::{RolloutOutcome, RolloutPreflight};
 use crate::document::seconds::DurationRange;
 use crate::document::upgrade::{Route, UpgradeEffect, UpgradeObstacle, UpgradeReport};
+use crate::fixes::quota_needs::{self, Demand, QuotaNeed};
 use crate::fixes::recommended::Recommended;
-use crate::fixes::{Cost, Fix, FixContext, lasting, repair};
+use crate::fixes::{Cost, Fix, FixContext, lasting, repair, strategy};
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::install::Install;
 use crate::gpustack::values::{Hindrance, Recommendation};
 use crate::kubernetes::health;
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::runnability::{self, UnprovenImage};
+use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::workloads::{WorkloadKey, pod_template};
+use crate::remediation::risks::causes;
 use crate::what_if;
 
 use super::events::{Depth, Evaluator, Event, Outcomes};
@@ -53,16 +60,23 @@ pub(crate) fn complete_report<'a>(
 
     report.route = upgrade.route();
     report.patches = upgrade.patches();
+    report.rollback_patches = upgrade.rollback_patches();
+    report.is_applied = upgrade.fixes.is_empty() && upgrade.matches_values();
     for row in &mut report.rows {
         row.effect = upgrade.planned_effect(&row.name);
     }
+    let mut finishes = true;
     if snapshot.pods.all().is_err() {
         let note = "pods were not read, so room is assumed, and the upgrade was not simulated";
         report.notes.push(note.to_owned());
     } else if !upgrade.fixes.is_empty() {
-        upgrade.simulate(report);
+        finishes = upgrade.simulate(report);
         report.notes.extend(describe_partial_files(snapshot).map(str::to_owned));
     }
+    if let Some(obstacle) = upgrade.small_quota(finishes) {
+        report.obstacle = Some(obstacle);
+    }
+    report.notes.extend(upgrade.unproven_image());
 
     let outages = report.rows.iter().filter_map(|row| match row.effect {
         UpgradeEffect::Down(length) => {
@@ -83,7 +97,10 @@ impl Upgrade<'_> {
     }
 
     fn route(&self) -> Route {
-        let mut deployments = self.install.bundled().map(|(_, deployment)| &deployment.metadata);
+        let of_operator = self.install.bundled().map(|(_, deployment)| &deployment.metadata);
+        let of_gateway =
+            self.keys().filter_map(|key| operators::workload_metadata(self.snapshot, key));
+        let mut deployments = of_operator.chain(of_gateway);
         if let Some((program, application)) = deployments.find_map(operators::gitops_application) {
             Route::GitOps { program, application: application.to_owned() }
         } else if self.install.is_registered_remotely(self.snapshot) {
@@ -101,13 +118,80 @@ impl Upgrade<'_> {
         self.commands(actions).iter().map(ToString::to_string).collect()
     }
 
+    fn rollback_patches(&self) -> Vec<String> {
+        let mut by_namespace: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        let patched = self.components.iter().filter(|own| own.needs_patch_before_rollback());
+        for key in patched.filter_map(|own| own.recommendation.subject.key.as_ref()) {
+            by_namespace.entry(&key.namespace).or_default().push(&key.name);
+        }
+        let actions = by_namespace
+            .iter()
+            .map(|(namespace, names)| strategy::restore_recreate(namespace, names));
+        self.commands(actions).iter().map(ToString::to_string).collect()
+    }
+
+    fn recommendations(&self) -> impl Iterator<Item = &Recommendation> {
+        self.components.iter().map(|component| &*component.recommendation)
+    }
+
+    fn keys(&self) -> impl Iterator<Item = &WorkloadKey> {
+        self.recommendations().filter_map(|own| own.subject.key.as_ref())
+    }
+
+    fn matches_values(&self) -> bool {
+        !self.components.is_empty() && !self.recommendations().any(Recommendation::changes_anything)
+    }
+
+    /// Finds a quota that has no room for the new replicas, or for the surge pod of a stalled rollout.
+    fn small_quota(&self, finishes: bool) -> Option<UpgradeObstacle> {
+        self.snapshot.pods.all().ok()?;
+        let demands =
+            self.recommendations().filter_map(|Recommendation { subject, wanted, .. }| {
+                let (replicas, surges) = (wanted.replicas, !wanted.recreates);
+                Some(Demand { key: subject.key.clone()?, replicas, surges })
+            });
+        let mut needs = quota_needs::find(self.snapshot, &demands.collect::<Vec<_>>());
+        needs.retain(|need| need.rejects_replicas || !finishes);
+
+        let why = format!("quota {} has no room for all new pods", needs.first()?.name);
+        let is_certain = needs.iter().any(|need| need.rejects_replicas);
+        let outcome = if is_certain { "cannot finish" } else { "may stall" };
+        let steps: Vec<String> = needs.iter().map(QuotaNeed::describe_step).collect();
+        let actions =
+            needs.iter().map(|need| repair::raise_quota(&need.namespace, &need.name, &need.limits));
+        Some(UpgradeObstacle {
+            effect: format!("The upgrade {outcome}"),
+            why: Some(why),
+            step: steps.join(", and "),
+            commands: self.commands(actions).iter().map(ToString::to_string).collect(),
+        })
+    }
+
+    /// Names an image of a changed component, and a node with an architecture that no pod proves for it.
+    fn unproven_image(&self) -> Option<String> {
+        let placement = LazyCell::new(|| Placement::new(self.snapshot));
+        let changed = self.recommendations().filter(|own| own.changes_anything());
+        let mut unproven = changed.filter_map(|own| {
+            let mut spec = pod_template(self.snapshot, own.subject.key.as_ref()?)?.spec.clone();
+            spec.tolerations = own.wanted.tolerations.clone().into();
+            runnability::unproven_architecture(&placement, &spec)
+        });
+        let first = unproven.next()?;
+        let others = match unproven.count() {
+            0 => String::new(),
+            count => format!(", nor are the images of {}", pluralize(count, "other component")),
+        };
+        let UnprovenImage { image, node, architecture } = first;
+        Some(format!("image {image} is not known to run on {node} ({architecture}){others}"))
+    }
+
     fn commands(&self, actions: impl IntoIterator<Item = PlanAction>) -> Vec<PlanCommand> {
         PlanCommand::from_actions(&self.options.kubectl, actions)
     }
 
     fn recommendation(&self, name: &str) -> Option<&Recommendation> {
-        let mut all = self.components.iter().map(|component| &*component.recommendation);
-        all.find(|own| own.subject.key.as_ref().is_some_and(|key| key.name == name))
+        self.recommendations()
+            .find(|own| own.subject.key.as_ref().is_some_and(|key| key.name == name))
     }
 
     fn serves_requests(&self, name: &str) -> bool {
@@ -128,14 +212,15 @@ impl Upgrade<'_> {
         }
     }
 
-    fn simulate(&self, report: &mut UpgradeReport) {
+    /// Returns whether all rollouts finish.
+    fn simulate(&self, report: &mut UpgradeReport) -> bool {
         // An uncordon is the user's decision, and no part of the upgrade.
         let actions = self.fixes.iter().flat_map(Fix::simulated_actions);
         let actions = actions.filter(|action| !matches!(action, PlanAction::Uncordon(_)));
         let commands = self.commands(actions.cloned());
         let Some(rollouts) = simulate_rollouts(self.snapshot, &commands, self.options) else {
             report.obstacle = Some(self.unfinished());
-            return;
+            return false;
         };
 
         for rollout in &rollouts.rollouts {
@@ -150,18 +235,19 @@ impl Upgrade<'_> {
         }
         report.obstacle = self.stall(&rollouts);
         if report.obstacle.is_some() {
-            return;
+            return false;
         }
         let Ok(after) = what_if::apply_actions(self.snapshot.clone(), &commands, 0) else {
             report.obstacle = Some(self.unfinished());
-            return;
+            return false;
         };
         report.obstacle = self.unready_replica(&after);
         if report.obstacle.is_none() {
             let [drains_before, drains_after] = self.simulate_drains(&after);
-            report.obstacle = self.blocked_drain(&drains_before, &drains_after);
+            report.obstacle = self.blocked_drain(&after, &drains_before, &drains_after);
             report.notes.extend(self.displaced_workloads(&drains_before, &drains_after));
         }
+        true
     }
 
     fn stall(&self, rollouts: &RolloutPreflight) -> Option<UpgradeObstacle> {
@@ -183,8 +269,7 @@ impl Upgrade<'_> {
 
     /// Describes an upgrade whose simulation has no certain end.
     fn unfinished(&self) -> UpgradeObstacle {
-        let mut all = self.components.iter().map(|component| &component.recommendation);
-        let waiting = all.find(|own| own.nodes.total() > own.nodes.usable);
+        let waiting = self.recommendations().find(|own| own.nodes.total() > own.nodes.usable);
         let name = waiting.and_then(|own| own.subject.key.as_ref()).map_or("", |key| &key.name);
         let step = "check the upgrade with `rollout-preflight --with`";
         self.obstacle("The upgrade may not finish".to_owned(), None, name, step)
@@ -231,10 +316,18 @@ impl Upgrade<'_> {
     }
 
     /// Finds the drains that finish today, but not after the upgrade.
-    fn blocked_drain(&self, before: &Outcomes, after: &Outcomes) -> Option<UpgradeObstacle> {
+    fn blocked_drain(
+        &self,
+        upgraded: &Snapshot,
+        before: &Outcomes,
+        after: &Outcomes,
+    ) -> Option<UpgradeObstacle> {
+        let placement = LazyCell::new(|| Placement::new(upgraded));
         let blockers = after.iter().filter_map(|(event, problems)| {
             let was_blocked = before.get(event)?.iter().any(|problem| problem.blocks);
-            let blocker = problems.iter().find(|problem| problem.blocks)?;
+            let blocker = problems
+                .iter()
+                .find(|problem| problem.blocks && !rests_on_architecture(&placement, problem))?;
             (!was_blocked).then_some((event.node()?.clone(), blocker))
         });
         let (nodes, blockers): (Vec<String>, Vec<&Problem>) = blockers.unzip();
@@ -274,4 +367,13 @@ impl Upgrade<'_> {
         }
         obstacle
     }
+}
+
+/// Returns whether a problem is only possible, and its workload has an image that may not run on
+/// another architecture. The report has a note for that.
+fn rests_on_architecture(placement: &Placement<'_>, problem: &Problem) -> bool {
+    let template = pod_template(placement.snapshot(), &causes::workload_key(&problem.subject));
+    problem.finding.certainty == Certainty::Possible
+        && template
+            .is_some_and(|own| runnability::unproven_architecture(placement, &own.spec).is_some())
 }

@@ -14,6 +14,7 @@ use crate::document::script::Script;
 use crate::fixes::{
     Applicability, Fix, FixContext, emergency, lasting, node_label, recommended, repair,
 };
+use crate::gpustack::values::Field;
 use crate::kubernetes::health;
 use crate::remediation::remedies;
 
@@ -42,6 +43,7 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
             fixes
         }
         Cause::SharedNode => lasting::for_shared_node(context, &key),
+        Cause::SharedDomain => recommended::zone_fix(context, &key).into_iter().collect(),
         Cause::SpreadCountsFailedNode => {
             let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
             uncordon
@@ -64,6 +66,10 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         Cause::BlockingBudget => {
             let budget = context.snapshot.budgets.find(&key.namespace, &lead.object.name);
             budget.map(|it| lasting::for_blocking_budget(context, it, &key)).unwrap_or_default()
+        }
+        // A replica that already runs elsewhere needs no replacement that may fail to start.
+        Cause::Other(Code::FailureStaysDown | Code::ReplacementNotRunning) => {
+            recommended::fix(context, &key, Field::Replicas).into_iter().collect()
         }
         Cause::Other(Code::RolloutStalls | Code::ReplicasNotReady) => {
             recommended::lowering_fix(context, &key).into_iter().collect()
@@ -171,6 +177,10 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
             Err(blocker) => lasting::replica_step(context.snapshot, &key, &blocker),
         },
         Cause::SharedNode => lasting::spread_step(context.snapshot, &key),
+        // No simulation proves a preference.
+        Cause::SharedDomain if let Some(fix) = recommended::zone_fix(context, &key) => {
+            return Cure { kind: CureKind::Manual, ..Cure::from_fixes(&[&fix], kubectl) };
+        }
         Cause::SharedDomain => {
             Remedy::new(format!("run a replica of {name} on a node that does not stop with these"))
         }

@@ -11,7 +11,7 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::helm_values::HelmSetting;
 use crate::document::phrasing::{capitalize, pluralize};
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::install::Install;
+use crate::gpustack::install::{Install, InstallMode};
 use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values::{
     Budget, Field, Hindrance, NodeInfo, Recommendation, Subject, name_override, recommend,
@@ -28,6 +28,8 @@ pub struct TargetCluster {
     components: Vec<(String, Arc<Recommendation>)>,
     /// The parts of the gateway that GPUStack's own chart has installed.
     serving: Vec<(String, Arc<Recommendation>)>,
+    /// Whether the release is of GPUStack's own chart, so that the file reaches the gateway.
+    has_gateway: bool,
     /// The names of the components that are installed separately.
     separate: Vec<String>,
     /// The commands that must run before the upgrade.
@@ -67,11 +69,12 @@ impl TargetCluster {
             |own: &Arc<Recommendation>| Some((own.subject.key.clone()?.name, Arc::clone(own)));
 
         let (mut components, mut separate) = (Vec::new(), Vec::new());
-        for &id in ComponentId::ALL.iter().filter(|id| **id != ComponentId::SnapshotController) {
+        let has_operator = install.is_none_or(|install| install.mode != InstallMode::ServerOnly);
+        let ids = if has_operator { ComponentId::ALL } else { &[] };
+        for &id in ids.iter().filter(|id| **id != ComponentId::SnapshotController) {
             let found = installed.iter().find(|own| own.subject.id == Some(id)).and_then(named);
             if install.is_some_and(|install| install.is_separate(id)) {
-                let lacking =
-                    found.filter(|(_, own)| Field::ALL.into_iter().any(|field| own.changes(field)));
+                let lacking = found.filter(|(_, own)| own.changes_anything());
                 separate.extend(lacking.map(|(name, _)| name));
             } else {
                 components.push(found.unwrap_or_else(|| {
@@ -85,20 +88,26 @@ impl TargetCluster {
         let mut serving: Vec<_> = parts.filter_map(named).collect();
         serving.sort_by_key(|(_, part)| part.subject.keys.replicas);
         serving.dedup_by_key(|(_, part)| part.subject.keys.replicas);
-        let nodes = components.first().map_or(0, |(_, worker)| worker.nodes.eligible());
-        Self { nodes, location, components, serving, separate, patches: Vec::new() }
+        let first = components.first().or(serving.first());
+        let nodes = first.map_or(0, |(_, own)| own.nodes.eligible());
+        let has_gateway = !has_operator || !location.prefix.is_empty();
+        Self { nodes, location, components, serving, has_gateway, separate, patches: Vec::new() }
     }
 
-    /// Returns whether a Ready node could run the worker.
+    /// Returns whether the release has nothing that the values cover.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.written().next().is_none()
+    }
+
+    /// Returns whether a Ready node could run the worker, or else the gateway.
     pub(crate) fn has_ready_node(&self) -> bool {
-        let not_ready =
-            self.components.first().map(|(_, worker)| worker.nodes.with(&Hindrance::NotReady));
+        let not_ready = self.written().next().map(|(_, own)| own.nodes.with(&Hindrance::NotReady));
         self.nodes > not_ready.unwrap_or_default().len()
     }
 
     /// Returns the components whose values are in the file.
     fn written(&self) -> impl Iterator<Item = (&String, &Recommendation)> {
-        let serving = if self.location.prefix.is_empty() { &[] } else { self.serving.as_slice() };
+        let serving = if self.has_gateway { self.serving.as_slice() } else { &[] };
         self.components.iter().chain(serving).map(|(name, own)| (name, &**own))
     }
 }
@@ -118,7 +127,7 @@ pub fn generate(cluster: &TargetCluster) -> String {
     }
 
     let mut header = header_comments(cluster);
-    if !cluster.location.prefix.is_empty() {
+    if cluster.has_gateway {
         lines.extend(cluster.serving.iter().flat_map(component_lines));
     } else if cluster.serving.iter().any(|(_, part)| part.changes(Field::Replicas)) {
         header.push(
@@ -130,7 +139,9 @@ pub fn generate(cluster: &TargetCluster) -> String {
 }
 
 fn header_comments(cluster: &TargetCluster) -> Vec<String> {
-    let Some((_, worker)) = cluster.components.first() else { return Vec::new() };
+    let Some((_, worker)) = cluster.components.first() else {
+        return vec!["The recommended values of GPUStack's chart without its operator.".to_owned()];
+    };
     let total = worker.nodes.total();
     let nodes = pluralize(total, "node");
     let mut comments = vec![format!("The recommended values of GPUStack's operator for {nodes}.")];

@@ -144,11 +144,17 @@ impl<'a> ValuesUpgrade<'a> {
         let version = version.unwrap_or("VERSION");
         let mut words = vec!["helm", "upgrade", &release.name, "CHART", "--version", version];
         words.extend(["-n", &release.namespace, "--reset-then-reuse-values", "-f", path, "--wait"]);
-        words.extend(forces_conflicts.then_some("--force-conflicts"));
-        let mut connection = passed_flags(flags, flags.context.as_deref());
-        connection.retain(|flag| !flag.starts_with("--namespace="));
-        words.extend(connection.iter().map(String::as_str));
-        words.into_iter().map(shell_quote).collect::<Vec<_>>().join(" ")
+        print_command(&words, forces_conflicts, flags)
+    }
+
+    /// Returns a command that returns a release to its previous revision.
+    pub(crate) fn print_rollback(
+        release: &ReleaseRef,
+        forces_conflicts: bool,
+        flags: &ConnectionFlags,
+    ) -> String {
+        let words = ["helm", "rollback", &release.name, "-n", &release.namespace, "--wait"];
+        print_command(&words, forces_conflicts, flags)
     }
 
     /// Returns the cluster in which the dry run of this upgrade has printed `output`.
@@ -161,6 +167,17 @@ impl<'a> ValuesUpgrade<'a> {
         lookups.answers.clear();
         Some(cluster)
     }
+}
+
+fn print_command(start: &[&str], forces_conflicts: bool, flags: &ConnectionFlags) -> String {
+    let mut words = start.to_vec();
+    if forces_conflicts {
+        words.push("--force-conflicts");
+    }
+    let mut connection = passed_flags(flags, flags.context.as_deref());
+    connection.retain(|flag| !flag.starts_with("--namespace="));
+    words.extend(connection.iter().map(String::as_str));
+    words.into_iter().map(shell_quote).collect::<Vec<_>>().join(" ")
 }
 
 impl Renderer for &ValuesUpgrade<'_> {

@@ -1,4 +1,4 @@
-//! Renders the Deployments and PDBs of the operator's chart, and of Kueue's own, from Helm values.
+//! Renders the workloads and PDBs of GPUStack's two charts, and of Kueue's own, from Helm values.
 //!
 //! It imitates only the keys that matter for placement. The control plane's `lasting-` trials use
 //! the real chart.
@@ -7,6 +7,11 @@ use serde_json::{Value, json};
 
 pub const NAMESPACE: &str = "gpustack-system";
 pub const RELEASE: &str = "gpustack-operator";
+/// A release of GPUStack's own chart, which has the operator's as a subchart.
+pub const UMBRELLA: &str = "gpustack";
+pub const SERVER: &str = "gpustack-server";
+pub const WORKER: &str = "gpustack-operator-worker";
+pub const KUEUE: &str = "kueue-controller-manager";
 pub const KUEUE_NAMESPACE: &str = "kueue-system";
 pub const KUEUE_RELEASE: &str = "kueue";
 
@@ -38,23 +43,58 @@ impl Release {
     }
 
     pub fn namespace(&self) -> &'static str {
-        if self.name == RELEASE { NAMESPACE } else { KUEUE_NAMESPACE }
+        if self.name == KUEUE_RELEASE { KUEUE_NAMESPACE } else { NAMESPACE }
+    }
+
+    /// Returns the values of the operator's chart, or of Kueue's own.
+    fn own_values(&self) -> &Value {
+        if self.name == UMBRELLA { &self.values[RELEASE] } else { &self.values }
+    }
+
+    pub fn has_operator(&self) -> bool {
+        self.name == RELEASE || self.values["worker"]["enabled"] == true
     }
 
     /// Returns the objects as an API server of this minor version stores them.
     pub fn render(&self, minor: u32) -> Vec<Value> {
         let mut objects = Vec::new();
         for template in self.templates() {
-            let values = self.values.pointer(template.values).unwrap_or(&Value::Null);
+            let root = if template.is_gateway() { &self.values } else { self.own_values() };
+            let values = root.pointer(template.values).unwrap_or(&Value::Null);
             objects.push(self.deployment(&template, values, minor));
             objects.extend(self.budget(&template, values));
+        }
+        if self.name == UMBRELLA {
+            objects.push(self.server());
         }
         objects
     }
 
+    fn server(&self) -> Value {
+        let template = gateway(SERVER, "gpustack-chart-0.1.0", "/server");
+        let mut server = self.deployment(&template, &Value::Null, 0);
+        server["kind"] = "StatefulSet".into();
+        json_patch::merge(&mut server["spec"], &json!({"strategy": null, "serviceName": SERVER}));
+        server
+    }
+
     fn templates(&self) -> Vec<Template> {
+        let mut templates = Vec::new();
+        if self.name != UMBRELLA || self.has_operator() {
+            templates = self.templates_of_operator();
+        }
+        if self.name == UMBRELLA {
+            templates.extend([
+                gateway("higress-gateway", "higress-core-2.1.9", "/higress-core/gateway"),
+                gateway("higress-controller", "higress-core-2.1.9", "/higress-core/controller"),
+            ]);
+        }
+        templates
+    }
+
+    fn templates_of_operator(&self) -> Vec<Template> {
         let kueue = Template {
-            name: "kueue-controller-manager",
+            name: KUEUE,
             chart: "kueue-0.18.10",
             values: "/kueue/controllerManager",
             labels: kueue_labels(),
@@ -83,7 +123,7 @@ impl Release {
         };
         let mut templates = vec![
             Template {
-                name: "gpustack-operator-worker",
+                name: WORKER,
                 chart: "gpustack-operator-0.9.2",
                 values: "/worker",
                 labels: worker_labels(),
@@ -100,7 +140,7 @@ impl Release {
             driver("csi-nfs-controller", "csi-driver-nfs-4.13.4", "/csi-driver-nfs/controller", 50),
             driver("csi-s3-controller", "csi-driver-s3-0.43.7", "/csi-driver-s3/controller", 20),
         ];
-        if self.values["kueue"]["enabled"] != false {
+        if self.own_values()["kueue"]["enabled"] != false {
             templates.push(kueue);
         }
         templates
@@ -145,11 +185,12 @@ impl Release {
         }
 
         let tolerations = match &values["tolerations"] {
-            Value::Null if self.name == RELEASE => default_tolerations(),
+            Value::Null if self.name != KUEUE_RELEASE => default_tolerations(),
             Value::Null => json!([]),
             own => own.clone(),
         };
         let spec = json!({"containers": containers(template, replicas), "tolerations": tolerations, "affinity": affinity,
+            "nodeSelector": self.values["global"]["nodeSelector"].as_object().cloned().unwrap_or_default(),
             "topologySpreadConstraints": spread, "hostNetwork": template.name == "csi-nfs-controller"});
         let metadata = self.metadata(template.name, template);
         let strategy = values["strategyType"].as_str().unwrap_or(template.default_strategy);
@@ -170,8 +211,24 @@ impl Release {
     }
 }
 
+impl Template {
+    /// Returns whether it is a part of GPUStack's own chart.
+    fn is_gateway(&self) -> bool {
+        self.name.starts_with("higress-")
+    }
+}
+
+fn gateway(name: &'static str, chart: &'static str, values: &'static str) -> Template {
+    let labels = json!({"app": name});
+    Template { name, chart, values, labels, millicores: 20, default_strategy: "RollingUpdate" }
+}
+
+pub fn image(workload: &str) -> String {
+    format!("example.com/{workload}:2.3")
+}
+
 fn containers(template: &Template, replicas: u64) -> Value {
-    let mut container = json!({"name": "main", "image": "example", "readinessProbe": {"tcpSocket": {"port": 9443}},
+    let mut container = json!({"name": "main", "image": image(template.name), "readinessProbe": {"tcpSocket": {"port": 9443}},
         "resources": {"requests": {"cpu": format!("{}m", template.millicores)}}});
     let more = match template.name {
         "node-feature-discovery-master" if replicas > 1 => {

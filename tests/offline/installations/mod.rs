@@ -1,38 +1,24 @@
-//! Follows the advice of `values generate` on generated installations, in the simulation.
+//! Follows the advice of `values generate` on generated installations, in the simulation. If a report
+//! wants a step before the upgrade, the test takes that step and goes on. [`Law`] lists what must hold.
 //!
-//! - The upgrade finishes, and makes no drain hang that finished before. Otherwise the report says
-//!   what to do first.
-//! - With two usable nodes, `verify` passes, or names only what no setting fixes.
-//! - A second `values generate` changes nothing, and no command advises undoing a setting.
-//! - The replicas are apart again after a drain, a restart and the replacement of a node. Otherwise
-//!   the report says so.
-//! - If a node leaves for good and two remain, new values let the drains finish again.
-//! - The values tolerate no drainer's taint, and no reserved node.
-//!
-//! `generate` makes the installations, and `chart` turns values into objects.
+//! `generate` makes the installations, `chart` turns values into objects, and `cluster` changes them.
 
 mod chart;
+mod cluster;
 mod generate;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::Write;
-use std::process::Command;
+use std::sync::Mutex;
 
-use gpustack_ha::cluster::files;
-use gpustack_ha::cluster::snapshot::Snapshot;
-use gpustack_ha::what_if::Invocation;
 use libtest_mimic::Failed;
-use serde_json::{Value, json};
-use tempfile::NamedTempFile;
+use serde_json::Value;
 
 use crate::advice_laws::deviating_values;
 use crate::fields::{list, text};
 use crate::runner::{Formats, Input};
-use chart::{KUEUE_RELEASE, RELEASE, Release};
+use chart::{KUEUE, SERVER, WORKER};
+use cluster::{Advice, Cluster};
 use generate::{Installation, NodeKind};
-
-/// With an odd seed, the simulation removes the fields that a manifest omits, as Helm does.
-const SIMULATION_SEED: usize = 1;
 
 /// The simulated components hold no Leases.
 const WITHOUT_LEASES: &str = "--accept=lease-missing";
@@ -41,56 +27,255 @@ const WITHOUT_LEASES: &str = "--accept=lease-missing";
 const UNDOING_ADVICE: [&str; 3] =
     ["loosen the spread", "set nodeTaintsPolicy", "remove minDomains"];
 
+const MAX_FIRST_STEPS: usize = 5;
+
+/// The first minor version with `matchLabelKeys` in a spread, and the first with all rules that we use.
+const LABEL_KEYS_SINCE: u32 = 27;
+const ALL_RULES_SINCE: u32 = 31;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Law {
+    /// A step before the upgrade is needed, and a user can take it.
+    FirstStep,
+    /// The upgrade finishes, and makes no drain hang that finished before. The values tolerate no
+    /// drainer's taint and no reserved node, and a second run changes nothing.
+    Upgrade,
+    /// The report says "may share a node" only if the cluster forces that.
+    SharedNode,
+    /// After an upgrade that restarts them, Kueue and the worker each run in two zones.
+    Zones,
+    /// `verify` passes, or names only what no setting fixes. No command advises undoing a setting.
+    Verify,
+    /// The replicas are apart again after a drain, a restart and the replacement of a node.
+    Separation,
+    /// If nodes leave for good and two remain, new values let the drains finish again.
+    Shrinking,
+    /// If a small cluster gains nodes, new values use them.
+    Growth,
+}
+
+/// The seeds that have reached each law.
+static REACHED: Mutex<BTreeMap<Law, BTreeSet<u64>>> = Mutex::new(BTreeMap::new());
+
 type Outcome<T = ()> = Result<T, String>;
 
 pub fn check_seed(seed: u64) -> Result<(), Failed> {
     let installation = Installation::from_seed(seed);
-    follow_advice(&installation)
-        .map_err(|violation| format!("{violation}\n{installation:?}").into())
+    let result = Cluster::install(&installation).and_then(|cluster| Trial { seed, cluster }.run());
+    result.map_err(|violation| format!("{violation}\n{installation:?}").into())
 }
 
-fn follow_advice(installation: &Installation) -> Outcome {
-    let mut cluster = Cluster::install(installation)?;
-    let has_impaired_node = installation.nodes.iter().any(|(_, kind)| kind.is_impaired());
-    let ordinary = installation.nodes.iter().filter(|(_, kind)| kind.is_ordinary());
-    let ordinary: Vec<&str> = ordinary.map(|(name, _)| name.as_str()).collect();
-    let gpus = installation.nodes.iter().filter(|(_, kind)| *kind == NodeKind::Gpu).count();
-
-    let mut advice = cluster.generate()?;
-    if let Some(uncordon) = advice.uncordon() {
-        cluster.change(uncordon)?;
-        advice = cluster.generate()?;
+/// Prints how many seeds have reached each law, so that an excuse that ends too many shows.
+pub fn print_coverage() {
+    let reached = REACHED.lock().expect("the counts");
+    let counts: Vec<String> =
+        reached.iter().map(|(law, seeds)| format!("{law:?} {}", seeds.len())).collect();
+    if !counts.is_empty() {
+        println!("seeds that reached each law of installations: {}", counts.join(", "));
     }
-    let finished = cluster.finishing_drains()?;
-    check_tolerations(&advice.values)?;
-    let upgrade = cluster.upgrade(&advice).and_then(|()| cluster.check_drains(&finished));
-    if advice.has_first_step() {
-        // Two nodes that have become one are the only trouble that needs no impaired node.
-        let is_justified = has_impaired_node || ordinary.len() + gpus < 2;
-        return ensure(is_justified, || format!("the report warns in vain:\n{}", advice.report));
-    }
-    upgrade.map_err(|why| format!("{why}, and the report does not warn:\n{}", advice.report))?;
+}
 
-    let again = cluster.generate()?;
-    let are_equal = without_defaults(&again.values) == without_defaults(&advice.values);
-    ensure(are_equal, || {
-        format!("a second run changes the values:\n{}\n{}", advice.values, again.values)
-    })?;
-    if ordinary.len() + gpus < 2 {
-        return Ok(());
+#[derive(Clone)]
+struct Trial {
+    seed: u64,
+    cluster: Cluster,
+}
+
+impl Trial {
+    fn reach(&self, law: Law) {
+        REACHED.lock().expect("the counts").entry(law).or_default().insert(self.seed);
     }
 
-    let report = format!("{}{}", advice.report, cluster.upgrade_own_kueue()?);
-    cluster.check_verify(has_impaired_node, &report)?;
-    cluster.check_advice_keeps_settings(ordinary[0])?;
-    if has_impaired_node && ordinary.len() < 3 {
-        return Ok(());
+    fn installation(&self) -> &Installation {
+        &self.cluster.installation
     }
-    cluster.check_separation(ordinary[0], &report)?;
-    if ordinary.len() > 2 && !has_impaired_node {
-        cluster.check_shrinking(&ordinary)?;
+
+    fn run(mut self) -> Outcome {
+        let report = self.upgrade()?;
+        let ordinary = self.installation().names(NodeKind::is_ordinary);
+        let is_impaired = self.installation().has_impaired_node();
+        if self.installation().count_usable() > 1 {
+            self.check_verify(&report)?;
+            self.check_advice_keeps_settings(&ordinary[0])?;
+            if !is_impaired || ordinary.len() > 2 {
+                self.clone().check_separation(&ordinary[0], &report)?;
+            }
+        }
+        match ordinary.len() {
+            _ if is_impaired => Ok(()),
+            ..=2 => self.check_growth(&report),
+            _ => self.check_shrinking(&ordinary),
+        }
     }
-    Ok(())
+
+    /// Follows `values generate` through the upgrade. Returns its report, and the costs for a separate Kueue.
+    fn upgrade(&mut self) -> Outcome<String> {
+        let advice = self.take_first_steps()?;
+        self.reach(Law::Upgrade);
+        check_tolerations(&advice.values)?;
+        let (finished, before) = (self.cluster.finishing_drains()?, self.cluster.clone());
+        let result = self.cluster.upgrade(&advice).and_then(|()| {
+            if advice.report.contains("is not known to run on") {
+                return self.cluster.with_one_architecture()?.check_drains(&finished);
+            }
+            self.cluster.check_drains(&finished)
+        });
+        result.map_err(|why| format!("{why}, and the report does not warn:\n{}", advice.report))?;
+
+        let again = self.cluster.generate()?;
+        let are_equal = without_defaults(&again.values) == without_defaults(&advice.values);
+        ensure(are_equal, || {
+            format!("a second run changes the values:\n{}\n{}", advice.values, again.values)
+        })?;
+        self.check_zones(&before, &advice)?;
+        self.check_shared_nodes(&advice.report)?;
+        Ok(format!("{}{}", advice.report, self.cluster.upgrade_own_kueue()?))
+    }
+
+    fn take_first_steps(&mut self) -> Outcome<Advice> {
+        let mut reports = String::new();
+        for _ in 0..=MAX_FIRST_STEPS {
+            let advice = self.cluster.generate()?;
+            let Some(step) = advice.first_step() else { return Ok(advice) };
+            self.reach(Law::FirstStep);
+
+            // One simulated order of events cannot refute that an upgrade may stall on such a node.
+            let is_needed = self.installation().has_impaired_node() && !step.contains("quota")
+                || self.fails_to_upgrade(&advice)?;
+            ensure(is_needed, || format!("the report warns in vain:\n{}", advice.report))?;
+            self.cluster.take_first_step(&advice)?;
+            reports.push_str(&advice.report);
+        }
+        Err(format!("the first steps do not end:\n{reports}"))
+    }
+
+    fn fails_to_upgrade(&self, advice: &Advice) -> Outcome<bool> {
+        let (finished, mut cluster) = (self.cluster.finishing_drains()?, self.cluster.clone());
+        let result = cluster.upgrade(advice).and_then(|()| cluster.check_drains(&finished));
+        Ok(result.and_then(|()| cluster.restart()).is_err() || !cluster.unready_pods().is_empty())
+    }
+
+    fn check_zones(&self, before: &Cluster, advice: &Advice) -> Outcome {
+        let installation = self.installation();
+        let zones = |nodes: &[String]| -> BTreeSet<usize> {
+            nodes.iter().filter_map(|node| installation.zone_of(node)).collect()
+        };
+        let roomy = zones(&installation.names(NodeKind::is_ordinary));
+        if roomy.len() < 2 || installation.minor < LABEL_KEYS_SINCE {
+            return Ok(());
+        }
+
+        let mut after = before.with_scores();
+        after.upgrade(advice)?;
+        for (name, pods) in after.pods() {
+            let template = |cluster: &Cluster| {
+                let mut all = cluster.snapshot.deployments.loaded().iter();
+                all.find(|own| own.metadata.name == name).map(|own| own.spec.template.clone())
+            };
+            if [WORKER, KUEUE].contains(&name.as_str()) && template(before) != template(&after) {
+                self.reach(Law::Zones);
+                let nodes: Vec<String> = pods.into_iter().flatten().collect();
+                ensure(zones(&nodes).len() > 1, || format!("{name} is in one zone, on {nodes:?}"))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn check_shared_nodes(&self, report: &str) -> Outcome {
+        let installation = self.installation();
+        let pods = self.cluster.pods();
+        for (name, replicas) in pods.iter().filter(|(name, _)| may_share_node(report, name)) {
+            self.reach(Law::SharedNode);
+            let is_forced = installation.minor < ALL_RULES_SINCE
+                || installation.names(NodeKind::is_ordinary).len() < replicas.len();
+            ensure(is_forced, || format!("the report warns in vain about {name}:\n{report}"))?;
+        }
+        Ok(())
+    }
+
+    fn check_verify(&self, report: &str) -> Outcome {
+        self.reach(Law::Verify);
+        let document = self.cluster.ask(&format!("verify {WITHOUT_LEASES}"), Formats::Json)?;
+        for risk in list(&document["risks"]).iter().filter(|risk| risk["severity"] != "info") {
+            let has_setting = !list(&risk["cure"]["releases"]).is_empty();
+            let mut names = list(&risk["workloads"]).iter().map(|workload| text(&workload["name"]));
+            let is_announced =
+                names.next().is_some_and(|name| name == SERVER || may_share_node(report, name));
+            ensure(
+                (self.installation().has_impaired_node() || is_announced) && !has_setting,
+                || format!("verify says: {} To do: {}", risk["text"], risk["cure"]["text"]),
+            )?;
+        }
+        Ok(())
+    }
+
+    fn check_advice_keeps_settings(&self, node: &str) -> Outcome {
+        let input = Input::from_snapshot(self.cluster.snapshot.clone());
+        for line in
+            [format!("drain-preflight {node}"), format!("node-failure {node}"), "audit".to_owned()]
+        {
+            let document = self.cluster.ask(&line, Formats::Json)?;
+            let all = document.to_string();
+            if let Some(words) = UNDOING_ADVICE.iter().find(|words| all.contains(*words)) {
+                return Err(format!("{line} says \"{words}\""));
+            }
+            if let Some(deviation) = deviating_values(&input, &document).first() {
+                return Err(format!("{line}: {deviation}"));
+            }
+        }
+        Ok(())
+    }
+
+    fn check_separation(mut self, node: &str, report: &str) -> Outcome {
+        self.reach(Law::Separation);
+        self.cluster.drain(node)?;
+        self.cluster.change(&format!("kubectl uncordon {node}"))?;
+        self.check_apart("a drain", report)?;
+
+        if let Err(why) = self.cluster.restart() {
+            return ensure(report.contains("may stall while"), || why);
+        }
+        self.check_apart("a restart", report)?;
+
+        self.cluster.drain(node)?;
+        self.cluster.remove_node(node)?;
+        self.cluster.add_node()?;
+        self.check_apart("the replacement of a node", report)
+    }
+
+    fn check_apart(&self, event: &str, report: &str) -> Outcome {
+        for (name, nodes) in self.cluster.pods() {
+            let distinct: BTreeSet<&String> = nodes.iter().flatten().collect();
+            let is_announced = may_share_node(report, &name);
+            ensure(distinct.len() == nodes.len() || is_announced, || {
+                format!("after {event}, the pods of {name} are on {nodes:?}")
+            })?;
+        }
+        Ok(())
+    }
+
+    fn check_shrinking(&mut self, ordinary: &[String]) -> Outcome {
+        self.reach(Law::Shrinking);
+        let (kept, removed) = ordinary.split_at(2);
+        removed.iter().try_for_each(|node| self.cluster.remove_node(node))?;
+        let advice = self.cluster.generate()?;
+        self.cluster.upgrade(&advice)?;
+        self.cluster.upgrade_own_kueue()?;
+        let expected = kept.iter().cloned().collect();
+        self.cluster.check_drains(&expected).map_err(|why| format!("with two nodes left, {why}"))
+    }
+
+    fn check_growth(&mut self, earlier_report: &str) -> Outcome {
+        self.reach(Law::Growth);
+        (0..3).try_for_each(|_| self.cluster.add_node())?;
+        let result =
+            self.upgrade().and_then(|report| self.check_verify(&(report + earlier_report)));
+        result.map_err(|why| format!("with three more nodes, {why}"))?;
+
+        let workers = self.cluster.pods().remove(WORKER).map(|pods| pods.len());
+        let wanted = if self.installation().minor < LABEL_KEYS_SINCE { 2 } else { 3 };
+        ensure(workers.is_none_or(|count| count >= wanted), || format!("{workers:?} workers run"))
+    }
 }
 
 fn ensure(holds: bool, describe: impl FnOnce() -> String) -> Outcome {
@@ -116,264 +301,5 @@ fn check_tolerations(values: &Value) -> Outcome {
     match keys.find(|(key, _)| values.to_string().contains(key)) {
         Some((key, _)) => Err(format!("the values tolerate {key}")),
         None => Ok(()),
-    }
-}
-
-/// The output of `values generate`.
-struct Advice {
-    values: Value,
-    report: String,
-}
-
-impl Advice {
-    fn has_first_step(&self) -> bool {
-        self.report.contains("To do: ")
-    }
-
-    fn uncordon(&self) -> Option<&str> {
-        self.report.lines().map(str::trim).find(|line| line.starts_with("kubectl uncordon"))
-    }
-}
-
-/// A simulated cluster, and the releases in it.
-#[derive(Clone)]
-struct Cluster<'a> {
-    installation: &'a Installation,
-    releases: Vec<Release>,
-    snapshot: Snapshot,
-}
-
-impl<'a> Cluster<'a> {
-    fn install(installation: &'a Installation) -> Outcome<Self> {
-        let input = Input::new(installation.empty_cluster());
-        let snapshot = input.snapshot(true).ok_or("the empty cluster is not valid")?.clone();
-        let mut cluster = Self { installation, releases: installation.releases.clone(), snapshot };
-        for release in &installation.releases {
-            cluster.apply(&release.render(installation.minor))?;
-        }
-        Ok(cluster)
-    }
-
-    fn change(&mut self, change: &str) -> Outcome {
-        let changes = [change.to_owned()];
-        self.snapshot =
-            Invocation::default().apply(self.snapshot.clone(), &changes, SIMULATION_SEED)?;
-        self.snapshot.assumptions.clear();
-        self.snapshot.unchecked_changes.clear();
-        Ok(())
-    }
-
-    fn apply(&mut self, objects: &[Value]) -> Outcome {
-        let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
-        write!(file, "{}", json!({"apiVersion": "v1", "kind": "List", "items": objects}))
-            .expect("a file");
-        self.change(&file.path().to_string_lossy())
-    }
-
-    fn ask(&self, line: &str, formats: Formats) -> Outcome<Value> {
-        let arguments: Vec<String> =
-            line.split(' ').chain(["--complete"]).map(str::to_owned).collect();
-        let answer =
-            Input::from_snapshot(self.snapshot.clone()).run_in_process(&arguments, formats);
-        let answer =
-            answer.map_err(|failed| format!("{line}: {}", failed.message().unwrap_or_default()))?;
-        answer.document.ok_or(answer.errors)
-    }
-
-    fn generate(&self) -> Outcome<Advice> {
-        let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
-        files::write(&self.snapshot, &mut file).expect("a snapshot");
-        let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-            .args(["values", "generate", "-f"])
-            .arg(file.path())
-            .envs([("COLUMNS", "1000"), ("NO_COLOR", "1"), ("KUBERC", "off")])
-            .output()
-            .expect("the plugin");
-        let report = String::from_utf8_lossy(&output.stderr).into_owned();
-        ensure(output.status.success(), || format!("values generate fails: {report}"))?;
-        Ok(Advice { values: serde_yaml::from_slice(&output.stdout).expect("YAML"), report })
-    }
-
-    fn upgrade(&mut self, advice: &Advice) -> Outcome {
-        self.upgrade_release(RELEASE, &advice.values)
-    }
-
-    /// Upgrades a separate Kueue with the values that `verify` has for it. Returns their costs as notes.
-    fn upgrade_own_kueue(&mut self) -> Outcome<String> {
-        if self.releases.len() == 1 {
-            return Ok(String::new());
-        }
-        let document = self.ask(&format!("verify {WITHOUT_LEASES}"), Formats::Json)?;
-        for cure in list(&document["risks"]).iter().map(|risk| &risk["cure"]) {
-            let mut releases = list(&cure["releases"]).iter();
-            if let Some(release) = releases.find(|release| release["name"] == KUEUE_RELEASE) {
-                self.upgrade_release(KUEUE_RELEASE, &release["values"])?;
-                return Ok(list(&cure["costs"])
-                    .iter()
-                    .map(|cost| format!("Note: {cost}"))
-                    .collect());
-            }
-        }
-        Ok(String::new())
-    }
-
-    fn upgrade_release(&mut self, name: &str, values: &Value) -> Outcome {
-        let release =
-            self.releases.iter_mut().find(|release| release.name == name).expect("a release");
-        let old = release.render(self.installation.minor);
-        release.add_values(values);
-        let (new, namespace) = (release.render(self.installation.minor), release.namespace());
-        let unready = self.unready_pods();
-
-        let is_kept = |object: &&Value| {
-            new.iter().any(|other| {
-                other["kind"] == object["kind"] && other["metadata"] == object["metadata"]
-            })
-        };
-        for budget in old.iter().filter(|object| !is_kept(object)) {
-            self.change(&format!(
-                "kubectl delete pdb {} -n {namespace}",
-                text(&budget["metadata"]["name"])
-            ))?;
-        }
-        self.apply(&new)?;
-        for (workload, count) in self.unready_pods() {
-            ensure(Some(&count) <= unready.get(&workload), || {
-                format!("the upgrade leaves a pod of {workload} unready")
-            })?;
-        }
-        Ok(())
-    }
-
-    /// Returns the node of each pod of each Deployment, or `None` if the pod is not Ready.
-    fn pods(&self) -> BTreeMap<String, Vec<Option<String>>> {
-        let mut pods: BTreeMap<String, Vec<Option<String>>> = BTreeMap::new();
-        for deployment in self.snapshot.deployments.loaded() {
-            let name = &deployment.metadata.name;
-            let own = self
-                .snapshot
-                .pods
-                .loaded()
-                .iter()
-                .filter(|pod| pod.metadata.name.starts_with(name));
-            let nodes = own.map(|pod| {
-                let is_ready = pod
-                    .status
-                    .conditions
-                    .iter()
-                    .any(|own| *own.kind == "Ready" && *own.status == "True");
-                is_ready.then(|| pod.node().unwrap_or_default().to_owned())
-            });
-            pods.insert(name.clone(), nodes.collect());
-        }
-        pods
-    }
-
-    fn unready_pods(&self) -> BTreeMap<String, usize> {
-        let counts = self
-            .pods()
-            .into_iter()
-            .map(|(name, nodes)| (name, nodes.iter().filter(|node| node.is_none()).count()));
-        counts.filter(|(_, count)| *count > 0).collect()
-    }
-
-    fn finishing_drains(&self) -> Outcome<BTreeSet<String>> {
-        let document = self.ask("drain-preflight --each", Formats::Verdicts)?;
-        let rows = list(&document["nodes"]).iter();
-        let finishing =
-            rows.filter(|row| row["outcome"] == "finishes" && row["certainty"] == "certain");
-        Ok(finishing.map(|row| text(&row["node"]).to_owned()).collect())
-    }
-
-    fn check_drains(&self, expected: &BTreeSet<String>) -> Outcome {
-        let finishing = self.finishing_drains()?;
-        let blocked: Vec<&String> = expected.difference(&finishing).collect();
-        ensure(blocked.is_empty(), || {
-            format!("the drains of {blocked:?} do not finish. The pods are on {:?}", self.pods())
-        })
-    }
-
-    fn check_verify(&self, has_impaired_node: bool, report: &str) -> Outcome {
-        let document = self.ask(&format!("verify {WITHOUT_LEASES}"), Formats::Json)?;
-        for risk in list(&document["risks"]).iter().filter(|risk| risk["severity"] != "info") {
-            let has_setting = !list(&risk["cure"]["releases"]).is_empty();
-            let mut names = list(&risk["workloads"]).iter().map(|workload| text(&workload["name"]));
-            let is_announced = names.next().is_some_and(|name| may_share_node(report, name));
-            ensure((has_impaired_node || is_announced) && !has_setting, || {
-                format!("verify says: {} To do: {}", risk["text"], risk["cure"]["text"])
-            })?;
-        }
-        Ok(())
-    }
-
-    fn check_advice_keeps_settings(&self, node: &str) -> Outcome {
-        let input = Input::from_snapshot(self.snapshot.clone());
-        for line in
-            [format!("drain-preflight {node}"), format!("node-failure {node}"), "audit".to_owned()]
-        {
-            let document = self.ask(&line, Formats::Json)?;
-            let all = document.to_string();
-            if let Some(words) = UNDOING_ADVICE.iter().find(|words| all.contains(*words)) {
-                return Err(format!("{line} says \"{words}\""));
-            }
-            if let Some(deviation) = deviating_values(&input, &document).first() {
-                return Err(format!("{line}: {deviation}"));
-            }
-        }
-        Ok(())
-    }
-
-    fn drain(&mut self, node: &str) -> Outcome {
-        self.change(&format!("kubectl cordon {node}"))?;
-        let pods = self.snapshot.pods.loaded().iter().filter(|pod| pod.node() == Some(node));
-        let mut pods: Vec<String> = pods
-            .map(|pod| format!("{} -n {}", pod.metadata.name, pod.metadata.namespace.as_str()))
-            .collect();
-        // Kueue's webhook has to admit the replacements of the others.
-        pods.sort_by_key(|pod| !pod.starts_with("kueue"));
-        pods.iter().try_for_each(|pod| self.change(&format!("kubectl delete pod {pod}")))
-    }
-
-    fn check_separation(&self, node: &str, report: &str) -> Outcome {
-        let mut cluster = self.clone();
-        cluster.drain(node)?;
-        cluster.change(&format!("kubectl uncordon {node}"))?;
-        cluster.check_apart("a drain", report)?;
-
-        for release in &self.releases {
-            let restart = format!("kubectl rollout restart deployment -n {}", release.namespace());
-            if let Err(why) = cluster.change(&restart) {
-                return ensure(report.contains("may stall while"), || why);
-            }
-        }
-        cluster.check_apart("a restart", report)?;
-
-        cluster.drain(node)?;
-        cluster.change(&format!("kubectl delete node {node}"))?;
-        cluster.apply(&[self.installation.node("new", 0, NodeKind::Plain)])?;
-        cluster.check_apart("the replacement of a node", report)
-    }
-
-    fn check_apart(&self, event: &str, report: &str) -> Outcome {
-        for (name, nodes) in self.pods() {
-            let distinct: BTreeSet<&String> = nodes.iter().flatten().collect();
-            let is_announced = may_share_node(report, &name);
-            ensure(distinct.len() == nodes.len() || is_announced, || {
-                format!("after {event}, the pods of {name} are on {nodes:?}")
-            })?;
-        }
-        Ok(())
-    }
-
-    fn check_shrinking(&mut self, ordinary: &[&str]) -> Outcome {
-        let (kept, removed) = ordinary.split_at(2);
-        for node in removed {
-            self.change(&format!("kubectl delete node {node}"))?;
-        }
-        let advice = self.generate()?;
-        self.upgrade(&advice)?;
-        self.upgrade_own_kueue()?;
-        let expected = kept.iter().map(|node| (*node).to_owned()).collect();
-        self.check_drains(&expected).map_err(|why| format!("with two nodes left, {why}"))
     }
 }
