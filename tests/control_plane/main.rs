@@ -117,6 +117,7 @@ fn main() {
         (next_apply::APPLIER_ENV_VAR, next_apply::run_trial),
         (real_chart::HELM_ENV_VAR, real_chart::run_trial),
         (real_chart::LASTING_ENV_VAR, real_chart::lasting::run_trial),
+        (real_chart::WAY_BACK_ENV_VAR, real_chart::run_way_back_trial),
         (real_chart::VALUES_ENV_VAR, real_chart::run_values_trial),
         (real_chart::INCIDENTS_ENV_VAR, real_chart::run_incidents_trial),
         (gitops::HELM_ENV_VAR, gitops::run_trial),

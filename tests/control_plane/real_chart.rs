@@ -3,7 +3,7 @@
 //! `journey` follows a user from the default values to a drained cluster, while `runtime` simulates
 //! the chart's processes. `values_files` follows one from the audit to the upgrades of three releases.
 //! `lasting` takes the advised values through drains and restarts, and `layouts` through other clusters.
-//! `incidents` breaks the installation, and repairs it as advised.
+//! `incidents` breaks the installation, and repairs it as advised. `way_back` rolls the upgrade back.
 //! `lint` compares `values lint` with what Helm renders for each key.
 
 pub mod incidents;
@@ -15,6 +15,7 @@ mod lint;
 pub mod package;
 mod runtime;
 mod values_files;
+mod way_back;
 
 use std::path::Path;
 
@@ -32,6 +33,9 @@ pub const VALUES_ENV_VAR: &str = "CONTROL_PLANE_VALUES_FILES";
 
 /// The same, for the trial of `incidents`.
 pub const INCIDENTS_ENV_VAR: &str = "CONTROL_PLANE_INCIDENTS";
+
+/// The variable that names the Helm binary for the trial of `way_back`.
+pub const WAY_BACK_ENV_VAR: &str = "CONTROL_PLANE_WAY_BACK";
 
 /// The variable that names the trial of `lasting`.
 pub const LASTING_ENV_VAR: &str = "CONTROL_PLANE_LASTING";
@@ -51,6 +55,12 @@ pub fn trials() -> Vec<Trial> {
             })
         }));
     }
+    trials.extend(sample::first([HELM4, HELM3], 0).map(|helm| {
+        tools::trial(format!("way-back-{}", helm.name()), &[helm], move || {
+            package::ensure_downloaded()?;
+            harness::run_isolated_trial(&[(WAY_BACK_ENV_VAR, &helm.path()?)])
+        })
+    }));
     // The journey covers three nodes.
     let sizes = sample::first(["2-nodes", "6-nodes", "3-weak-values"], 0);
     for name in sizes.into_iter().chain(sample::first(layouts::NAMES, 0)) {
@@ -79,6 +89,10 @@ pub fn run_values_trial(helm: &Path, components: &Path) -> Vec<String> {
 
 pub fn run_incidents_trial(helm: &Path, components: &Path) -> Vec<String> {
     run_as_user(helm, components, incidents::run)
+}
+
+pub fn run_way_back_trial(helm: &Path, components: &Path) -> Vec<String> {
+    run_as_user(helm, components, way_back::run)
 }
 
 fn run_as_user(

@@ -7,12 +7,20 @@ use serde_json::{Value, json};
 
 use super::journey::{self, Step, UPGRADE, User, ensure, find_command};
 use super::lasting::{drain, wait_for_scheduler};
-use super::runtime::{KUEUE_NAMESPACE, WORKER};
+use super::runtime::{KUEUE_NAMESPACE, NAMESPACE, WORKER};
 use crate::api::str_at;
 use crate::settling;
 
-pub const NAMES: [&str; 6] =
-    ["replaced-node", "removed-node", "reserved-nodes", "gpu-nodes", "full-node", "own-kueue"];
+pub const NAMES: [&str; 8] = [
+    "replaced-node",
+    "removed-node",
+    "reserved-nodes",
+    "gpu-nodes",
+    "full-node",
+    "own-kueue",
+    "uneven-zones",
+    "no-operator",
+];
 
 const NODE_MILLICORES: u32 = 16_000;
 
@@ -43,6 +51,8 @@ pub fn run_trial(name: &str, components: &Path) -> Vec<String> {
         "gpu-nodes" => (vec![plain("n1"), gpu("n2"), gpu("n3")], use_gpu_nodes),
         "full-node" => (three, avoid_full_node),
         "own-kueue" => (three, cover_own_kueue),
+        "uneven-zones" => (uneven_zones(), leave_the_large_zone),
+        "no-operator" => return super::lasting::run_on_nodes(&three, components, &cover_gateway),
         _ => panic!("no layout is named {name}"),
     };
     super::lasting::run_on_nodes(&nodes, components, &|user| {
@@ -51,14 +61,14 @@ pub fn run_trial(name: &str, components: &Path) -> Vec<String> {
     })
 }
 
-fn install(user: &User<'_>, flags: &str) -> Step {
+pub fn install(user: &User<'_>, flags: &str) -> Step {
     user.succeed(&format!("{UPGRADE} --install --create-namespace {flags}"))?;
     user.wait_until_settled();
     Ok(())
 }
 
 /// Runs the `values generate` that an answer prints, and then the commands of its report.
-fn follow_answer(user: &User<'_>, question: &str) -> Result<String, String> {
+pub fn follow_answer(user: &User<'_>, question: &str) -> Result<String, String> {
     let page = user.run(&format!("kubectl gpustack-ha {question}")).page;
     let generate = find_command(&page, "kubectl gpustack-ha values generate");
     let report = user.succeed(&generate.ok_or("the answer has no `values generate`")?)?;
@@ -209,4 +219,49 @@ fn cover_own_kueue(user: &User<'_>) -> Step {
     user.succeed(&format!("{upgrade_kueue} --reset-then-reuse-values -f kueue.yaml --wait"))?;
     user.wait_until_settled();
     Ok(())
+}
+
+/// Returns four large nodes in zone a, and a small one each in b and c.
+fn uneven_zones() -> Vec<Value> {
+    let node = |(index, zone): (usize, &str)| {
+        let (cpu, memory) = if zone == "a" { ("64", "256Gi") } else { ("8", "32Gi") };
+        json!({"name": format!("n{index}"), "labels": {"topology.kubernetes.io/zone": zone}, "allocatable": {"cpu": cpu, "memory": memory}})
+    };
+    (1..).zip(["a", "a", "a", "a", "b", "c"]).map(node).collect()
+}
+
+fn leave_the_large_zone(user: &User<'_>) -> Step {
+    std::fs::write(user.folder.join("page.yaml"), journey::DOCUMENTED_VALUES).expect("a file");
+    install(user, "-f page.yaml")?;
+    let zones = "node-failure --each-zone";
+    let before = user.document(&format!("kubectl gpustack-ha {zones}"))?;
+    ensure(before["verdict"] == "unsafe", "the replicas are not in one zone at first")?;
+
+    follow_answer(user, zones)?;
+    for workload in [WORKER, "kueue-controller-manager", "csi-nfs-controller"] {
+        let nodes = journey::ready_nodes(user.api).remove(workload).unwrap_or_default();
+        let has_other_zone = nodes.contains("n5") || nodes.contains("n6");
+        ensure(has_other_zone, &format!("{workload} runs on {nodes:?}"))?;
+    }
+    user.succeed(&format!("kubectl gpustack-ha {zones}")).map(drop)
+}
+
+/// GPUStack's own chart installs no operator by default.
+fn cover_gateway(user: &User<'_>) -> Step {
+    let chart = super::package::ensure_downloaded()?.gpustack;
+    user.succeed(&format!("ln -sfn '{}' chart", chart.display()))?;
+    user.succeed(&format!("helm install gpustack ./chart -n {NAMESPACE} --create-namespace --set image.tag=v2.3.0 --set server.dataVolume.hostPath=/data --wait --timeout 60s"))?;
+
+    let page = user.run("kubectl gpustack-ha placement").page;
+    let generate = find_command(&page, "kubectl gpustack-ha values generate");
+    let report = user.succeed(&generate.ok_or("the answer has no `values generate`")?)?;
+    let upgrade = find_command(&report, "helm upgrade").ok_or("the report has no upgrade")?;
+    user.succeed(&upgrade.replace("CHART", "./chart"))?;
+
+    for workload in ["higress-controller", "higress-gateway"] {
+        let nodes = journey::ready_nodes(user.api).remove(workload).unwrap_or_default();
+        ensure(nodes.len() == 2, &format!("{workload} runs on {nodes:?}"))?;
+    }
+    let page = user.run("kubectl gpustack-ha placement").page;
+    ensure(!page.contains("values generate"), "the answer still points to `values generate`")
 }
