@@ -95,6 +95,9 @@ pub struct Problem {
     /// Whether it stops the one drain that the user asked about.
     #[serde(skip)]
     pub stops_asked_drain: bool,
+    /// Whether its event is the failure of a whole zone.
+    #[serde(skip)]
+    pub loses_zone: bool,
     /// The workloads whose webhooks deadlock, if that is the cause.
     #[serde(skip)]
     pub culprits: Vec<WorkloadKey>,

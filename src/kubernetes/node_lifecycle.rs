@@ -193,6 +193,14 @@ pub(crate) fn zone_key(node: &Node) -> (&str, &str) {
     )
 }
 
+/// Returns the zone that a failure of several nodes leaves without any. A new node cannot start there.
+pub(crate) fn lost_zone<'a>(snapshot: &'a Snapshot, failed: &[String]) -> Option<&'a str> {
+    let [first, _, ..] = failed else { return None };
+    let key = zone_key(snapshot.nodes.find("", first)?);
+    let mut members = snapshot.nodes.loaded().iter().filter(|node| zone_key(node) == key);
+    (!key.1.is_empty() && members.all(|node| failed.contains(&node.metadata.name))).then_some(key.1)
+}
+
 /// Returns each zone that has a failed node, and how the node controller treats it.
 pub(crate) fn failed_zones<'a>(
     snapshot: &'a Snapshot,

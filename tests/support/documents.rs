@@ -243,6 +243,7 @@ fn with_risks(mut doc: DrainPreflight) -> DrainPreflight {
             cause: Cause::Other(finding.code),
             blocks: false,
             stops_asked_drain: false,
+            loses_zone: false,
             culprits: Vec::new(),
             finding: Box::new(finding.clone()),
         };

@@ -8,6 +8,7 @@ use crate::document::risk;
 use crate::fixes::node_label;
 use crate::fixes::{FixContext, recommended, spread};
 use crate::gpustack::models::{self, MODEL_KIND};
+use crate::kubernetes::node_lifecycle::lost_zone;
 
 use super::FailureContext;
 
@@ -78,6 +79,9 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
             ) =>
         {
             return step;
+        }
+        Cause::Unschedulable if let Some(zone) = lost_zone(context.snapshot, context.nodes) => {
+            format!("add a node outside zone {zone} that can run {name}")
         }
         Cause::Unschedulable => format!("add a node like the failed one, in its zone, for {name}"),
         Cause::NotRunning => format!("remove what keeps a new pod of {name} from running"),

@@ -7,6 +7,7 @@ use crate::document::finding::{Finding, Remedy};
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::kubernetes::autoscaling::{AutoscalerProduct, NodeAutoscaler, node_pools};
 use crate::kubernetes::health;
+use crate::kubernetes::node_lifecycle::{lost_zone, zone_key};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::node_pool::fits_on_new_node;
 use crate::simulation::frequency::Frequency;
@@ -144,7 +145,10 @@ impl Event<'_> {
     /// Returns the name of a pool in which the copy of an existing node may take the pod.
     fn existing_pool_with_room(&self, autoscaler: &NodeAutoscaler, pod: &Pod) -> Option<String> {
         let mut shapes: BTreeMap<_, &Node> = BTreeMap::new();
-        for node in self.snapshot.nodes.loaded() {
+        let lost = lost_zone(self.snapshot, self.failed_nodes);
+        for node in
+            self.snapshot.nodes.loaded().iter().filter(|node| Some(zone_key(node).1) != lost)
+        {
             let has_failed = self.failed_nodes.contains(&node.metadata.name);
             if let Some(pool) = autoscaler.pool_of(node, has_failed) {
                 let labels = SHAPE_LABELS.map(|key| node.metadata.labels.get_str(key));

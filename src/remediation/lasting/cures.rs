@@ -176,6 +176,9 @@ fn candidates(context: FixContext<'_>, hazard: &Hazard, stage: Stage) -> Vec<Can
 
 /// Returns a copy of the node that a workload cannot leave.
 fn new_node(context: FixContext<'_>, hazard: &Hazard) -> Option<Candidate> {
+    if hazard.lead().loses_zone {
+        return None;
+    }
     let name = hazard.lead().node.as_ref();
     let name = name.filter(|_| matches!(hazard.cause, Cause::NoRoom | Cause::VolumePinned))?;
     // A failure reports a pinned volume only if a new node could not use it either.

@@ -14,6 +14,7 @@ use crate::document::risk::Cause;
 use crate::fixes::{Blocker, FixContext, exemption, lasting};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::health;
+use crate::kubernetes::node_lifecycle::lost_zone;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -115,6 +116,8 @@ pub(crate) fn problem(snapshot: &Snapshot, event: EventInfo<'_>, mut finding: Fi
         cause: own_cause(&finding).unwrap_or(Cause::Other(finding.code)),
         blocks: finding.code == Code::RolloutStalls,
         stops_asked_drain: false,
+        loses_zone: event.kind == EventKind::NodeFailure
+            && lost_zone(snapshot, event.nodes).is_some(),
         culprits: Vec::new(),
         finding: Box::new(finding),
     }

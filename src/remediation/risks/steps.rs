@@ -54,6 +54,8 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         Cause::Other(Code::HostPortCollision) => {
             lasting::for_host_port(context, &key).into_iter().collect()
         }
+        // No setting helps a pod that no node of another zone can take.
+        Cause::NoRoom if lead.loses_zone => node_label::candidates(context, &key),
         Cause::NoRoom => {
             let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
             let fixes = uncordon.into_iter().chain(recommended::whole_fix(context, &key));
