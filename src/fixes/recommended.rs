@@ -12,6 +12,7 @@ use serde_json::json;
 
 use crate::catalog::charts;
 use crate::cluster::objects::{Applier, IntOrPercent};
+use crate::cluster::snapshot::SnapshotSource;
 use crate::document::action::PlanAction;
 use crate::document::helm_values::{HelmSetting, ReleaseRef, ordered_map};
 use crate::document::phrasing::pluralize;
@@ -110,9 +111,12 @@ impl<'a> Recommended<'a> {
         matches!(self.target, Target::Operator(..) | Target::Server(_))
     }
 
-    /// Returns whether `values generate` writes its values.
-    pub(crate) const fn is_generated(&self) -> bool {
-        matches!(self.target, Target::Operator(..))
+    /// Returns whether `values generate` writes its values. It needs the nodes, which files may lack.
+    pub(crate) fn is_generated(&self) -> bool {
+        let snapshot = self.context.snapshot;
+        let may_count_nodes =
+            snapshot.source == SnapshotSource::Live || snapshot.nodes.all().is_ok();
+        matches!(self.target, Target::Operator(..)) && may_count_nodes
     }
 
     /// Returns the recommended value of a field, with its full key and its release.

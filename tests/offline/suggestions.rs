@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::{Command, Output};
 
+use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::Failed;
 
 use crate::fail_on_problems;
@@ -29,13 +30,23 @@ const QUESTIONS: [&str; 9] = [
 ];
 
 pub fn check(cluster: &Input) -> Result<(), Failed> {
+    let node = cluster.objects.iter().find(|object| object["kind"] == "Node").ok_or("no node")?;
+    let node = text(&node["metadata"]["name"]);
+    check_file(cluster, node)?;
+    if cluster.to_json_list().contains("gpustack") {
+        // `values generate` needs the nodes.
+        check_file(&cluster.without_kinds(&[Kind::Node]), node)?;
+    }
+    Ok(())
+}
+
+fn check_file(cluster: &Input, node: &str) -> Result<(), Failed> {
     let folder = tempfile::tempdir()?;
     std::fs::write(folder.path().join("cluster.json"), cluster.to_json_list())?;
-    let node = cluster.objects.iter().find(|object| object["kind"] == "Node").ok_or("no node")?;
 
     let mut suggestions = BTreeSet::new();
     for question in QUESTIONS {
-        let question = question.replace("NODE", text(&node["metadata"]["name"]));
+        let question = question.replace("NODE", node);
         let answer = run(folder.path(), &format!("{question} {SOURCE} --complete"))?;
         suggestions.extend(suggested_arguments(&String::from_utf8_lossy(&answer.stdout)));
     }
