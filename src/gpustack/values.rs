@@ -180,6 +180,13 @@ impl Recommendation {
     /// Says why the replicas may share a node, as a clause that follows "because".
     pub(crate) fn why_node_is_shared(&self) -> Option<String> {
         Some(match self.shared_node? {
+            SharedNode::TooFewNodes if self.subject.autoscaler_maximum > self.wanted.replicas => {
+                format!(
+                    "their autoscaler allows {}, and only {} can run them",
+                    self.subject.autoscaler_maximum,
+                    pluralize(self.nodes.total(), "node")
+                )
+            }
             SharedNode::TooFewNodes => {
                 format!("only {} can run them", pluralize(self.nodes.total(), "node"))
             }

@@ -70,10 +70,9 @@ pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page 
 fn rollback_step(report: &UpgradeReport, invocation: &Invocation<'_>) -> Option<Step> {
     let patches = &report.rollback_patches;
     let Some(rollback) = &invocation.rollback_command else {
-        let notes = patches.iter().map(|patch| {
-            format!("a server-side apply rejects the old values, until you run `{patch}`")
-        });
-        return (!patches.is_empty()).then(|| Step::default().with_notes(notes));
+        let heading = "If you go back to the old values, and their apply is rejected";
+        let step = Step { is_undo: true, ..Step::new(heading, patches.clone()) };
+        return Some(step).filter(|step| !step.commands.is_empty());
     };
     if report.is_applied {
         return None;

@@ -5,6 +5,7 @@ use crate::checks::{failure, join_names};
 use crate::document::phrasing::{abbreviated_sentence_list, pluralize};
 use crate::document::placement::{ComponentPlacement, LossOfNode, PlacementStatus};
 use crate::gpustack::components::ComponentId;
+use crate::gpustack::serving;
 
 /// Summarizes which workloads fail with a single node, when the whole cluster is checked.
 pub(super) fn summarize_workloads(placement: &PlacementStatus, is_fully_read: bool) -> String {
@@ -86,7 +87,15 @@ pub(super) fn summarize_install(
     } else if let Some((node, message)) = simulated_outage(placement) {
         format!("does not survive the loss of {node}: {message}")
     } else {
-        return (Some(true), "This installation survives the loss of any one node".to_owned());
+        let mut text = "This installation survives the loss of any one node".to_owned();
+        if let Some((_, namespace)) = serving::find_release(facts.snapshot)
+            && facts.install.is_some_and(|install| install.namespace != namespace)
+        {
+            text.push_str(&format!(
+                ". GPUStack's server is not part of it, so also check -n {namespace}"
+            ));
+        }
+        return (Some(true), text);
     };
     (Some(false), format!("This installation {problem}"))
 }

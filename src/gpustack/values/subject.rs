@@ -11,6 +11,8 @@ use crate::kubernetes::{host_ports, selectors};
 
 use super::{Budget, MAX_USEFUL_NODES, Settings, tolerations};
 
+const GATEWAY_MINIMUM_KEY: &str = "higress-core.gateway.autoscaling.minReplicas";
+
 /// The keys that the installed chart has for a component, without the prefix of a parent chart.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct ChartKeys {
@@ -151,7 +153,21 @@ impl Subject {
             affinity: part.affinity_key(),
             ..ChartKeys::default()
         };
-        Self { keys, useful_replicas: 2, ..Self::from_deployment(snapshot, deployment) }
+        let mut subject =
+            Self { keys, useful_replicas: 2, ..Self::from_deployment(snapshot, deployment) };
+
+        // With its own autoscaler, the chart ignores the key of the replicas.
+        let release = deployment.metadata.annotations.get_str(RELEASE_NAME_ANNOTATION);
+        if part == ServingComponent::Gateway
+            && let Some(scaler) =
+                find_autoscaler(snapshot, &WorkloadKey::from_deployment(deployment))
+            && scaler.metadata.annotations.get_str(RELEASE_NAME_ANNOTATION) == release
+        {
+            subject.keys.replicas = Some(GATEWAY_MINIMUM_KEY);
+            subject.current.replicas =
+                scaler.spec.min_replicas.unwrap_or(1).try_into().unwrap_or(1);
+        }
+        subject
     }
 
     /// Returns the name in its pods' labels, if the chart can change that.

@@ -12,6 +12,7 @@ use crate::document::helm_values::HelmSetting;
 use crate::document::phrasing::{capitalize, pluralize};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::{Install, InstallMode};
+use crate::gpustack::serving::find_release;
 use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values::{
     Budget, Field, Hindrance, NodeInfo, Recommendation, Subject, name_override, recommend,
@@ -30,6 +31,8 @@ pub struct TargetCluster {
     serving: Vec<(String, Arc<Recommendation>)>,
     /// Whether the release is of GPUStack's own chart, so that the file reaches the gateway.
     has_gateway: bool,
+    /// Another release that has the gateway, if that lacks a recommended setting.
+    other_release: Option<String>,
     /// The names of the components that are installed separately.
     separate: Vec<String>,
     /// The commands that must run before the upgrade.
@@ -89,9 +92,26 @@ impl TargetCluster {
         serving.sort_by_key(|(_, part)| part.subject.keys.replicas);
         serving.dedup_by_key(|(_, part)| part.subject.keys.replicas);
         let first = components.first().or(serving.first());
-        let nodes = first.map_or(0, |(_, own)| own.nodes.eligible());
         let has_gateway = !has_operator || !location.prefix.is_empty();
-        Self { nodes, location, components, serving, has_gateway, separate, patches: Vec::new() }
+        let lacks_settings =
+            !has_gateway && serving.iter().any(|(_, part)| part.changes_anything());
+        let other_release = match nodes {
+            NodeInfo::Snapshot(snapshot) if lacks_settings => {
+                find_release(snapshot).map(|(name, _)| name.to_owned())
+            }
+            _ => None,
+        };
+        let nodes = first.map_or(0, |(_, own)| own.nodes.eligible());
+        Self {
+            nodes,
+            location,
+            components,
+            serving,
+            has_gateway,
+            other_release,
+            separate,
+            patches: Vec::new(),
+        }
     }
 
     /// Returns whether the release has nothing that the values cover.
@@ -129,11 +149,10 @@ pub fn generate(cluster: &TargetCluster) -> String {
     let mut header = header_comments(cluster);
     if cluster.has_gateway {
         lines.extend(cluster.serving.iter().flat_map(component_lines));
-    } else if cluster.serving.iter().any(|(_, part)| part.changes(Field::Replicas)) {
-        header.push(
-            "GPUStack's own chart is another release. `audit --values-to DIR` writes its values."
-                .to_owned(),
-        );
+    } else if let Some(release) = &cluster.other_release {
+        header.push(format!(
+            "GPUStack's own chart is release {release}, which needs its own values."
+        ));
     }
     text::render_values(&header, &cluster.patches, &lines)
 }

@@ -80,6 +80,11 @@ fn notes(cluster: &TargetCluster, components: &[Component<'_>]) -> Vec<String> {
             names.unwrap_or_default()
         ));
     }
+    if let Some(release) = &cluster.other_release {
+        notes.push(format!(
+            "these values do not reach the gateway. For that, run this command with --release {release}"
+        ));
+    }
     for name in &cluster.separate {
         notes.push(format!(
             "these values do not reach {name}, which is installed separately. `verify` has its fix"
