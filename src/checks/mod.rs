@@ -61,7 +61,7 @@ pub(crate) fn new_finding(
         is_minor: false,
         waits_by_design: false,
         is_covered: false,
-        is_about_files: false,
+        is_about_unread_lists: false,
         statement: None,
         why_harmless: None,
         effect: None,

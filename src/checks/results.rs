@@ -338,7 +338,7 @@ fn incomplete_capture_finding(
     .with_evidence(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
     .with_consequence("what is missing could change the verdict");
 
-    finding.is_about_files = true;
+    finding.is_about_unread_lists = true;
     let capture = "capture the missing objects, then check again";
     finding.remedy.text = match kinds_that_may_not_exist(groups) {
         Some(kinds) => {
@@ -382,6 +382,7 @@ fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) ->
     )
     .with_evidence(vec![entry.why.clone()])
     .with_consequence("what was not checked could change the verdict");
+    finding.is_about_unread_lists = gap.missing.is_some();
     finding.remedy.text = match &entry.missing_right {
         Some(right) => format!(
             "ask for permission to {} {}{}{}, or pass the objects with -f",

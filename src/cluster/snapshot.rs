@@ -70,6 +70,8 @@ pub enum AssumptionBasis {
     Unread,
     /// The same, but the fact decides only findings of severity `info`.
     Minor,
+    /// Their list has failed, so another run may read them.
+    FailedList,
     /// No Kubernetes object records the fact, so reading more would not settle it.
     Unknowable,
     /// The user asked for it.

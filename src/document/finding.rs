@@ -315,9 +315,9 @@ pub struct Finding {
     /// Whether nobody notices the loss, because other pods do the work.
     #[serde(skip)]
     pub is_covered: bool,
-    /// Whether it only says that objects are missing from the input files.
+    /// Whether it only says that objects are missing from the files, or could not be listed.
     #[serde(skip)]
-    pub is_about_files: bool,
+    pub is_about_unread_lists: bool,
     /// Why an outage is only a note, as a clause that follows "because".
     #[serde(skip)]
     pub why_harmless: Option<&'static str>,

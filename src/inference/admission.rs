@@ -10,19 +10,16 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::pod_admission::{lacks_accounts, uses_custom_account};
 use crate::kubernetes::workloads;
 
-use super::permanent_read_failure;
-
 /// Adds the unread service accounts, priority classes and runtime classes that pods refer to.
-pub(super) fn infer_from_pods(snapshot: &mut Snapshot) {
+pub(super) fn infer_from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     let accounts = infer_service_accounts(snapshot);
-    let priorities = match permanent_read_failure(snapshot, Kind::PriorityClass) {
-        Some(_) => infer_priority_classes(snapshot),
-        None => Vec::new(),
-    };
-    let runtimes = match permanent_read_failure(snapshot, Kind::RuntimeClass) {
-        Some(_) => infer_runtime_classes(snapshot),
-        None => Vec::new(),
-    };
+    let (mut priorities, mut runtimes) = (Vec::new(), Vec::new());
+    if unread.contains(&Kind::PriorityClass) {
+        priorities = infer_priority_classes(snapshot);
+    }
+    if unread.contains(&Kind::RuntimeClass) {
+        runtimes = infer_runtime_classes(snapshot);
+    }
     accounts.into_iter().for_each(|account| snapshot.objects.service_accounts.insert(account));
     priorities.into_iter().for_each(|class| snapshot.objects.priority_classes.insert(class));
     runtimes.into_iter().for_each(|class| snapshot.objects.runtime_classes.insert(class));

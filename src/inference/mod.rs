@@ -84,13 +84,7 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
     {
         admission.push(Kind::ServiceAccount);
     }
-    snapshot.admission_assumed |= !admission.is_empty();
-    admission::infer_from_pods(snapshot);
-    record_assumption(
-        snapshot,
-        &admission,
-        "admission accepts the new pods as it accepted the running ones",
-    );
+    assume_admission(snapshot, &admission);
     let callouts = unread_kinds(snapshot, CALLOUT_KINDS);
     if callouts.len() == CALLOUT_KINDS.len() {
         let services = unread_kinds(snapshot, &[Kind::Service, Kind::EndpointSlice]);
@@ -104,6 +98,29 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
         record_assumption(snapshot, &[callouts, services].concat(), assumption);
     }
     snapshot.objects.sort_and_dedup();
+}
+
+/// Assumes the admission kinds whose lists were forbidden or have failed. This is for the views and
+/// the values, which simulate only to choose their advice.
+pub(crate) fn assume_unlisted_admission(snapshot: &mut Snapshot) {
+    if snapshot.pods.loaded().is_empty() {
+        return;
+    }
+    let is_unlisted = |missing: &NotRead| {
+        matches!(missing.reason, NotReadReason::Forbidden | NotReadReason::Failed(_))
+    };
+    let mut kinds = [ADMISSION_KINDS, RARE_ADMISSION_KINDS].concat();
+    kinds.retain(|kind| read_failures(snapshot, *kind).any(is_unlisted));
+    if !kinds.is_empty() {
+        assume_admission(snapshot, &kinds);
+    }
+}
+
+fn assume_admission(snapshot: &mut Snapshot, unread: &[Kind]) {
+    snapshot.admission_assumed |= !unread.is_empty();
+    admission::infer_from_pods(snapshot, unread);
+    let assumption = "admission accepts the new pods as it accepted the running ones";
+    record_assumption(snapshot, unread, assumption);
 }
 
 /// Computes the status of the PDBs that were written without one. On a server, such a PDB is new.
@@ -231,27 +248,31 @@ fn record_assumption(snapshot: &mut Snapshot, kinds: &[Kind], what: &str) {
     if kinds.is_empty() {
         return;
     }
+    let has_failed = |missing: &&NotRead| matches!(missing.reason, NotReadReason::Failed(_));
+    let failed = kinds.iter().find_map(|kind| read_failures(snapshot, *kind).find(has_failed));
+    let names: Vec<String> = kinds.iter().map(|kind| kind.resource()).collect();
+    let unread = format!("not read: {}", names.join(", "));
+    let (why, basis) = match failed {
+        Some(failed) if kinds.len() == 1 => (failed.to_string(), AssumptionBasis::FailedList),
+        Some(failed) => (format!("{unread}; {failed}"), AssumptionBasis::FailedList),
+        None => (unread, AssumptionBasis::Unread),
+    };
     for kind in kinds {
         mark_as_read(snapshot, *kind);
     }
-    let names: Vec<String> = kinds.iter().map(|kind| kind.resource()).collect();
-    snapshot.assumptions.push(Assumption {
-        what: what.to_owned(),
-        why: format!("not read: {}", names.join(", ")),
-        basis: AssumptionBasis::Unread,
-    });
+    snapshot.assumptions.push(Assumption { what: what.to_owned(), why, basis });
 }
 
 /// Returns why a kind was not read, unless a retry could fix that.
 fn permanent_read_failure(snapshot: &Snapshot, kind: Kind) -> Option<&NotRead> {
-    if snapshot.objects.covered(kind, &Scope::Cluster) {
-        return None;
-    }
-    snapshot
-        .objects
-        .coverage(kind)
-        .filter_map(|(_, outcome)| outcome.as_ref().err())
-        .find(|missing| is_permanent(missing))
+    read_failures(snapshot, kind).find(|missing| is_permanent(missing))
+}
+
+/// Returns the failed reads of a kind, unless it was read in the whole cluster.
+fn read_failures(snapshot: &Snapshot, kind: Kind) -> impl Iterator<Item = &NotRead> {
+    let is_covered = snapshot.objects.covered(kind, &Scope::Cluster);
+    let outcomes = snapshot.objects.coverage(kind).filter(move |_| !is_covered);
+    outcomes.filter_map(|(_, outcome)| outcome.as_ref().err())
 }
 
 /// Returns whether a retry would fail to read the kind for the same reason.

@@ -86,7 +86,7 @@ impl Answer<'_> {
             AssumptionBasis::Given => false,
             AssumptionBasis::Minor => wide,
             AssumptionBasis::Unread => wide || self.verdict != Verdict::Unsafe,
-            AssumptionBasis::Unknowable => true,
+            AssumptionBasis::FailedList | AssumptionBasis::Unknowable => true,
         });
         // The verdict is open anyway, and a full snapshot ends these assumptions, too.
         let mut omitted = 0;
@@ -94,7 +94,10 @@ impl Answer<'_> {
             omitted = shown.split_off(shown.len().min(1)).len();
         }
 
-        lines.extend(shown.iter().map(|assumed| format!("This assumes that {}", assumed.what)));
+        lines.extend(shown.iter().map(|Assumption { what, why, basis }| match basis {
+            AssumptionBasis::FailedList => format!("This assumes that {what} ({why})"),
+            _ => format!("This assumes that {what}"),
+        }));
         if let (1.., Some(last)) = (omitted, lines.last_mut()) {
             last.push_str(&format!(". -o wide has {}", pluralize(omitted, "more assumption")));
         }

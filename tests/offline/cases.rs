@@ -141,6 +141,11 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("protection/{name}"), move || protection::check(&input)));
     }
+    if has_nodes && extent.includes(&name, crate::invented::VIEWS_SAMPLE) {
+        let input = Arc::clone(&input);
+        let check = move || crate::invented::check_views(&input);
+        trials.push(Trial::test(format!("invented/views/{name}"), check));
+    }
     if has_nodes && extent.includes(&name, crate::invented::SAMPLE) {
         let input = Arc::clone(&input);
         trials

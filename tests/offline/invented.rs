@@ -1,22 +1,40 @@
-//! The law that less data never invents a certain finding.
+//! The laws that less data never invents a certain finding, or a lack of room.
 
 use std::collections::BTreeSet;
 
 use gpustack_ha::cluster::kinds::Kind;
+use gpustack_ha::cluster::snapshot::{NotRead, NotReadReason, Scope};
 use libtest_mimic::Failed;
 use serde_json::Value;
 
 use crate::fail_on_problems;
 use crate::fields::{list, text};
 use crate::laws::{ask, for_each_install, rank, unread_workload_kinds};
-use crate::runner::{Input, kind_of};
+use crate::runner::{Formats, Input, kind_of};
+use crate::unread::{ADMISSION_KINDS, asks_for_room};
 
 use crate::sample::OneIn;
 
 pub const SAMPLE: OneIn = OneIn { quick: 128, ci: 4 };
 
+/// The search for cures makes this law slower.
+pub const VIEWS_SAMPLE: OneIn = OneIn { quick: 256, ci: 32 };
+
+const VIEWS: [&str; 4] = ["placement -A", "verify", "pdb -A", "leases -A"];
+
 const OWNERS: [Kind; 5] =
     [Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
+
+/// Kinds that the simulation of a view reads, and that are not assumed one by one.
+const OTHER_KINDS: [Kind; 7] = [
+    Kind::MutatingWebhookConfiguration,
+    Kind::ValidatingWebhookConfiguration,
+    Kind::ApiService,
+    Kind::CustomResourceDefinition,
+    Kind::Namespace,
+    Kind::PersistentVolume,
+    Kind::CsiNode,
+];
 
 /// The kinds whose status a capture may lack.
 const STATUS_KINDS: [Kind; 5] =
@@ -56,6 +74,63 @@ fn check_install(cluster: &Input) -> Result<(), Failed> {
         );
     }
     fail_on_problems(problems)
+}
+
+/// Asks the views without one kind at a time, as if its list were forbidden or had failed.
+pub fn check_views(cluster: &Input) -> Result<(), Failed> {
+    for_each_install(cluster, check_views_of_install)
+}
+
+fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
+    let present: BTreeSet<Kind> = cluster.objects.iter().filter_map(kind_of).collect();
+    let unread = unread_workload_kinds(cluster, &present);
+    let Some(whole) = cluster.without_kinds(&unread).snapshot(false).cloned() else {
+        return Ok(());
+    };
+    let full = ask_views(&Input::from_snapshot(whole))?;
+
+    let mut problems = Vec::new();
+    for kind in ADMISSION_KINDS.into_iter().chain(OWNERS).chain(OTHER_KINDS) {
+        let partial = cluster.without_kinds(&[&[kind], &unread[..]].concat());
+        let Some(snapshot) = partial.snapshot(false) else { continue };
+        for reason in [NotReadReason::Forbidden, NotReadReason::Failed("429".to_owned())] {
+            let mut snapshot = snapshot.clone();
+            let missing = NotRead { kind, scope: Scope::Cluster, reason };
+            snapshot.objects.record_coverage(kind, Scope::Cluster, Err(missing.clone()));
+            let answers = ask_views(&Input::from_snapshot(snapshot))?;
+            for ((view, full), answer) in VIEWS.iter().zip(&full).zip(&answers) {
+                let known = list(&full["findings"]);
+                let findings = new_findings(known, answer)
+                    .filter(|finding| !follows_from_assumption(answer, kind, finding));
+                let mut invented: Vec<String> = findings.map(describe).collect();
+                let needed = workloads_that_need_room(full);
+                // Without its Deployment, a workload has the name of its ReplicaSet.
+                let mut needless = workloads_that_need_room(answer);
+                needless.retain(|name| !needed.iter().any(|known| name.starts_with(known)));
+                invented.extend(needless.iter().map(|name| format!("room for {name}")));
+                problems.extend(invented.iter().map(|what| format!("{view}, {missing}: {what}")));
+            }
+        }
+    }
+    fail_on_problems(problems)
+}
+
+fn ask_views(cluster: &Input) -> Result<Vec<Value>, Failed> {
+    let mut answers = Vec::new();
+    for view in VIEWS {
+        let words = view.split(' ').chain(["--complete"]);
+        let arguments: Vec<String> = words.map(str::to_owned).collect();
+        let answer = cluster.run_in_process(&arguments, Formats::Json)?;
+        answers.push(answer.document.unwrap_or_default());
+    }
+    Ok(answers)
+}
+
+fn workloads_that_need_room(answer: &Value) -> BTreeSet<&str> {
+    let risks = list(&answer["risks"]).iter();
+    let risks = risks.filter(|risk| asks_for_room(&risk["cure"].to_string()));
+    let workloads = risks.flat_map(|risk| list(&risk["workloads"]));
+    workloads.map(|workload| text(&workload["name"])).collect()
 }
 
 fn describe(finding: &Value) -> String {

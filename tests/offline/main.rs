@@ -43,6 +43,8 @@ mod style;
 mod suggestions;
 #[path = "../support/switches.rs"]
 mod switches;
+#[path = "../support/unread.rs"]
+mod unread;
 mod variants;
 mod withheld;
 mod wording;

@@ -17,6 +17,9 @@ use crate::{
     wording, yaml_files,
 };
 
+/// GPUStack with the values of its chart, which has risks that need a second replica.
+const DEFAULT_CHART: &str = "default-worker-node";
+
 /// The recordings on which the laws are checked. Those of GPUStack's chart take longest.
 const LAWS_SAMPLE: OneIn = OneIn { quick: 128, ci: 8 };
 
@@ -47,6 +50,11 @@ pub fn trials(extent: Extent) -> Vec<Trial> {
         if extent.includes(name, crate::invented::SAMPLE) {
             trials.push(Trial::test(format!("invented/{name}"), || {
                 crate::invented::check(&file.load().input)
+            }));
+        }
+        if name == DEFAULT_CHART || extent.includes(name, crate::invented::VIEWS_SAMPLE) {
+            trials.push(Trial::test(format!("invented/views/{name}"), || {
+                crate::invented::check_views(&file.load().input)
             }));
         }
         if extent.includes(name, each::SAMPLE) {

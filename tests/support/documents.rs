@@ -54,7 +54,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         is_minor: false,
         waits_by_design: false,
         is_covered: false,
-        is_about_files: false,
+        is_about_unread_lists: false,
         effect: None,
         statement: None,
         why_harmless: None,

@@ -407,6 +407,9 @@ pub fn assess_with_changes<C: ReadOnlyCommand>(
     if C::PREDICTS_DRAIN || !snapshot.has_forbidden_lists() {
         inference::infer_unread_kinds(&mut snapshot);
     }
+    if C::SIMULATES_FAILURES {
+        inference::assume_unlisted_admission(&mut snapshot);
+    }
     if C::PREDICTS_DRAIN || C::SIMULATES_FAILURES {
         inference::assume_unread_add_ons(&mut snapshot);
     }

@@ -418,8 +418,8 @@ pub(crate) fn harmed_objects<'o>(
         // A spare replica that waits for a webhook is a risk of that webhook.
         let waits_for_webhook = problem.finding.stays_up
             && matches!(problem.cause, Cause::WebhookDown | Cause::WebhookDeadlock);
-        // An unsafe answer hides what the files lack, so a fix uncovers that.
-        let is_uncovered = problem.finding.is_about_files;
+        // An unsafe answer hides what was not read, so a fix uncovers that.
+        let is_uncovered = problem.finding.is_about_unread_lists;
         problem.finding.affects_verdict()
             && !TOLERATED_CODES.contains(&problem.code)
             && !waits_for_webhook
