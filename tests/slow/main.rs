@@ -6,6 +6,7 @@
 #[path = "../support"]
 mod support {
     pub mod api_server;
+    pub mod unread;
 }
 
 #[path = "../../benches/busy/cluster.rs"]
@@ -42,12 +43,16 @@ mod helm;
 mod kubectl;
 #[cfg(target_os = "linux")]
 mod progress;
+mod proxies;
+mod proxy;
 
 fn main() {
     let mut trials = busy::trials();
     trials.extend(faults::trials());
+    trials.extend(proxies::trials());
     #[cfg(target_os = "linux")]
-    for module in [browser::trials, helm::trials, kubectl::trials, progress::trials] {
+    for module in [browser::trials, helm::trials, kubectl::trials, progress::trials]
+    {
         trials.extend(module());
     }
     libtest_mimic::run(&libtest_mimic::Arguments::from_args(), trials).exit();

@@ -25,6 +25,8 @@ pub enum TlsFailure {
     Expired,
     /// The peer does not speak TLS.
     NotTls,
+    /// The peer closed the connection during the handshake.
+    HungUp,
     /// The server rejected the client certificate, or requires one.
     ClientCertificate,
     Other,
@@ -39,6 +41,10 @@ pub enum Unreachable {
     Dns,
     /// The connection or request timed out.
     Timeout,
+    /// This machine has no route to the address.
+    NoRoute,
+    /// The server or a proxy keeps answering 429.
+    Throttled,
     Other,
 }
 
@@ -231,9 +237,14 @@ impl ConnectError {
                 Unreachable::Timeout => "check the VPN, firewalls and the address; \
                     --request-timeout gives it longer"
                     .to_owned(),
-                Unreachable::Other => "check the address in the kubeconfig and the network on the \
+                Unreachable::Throttled => {
+                    "the API server or a proxy limits requests: try again later".to_owned()
+                }
+                Unreachable::NoRoute | Unreachable::Other => {
+                    "check the address in the kubeconfig and the network on the \
                     way"
-                .to_owned(),
+                    .to_owned()
+                }
             },
             Self::Tls { how, .. } => match how {
                 TlsFailure::UnknownAuthority => {
@@ -249,6 +260,9 @@ impl ConnectError {
                     .to_owned(),
                 TlsFailure::NotTls => "the port does not speak TLS: check the port, or use \
                     http:// if that is meant"
+                    .to_owned(),
+                TlsFailure::HungUp => "check the port, and that the tunnel or load balancer \
+                    there reaches the API server"
                     .to_owned(),
                 TlsFailure::ClientCertificate => {
                     "fetch the kubeconfig anew: its client certificate is missing, expired or \

@@ -330,7 +330,7 @@ impl Connection {
         } else if has("corrupt message") || has("InvalidContentType") {
             Some((TlsFailure::NotTls, "the answer is not TLS".to_owned()))
         } else if has("handshake eof") {
-            Some((TlsFailure::NotTls, "the other side hung up during the TLS handshake".to_owned()))
+            Some((TlsFailure::HungUp, "the other side hung up during the TLS handshake".to_owned()))
         } else if has("received fatal alert") {
             Some((TlsFailure::ClientCertificate, suffix_from(&text, "received fatal alert")))
         } else if has("peer certificate") || has("handshake") || has("peer is incompatible") {
@@ -350,6 +350,9 @@ impl Connection {
             }
             Some(std::io::ErrorKind::TimedOut) => {
                 (Unreachable::Timeout, "no connection in time".to_owned())
+            }
+            Some(std::io::ErrorKind::HostUnreachable | std::io::ErrorKind::NetworkUnreachable) => {
+                (Unreachable::NoRoute, last)
             }
             _ => (Unreachable::Other, last),
         };

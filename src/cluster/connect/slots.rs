@@ -1,6 +1,7 @@
-//! Limits the number of lists that are read at once.
+//! Limits the number of concurrent lists and requests.
 
 use std::sync::Once;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use hyper_util::client::legacy::connect::{CaptureConnection, Connected};
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -17,17 +18,37 @@ pub(crate) const MAX_STREAMS: usize = 48;
 pub struct ListSlots {
     permits: Semaphore,
     widened: Once,
+    is_throttled: AtomicBool,
+    /// The permits to send a request after a 429. The lists that have begun keep their own permits.
+    throttled_permits: Semaphore,
 }
 
 impl Default for ListSlots {
     fn default() -> Self {
-        Self { permits: Semaphore::new(MAX_CONNECTIONS), widened: Once::new() }
+        Self {
+            permits: Semaphore::new(MAX_CONNECTIONS),
+            widened: Once::new(),
+            is_throttled: AtomicBool::new(false),
+            throttled_permits: Semaphore::new(MAX_CONNECTIONS),
+        }
     }
 }
 
 impl ListSlots {
     pub(crate) async fn acquire(&self) -> Option<SemaphorePermit<'_>> {
         self.permits.acquire().await.ok()
+    }
+
+    /// Limits all later requests as over HTTP/1.
+    pub(crate) fn throttle(&self) {
+        self.is_throttled.store(true, Ordering::Relaxed);
+    }
+
+    pub(crate) async fn acquire_if_throttled(&self) -> Option<SemaphorePermit<'_>> {
+        if !self.is_throttled.load(Ordering::Relaxed) {
+            return None;
+        }
+        self.throttled_permits.acquire().await.ok()
     }
 
     /// Starts the waiting lists as soon as a request gets an HTTP/2 connection. If they started

@@ -26,6 +26,13 @@ impl ApiReader {
         }
         match self.get_with_retries("/version", BufferedJson::<Version>::default).await {
             Ok(version) => Ok(Some(ServerVersion { git_version: sanitize(&version.git_version) })),
+            Err(RequestError::Refused(refusal)) if refusal.is_throttling() => {
+                Err(ConnectError::Unreachable {
+                    server: self.connection.server.clone(),
+                    how: Unreachable::Throttled,
+                    message: format!("the server answers {}: {}", refusal.status, refusal.message),
+                })
+            }
             Err(RequestError::Refused(refusal)) if refusal.status.is_client_error() => Ok(None),
             Err(RequestError::Connect(ConnectError::Impersonation { .. })) => Ok(None),
             Err(RequestError::Connect(error)) => Err(error),

@@ -13,7 +13,7 @@ use crate::cluster::snapshot::{NotReadReason, Scope};
 
 use super::ApiReader;
 use super::decode::{BufferedJson, MAX_OBJECT_BYTES};
-use super::fault::{ErrorResponse, MAX_RETRIES, RequestError};
+use super::fault::{ErrorResponse, RequestError};
 use super::paths::{list_path, percent_encode};
 
 /// The query parameter that prevents the server from persisting a request.
@@ -164,34 +164,17 @@ pub(crate) enum DryRunOutcome {
 impl ApiReader {
     /// Sends a dry run, and retries transient failures.
     pub(super) async fn send_dry_run(&self, dry_run: &DryRun) -> Result<Value, RequestError> {
-        let mut attempt = 0;
-        loop {
-            let fault = match self
-                .send(
-                    ReadOnlyRequest::DryRun(dry_run),
-                    BufferedJson::<Value>::with_limit(MAX_OBJECT_BYTES),
-                )
-                .await
-            {
-                // Do not retry a rejection by the API server, because admission would repeat it.
-                Err(fault) if !matches!(&fault, RequestError::Refused(it) if it.from_api_server) => {
-                    fault
-                }
-                result => return result,
-            };
-            match fault.retry_delay(attempt, self.retry_backoff, true) {
-                Some(pause) if attempt < MAX_RETRIES => tokio::time::sleep(pause).await,
-                _ => return Err(fault),
-            }
-            attempt += 1;
-        }
+        let receiver = || BufferedJson::<Value>::with_limit(MAX_OBJECT_BYTES);
+        self.send_with_retries(ReadOnlyRequest::DryRun(dry_run), receiver).await
     }
 
     /// Sends the dry run of a pod's eviction, deletion or creation.
     pub(crate) async fn dry_run(&self, dry_run: &DryRun) -> DryRunOutcome {
         match self.send_dry_run(dry_run).await {
             Ok(stored) => DryRunOutcome::Admitted(stored),
-            Err(RequestError::Refused(it)) if it.from_api_server => classify_refusal(&it),
+            Err(RequestError::Refused(it)) if it.from_api_server && !it.is_throttling() => {
+                classify_refusal(&it)
+            }
             Err(fault) => DryRunOutcome::Skipped(match fault.not_read_reason() {
                 NotReadReason::Failed(message) => message,
                 _ => "the server does not answer".to_owned(),

@@ -1,4 +1,4 @@
-//! Request failures and the retry policy.
+//! The ways in which a request fails.
 
 use std::time::Duration;
 
@@ -6,21 +6,6 @@ use http::StatusCode;
 
 use crate::cluster::connect::ConnectError;
 use crate::cluster::snapshot::NotReadReason;
-
-/// Maximum number of retries per request after a 429, a 5xx or a dropped connection.
-pub(super) const MAX_RETRIES: u32 = 4;
-
-/// Limits of the exponential backoff between retries.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Backoff {
-    /// The first delay. It doubles with each retry.
-    pub(super) initial: Duration,
-    /// The maximum delay. It also caps `Retry-After`, so that a server cannot stall the client.
-    pub(super) max: Duration,
-}
-
-pub(super) const DEFAULT_BACKOFF: Backoff =
-    Backoff { initial: Duration::from_millis(500), max: Duration::from_secs(10) };
 
 /// The failure of one request.
 #[derive(Debug)]
@@ -62,6 +47,25 @@ pub(super) struct StatusCause {
     pub(super) message: String,
 }
 
+impl ErrorResponse {
+    /// Returns whether the response only says to try again. A PDB and a webhook also reject an
+    /// eviction with 429 (`k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go`).
+    pub(super) fn is_throttling(&self) -> bool {
+        self.status == StatusCode::TOO_MANY_REQUESTS
+            && !self.blocked_by_pdb
+            && !self.message.starts_with("admission webhook ")
+    }
+
+    /// Returns whether an authorizer denied the request
+    /// (`k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go`, Forbidden). A proxy may
+    /// answer 403 with a `Status` for other reasons.
+    fn is_denied_by_authorizer(&self) -> bool {
+        self.status == StatusCode::FORBIDDEN
+            && self.from_api_server
+            && self.message.contains("is forbidden")
+    }
+}
+
 impl RequestError {
     pub(super) fn response_with_status(&self, status: StatusCode) -> Option<&ErrorResponse> {
         match self {
@@ -70,36 +74,11 @@ impl RequestError {
         }
     }
 
-    /// Returns the delay before a retry, or `None` if the failure is permanent.
-    pub(super) fn retry_delay(
-        &self,
-        attempt: u32,
-        retry_backoff: Backoff,
-        reached: bool,
-    ) -> Option<Duration> {
-        let backoff =
-            retry_backoff.initial.saturating_mul(1 << attempt.min(10)).min(retry_backoff.max);
-        match self {
-            Self::Truncated(_) => Some(backoff),
-            // Report a failed first connection immediately. A later failure may be an API server
-            // restart, so retry it.
-            Self::Connect(ConnectError::Unreachable { .. }) if reached => Some(backoff),
-            Self::Refused(ErrorResponse { status, retry_after, .. })
-                if *status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() =>
-            {
-                Some(retry_after.map_or(backoff, |requested| requested.min(retry_backoff.max)))
-            }
-            _ => None,
-        }
-    }
-
     pub(super) fn not_read_reason(&self) -> NotReadReason {
         match self {
-            Self::Refused(ErrorResponse {
-                status: StatusCode::FORBIDDEN,
-                from_api_server: true,
-                ..
-            }) => NotReadReason::Forbidden,
+            Self::Refused(response) if response.is_denied_by_authorizer() => {
+                NotReadReason::Forbidden
+            }
             Self::Refused(ErrorResponse { status, message, .. }) => {
                 NotReadReason::Failed(format!("the server answers {status}: {message}"))
             }

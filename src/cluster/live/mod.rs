@@ -2,7 +2,7 @@
 //!
 //! The methods of [`ApiReader`] are grouped by job. `snapshot` reads several lists concurrently,
 //! `list` follows the pages of one list, and `request` sends one request. `discovery` checks what
-//! the server serves, `fault` decides which failures are retried, and `stats` counts requests.
+//! the server serves, `retry` decides which failures are retried, and `stats` counts requests.
 //! `decode` selects the `json` or `binary` (protobuf) decoder for a page, and `background` decodes
 //! pages in the background.
 //!
@@ -30,6 +30,7 @@ mod pod_proxy;
 mod refusal;
 pub(crate) mod release;
 mod request;
+mod retry;
 mod snapshot;
 mod stats;
 
@@ -40,8 +41,8 @@ use std::time::Instant;
 use jiff::Timestamp;
 use tokio::sync::OnceCell;
 
-use self::fault::{Backoff, DEFAULT_BACKOFF};
 pub(crate) use self::list::{ListError, PAGE_SIZE};
+use self::retry::RetryState;
 pub(crate) use self::stats::RequestStats;
 use super::connect::Connection;
 
@@ -64,7 +65,7 @@ impl ServerClock {
 pub struct ApiReader {
     connection: Connection,
     verbosity: u8,
-    retry_backoff: Backoff,
+    retries: RetryState,
     server_reached: AtomicBool,
     /// The time of the first response, by the clocks of the server and of this machine.
     server_time: OnceLock<(Timestamp, Timestamp)>,
@@ -82,7 +83,7 @@ impl ApiReader {
         Self {
             connection,
             verbosity: verbose,
-            retry_backoff: DEFAULT_BACKOFF,
+            retries: RetryState::default(),
             server_reached: AtomicBool::new(false),
             server_time: OnceLock::new(),
             endpoint: OnceCell::new(),

@@ -1,4 +1,4 @@
-//! Sends one request with a timeout and retries, and classifies its response.
+//! Sends one request with a timeout, and classifies its response.
 
 use std::pin::pin;
 use std::sync::atomic::Ordering;
@@ -14,7 +14,7 @@ use serde::Deserialize;
 use super::binary::{self, MEDIA_TYPE};
 use super::decode::{BodyReceiver, MAX_DOCUMENT_BYTES};
 use super::dry_run::ReadOnlyRequest;
-use super::fault::{ErrorResponse, MAX_RETRIES, RequestError, StatusCause};
+use super::fault::{ErrorResponse, RequestError, StatusCause};
 use super::{ApiReader, RequestStats};
 use crate::cluster::connect::{ConnectError, sanitize};
 use crate::cluster::protobuf::fields::STATUS;
@@ -26,18 +26,7 @@ impl ApiReader {
         path: &str,
         receiver: impl Fn() -> R,
     ) -> Result<R::Output, RequestError> {
-        let mut attempt = 0;
-        loop {
-            let fault = match self.send(ReadOnlyRequest::Get(path), receiver()).await {
-                Ok(output) => return Ok(output),
-                Err(fault) => fault,
-            };
-            match fault.retry_delay(attempt, self.retry_backoff, self.server_reached()) {
-                Some(pause) if attempt < MAX_RETRIES => tokio::time::sleep(pause).await,
-                _ => return Err(fault),
-            }
-            attempt += 1;
-        }
+        self.send_with_retries(ReadOnlyRequest::Get(path), receiver).await
     }
 
     /// Sends one request and reads the whole response, within the request timeout.

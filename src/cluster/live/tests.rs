@@ -5,17 +5,18 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use http::{Request, Response, StatusCode};
+use http::{Request, Response};
 use kube::Client;
 use kube::client::Body;
 use serde_json::json;
 
 use super::binary::{BinaryDecoder, MEDIA_TYPE};
 use super::decode::{BodyReceiver, ListDecoder, ListPage, MIN_REPARSE_BYTES};
-use super::fault::{DEFAULT_BACKOFF, ErrorResponse, MAX_RETRIES, RequestError};
+use super::fault::RequestError;
 use super::json::JsonDecoder;
 use super::list::MAX_RESTARTS;
 use super::paths::percent_encode;
+use super::retry::{MAX_RETRIES, MAX_THROTTLED_RETRIES};
 use super::{ApiReader, ListError};
 use crate::cluster::connect::{AuthMethod, ConnectError, Connection};
 use crate::cluster::kinds::Kind;
@@ -89,7 +90,7 @@ fn reader(client: Client) -> ApiReader {
         slots: Arc::default(),
     };
     let mut reader = ApiReader::new(connection, 0);
-    reader.retry_backoff.initial = Duration::from_millis(1);
+    reader.retries.first_pause = Duration::from_millis(1);
     reader
 }
 
@@ -407,20 +408,15 @@ async fn retry_after_is_honored() {
     let started = Instant::now();
     assert_eq!(listed_pod_names(&reader).await, ["a"]);
     assert!(started.elapsed() >= Duration::from_secs(1));
+}
 
-    let hour = ErrorResponse {
-        status: StatusCode::TOO_MANY_REQUESTS,
-        message: String::new(),
-        from_api_server: true,
-        blocked_by_pdb: false,
-        names_object: false,
-        retry_after: Some(Duration::from_secs(3600)),
-        causes: Vec::new(),
-    };
-    assert_eq!(
-        RequestError::Refused(hour).retry_delay(0, DEFAULT_BACKOFF, true),
-        Some(DEFAULT_BACKOFF.max)
-    );
+#[tokio::test]
+async fn other_lists_stop_retrying_once_one_has_run_out() {
+    let (reader, requests) = mock_server(|_, _| status_response(429, "too many requests"));
+    assert!(failure_message(&reader).await.contains("429"));
+    assert_eq!(requests.lock().unwrap().len(), MAX_THROTTLED_RETRIES as usize + 1);
+    assert!(failure_message(&reader).await.contains("429"));
+    assert_eq!(requests.lock().unwrap().len(), MAX_THROTTLED_RETRIES as usize + 2);
 }
 
 #[tokio::test]
@@ -609,7 +605,7 @@ async fn pod_requests_and_their_errors_use_protobuf() {
         let pod = binary::encode_object(&POD, &json!({"metadata": {"name": "a"}}));
         let refused = binary::encode_object(
             &STATUS,
-            &json!({"message": "not yours", "details": {"name": "one"}}),
+            &json!({"message": "pods is forbidden: not yours", "details": {"name": "one"}}),
         );
         let (code, body) = match request.uri().path() {
             "/api/v1/pods" => (200, encode_page("PodList", "", &[&pod])),
