@@ -11,6 +11,7 @@ use tower::BoxError;
 use super::error::ConnectError;
 use super::exec::ExecPlugin;
 use super::oidc::OidcSession;
+use super::transport::ReplaceableClient;
 
 /// A source of expiring credentials.
 #[derive(Clone)]
@@ -31,7 +32,8 @@ impl CredentialSource {
     }
 
     /// Wraps `client` so that each request carries a current credential.
-    pub(super) fn wrap_client(self, client: Client, namespace: String) -> Client {
+    pub(super) fn wrap_client(self, client: ReplaceableClient, namespace: String) -> Client {
+        let client = Arc::new(client);
         let send = tower::service_fn(move |request| {
             let (source, client) = (self.clone(), client.clone());
             async move { source.send_authenticated(&client, request).await }
@@ -41,7 +43,7 @@ impl CredentialSource {
 
     async fn send_authenticated(
         &self,
-        client: &Client,
+        client: &ReplaceableClient,
         mut request: Request<Body>,
     ) -> Result<http::Response<Body>, BoxError> {
         match self {
@@ -50,6 +52,7 @@ impl CredentialSource {
                 if let Some(token) = &credential.token {
                     request.headers_mut().insert(AUTHORIZATION, bearer_header(token)?);
                 }
+                let client = client.for_certificate(credential.leaf_certificate())?;
                 let response = client.send(request).await?;
                 if response.status() == StatusCode::UNAUTHORIZED {
                     plugin.invalidate(&credential);
@@ -60,7 +63,7 @@ impl CredentialSource {
                 request
                     .headers_mut()
                     .insert(AUTHORIZATION, bearer_header(&session.id_token().await?)?);
-                Ok(client.send(request).await?)
+                Ok(client.for_certificate(None)?.send(request).await?)
             }
         }
     }

@@ -41,6 +41,12 @@ pub(super) struct PluginCredential {
     expires: Option<Timestamp>,
 }
 
+impl PluginCredential {
+    pub(super) fn leaf_certificate(&self) -> Option<&CertificateDer<'static>> {
+        self.certificate.as_ref()?.cert.first()
+    }
+}
+
 /// The plugin's output.
 #[derive(Deserialize)]
 struct ExecCredential {

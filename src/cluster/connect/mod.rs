@@ -45,6 +45,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 
 use self::oidc::OidcSession;
 use self::proxy::environment_proxy;
+use self::transport::ReplaceableClient;
 
 /// client-go's connect timeout. A shorter `--request-timeout` overrides it.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -246,12 +247,12 @@ impl Connection {
         if flags.shared.is_some() && !environment.http2_disabled {
             tls.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
         }
-        let client = transport::build_client(&config, tls)?;
+        let client = transport::build_client(&config, tls.clone())?;
         let namespace = config.default_namespace.clone();
         let client = match source {
             Some(source) => {
                 source.prefetch().await?;
-                source.wrap_client(client, namespace)
+                source.wrap_client(ReplaceableClient::new(client, config, tls), namespace)
             }
             None => match config.auth_layer().map_err(|error| client_error(error, &credential))? {
                 Some(layer) => {

@@ -4,7 +4,7 @@
 //! which delays the first request of each connection until the server acknowledges the end of the
 //! TLS handshake. It also sends no password to SOCKS proxies.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use base64::Engine as _;
@@ -20,7 +20,8 @@ use kube::client::{Body, ConfigExt};
 use kube::{Client, Config};
 use percent_encoding::percent_decode_str;
 use rustls::ClientConfig;
-use rustls::pki_types::ServerName;
+use rustls::client::Resumption;
+use rustls::pki_types::{CertificateDer, ServerName};
 use tower::{BoxError, Service, ServiceBuilder};
 use tower_http::decompression::DecompressionLayer;
 
@@ -54,6 +55,41 @@ impl TlsSettings {
         let mut config = ClientConfig::clone(&self.config);
         config.alpn_protocols.clear();
         Self { config: Arc::new(config), name: self.name.clone() }
+    }
+}
+
+/// A client that is built again when a credential plugin renews its certificate, because a
+/// connection keeps the certificate of its handshake
+/// (`k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go`, refreshCredsLocked).
+pub(super) struct ReplaceableClient {
+    config: Config,
+    tls: ClientConfig,
+    /// The client, and the certificate that it has used.
+    current: Mutex<(Client, Option<CertificateDer<'static>>)>,
+}
+
+impl ReplaceableClient {
+    pub(super) fn new(client: Client, config: Config, tls: ClientConfig) -> Self {
+        Self { config, tls, current: Mutex::new((client, None)) }
+    }
+
+    /// Returns a client that has no connection with another certificate.
+    pub(super) fn for_certificate(
+        &self,
+        certificate: Option<&CertificateDer<'static>>,
+    ) -> Result<Client, ConnectError> {
+        let mut current = self.current.lock().unwrap_or_else(PoisonError::into_inner);
+        let (client, used) = &mut *current;
+        if used.as_ref() != certificate {
+            if used.is_some() {
+                // A resumed session would keep the old certificate, too.
+                let mut tls = self.tls.clone();
+                tls.resumption = Resumption::default();
+                *client = build_client(&self.config, tls)?;
+            }
+            *used = certificate.cloned();
+        }
+        Ok(client.clone())
     }
 }
 
