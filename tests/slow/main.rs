@@ -45,13 +45,15 @@ mod kubectl;
 mod progress;
 mod proxies;
 mod proxy;
+#[cfg(target_os = "linux")]
+mod watch;
 
 fn main() {
     let mut trials = busy::trials();
     trials.extend(faults::trials());
     trials.extend(proxies::trials());
     #[cfg(target_os = "linux")]
-    for module in [browser::trials, helm::trials, kubectl::trials, progress::trials]
+    for module in [browser::trials, helm::trials, kubectl::trials, progress::trials, watch::trials]
     {
         trials.extend(module());
     }

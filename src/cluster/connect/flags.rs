@@ -135,6 +135,14 @@ impl ConnectionFlags {
         Self { shared: Some(self.shared.clone().unwrap_or_default()), ..self.clone() }
     }
 
+    /// Keeps later connections and printed commands in this context, even if the kubeconfig's
+    /// current context changes.
+    pub(crate) fn pin_context(&mut self, context: Option<&str>) {
+        if self.context.is_none() && self.server.is_none() {
+            self.context = context.map(str::to_owned);
+        }
+    }
+
     /// Returns the connection flags that were given, as shell-quoted words.
     ///
     /// Suggested kubectl commands include them, so that they reach the same cluster as the same

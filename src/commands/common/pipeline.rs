@@ -226,10 +226,10 @@ pub async fn run<C: ReadOnlyCommand>(
     }
     let connection = &connection.for_reading();
     command.validate(connection).await?;
-    let request = view_options(command, connection);
     if flags.watch {
-        return watch::run(command, connection, &request).await;
+        return watch::run(command, connection).await;
     }
+    let request = view_options(command, connection);
     let mut chosen = None;
     let (mut document, verdict) =
         read_and_assess(command, connection, &request, &mut chosen).await?;

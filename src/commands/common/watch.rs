@@ -1,23 +1,31 @@
 //! `-w`: polls the cluster and prints the result whenever it changes.
 
-use std::io::{self, IsTerminal, Write};
+mod screen;
+
+use std::future::poll_fn;
+use std::io::{self, IsTerminal};
+use std::pin::pin;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::connect::{Connection, Environment};
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::signals;
 use crate::render::page::Report;
 
+use self::screen::{Answer, Screen};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::Format;
 use crate::commands::common::output;
-use crate::commands::common::pipeline::{ReadOnlyCommand, read_and_assess};
+use crate::commands::common::pipeline::{self, ChosenInstall, ReadOnlyCommand};
 
 /// Polling interval, chosen so that a change shows within two seconds.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The answer counts as old if a poll takes this much longer than the previous one.
+const PATIENCE: Duration = Duration::from_secs(5);
 
 /// Prints the result whenever it changes, until Ctrl-C.
 ///
@@ -26,7 +34,6 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 pub(crate) async fn run(
     command: &impl ReadOnlyCommand,
     connection: &ConnectionFlags,
-    request: &ViewOptions,
 ) -> Result<u8, Failure> {
     let flags = command.common_flags();
     if flags.source.filename.iter().any(|file| file.as_os_str() == "-") {
@@ -36,70 +43,100 @@ pub(crate) async fn run(
         ));
     }
     ProgressLine::disable();
+    signals::exit_successfully_on_interrupt();
+    let mut connection = connection.clone();
+    if flags.source.filename.is_empty() {
+        let opened = Connection::open(&connection, &Environment::from_process()).await?;
+        connection.pin_context(opened.context.as_deref());
+    }
     let redraws =
         io::stdout().is_terminal() && matches!(flags.output.output, Format::Table | Format::Wide);
-    let (mut shown, mut chosen, mut last_error): (Option<Vec<u8>>, _, _) =
-        (None, None, String::new());
-    signals::exit_successfully_on_interrupt();
-    loop {
-        let started = Instant::now();
-        let poll = async {
-            let (document, _) = read_and_assess(command, connection, request, &mut chosen).await?;
-            let mut text = Vec::new();
-            let options = super::gate::page_options(command, connection, chosen.is_some());
-            output::write(&document, flags.output, &options, &mut text)
-                .map_err(|error| output::write_error(&error))?;
-            if redraws && let Some((_, height)) = terminal_size::terminal_size_of(io::stdout()) {
-                text = fit_to_height(text, height.0.into());
-            }
-            // A terminal is redrawn as ages advance. Other output repeats only on a real change.
-            let change_key = if redraws { text.clone() } else { fingerprint(&document)? };
-            Ok::<_, Failure>((text, change_key))
-        };
-        let (text, change_key) = match (poll.await, &shown) {
-            (Ok(rendered), _) => rendered,
-            // After the first success, errors are not fatal: the API server may just be restarting.
-            (Err(failure), Some(_)) => {
-                if let Some(shared) = &connection.shared {
-                    shared.close();
-                }
-                if last_error != failure.format_error() {
-                    last_error = failure.format_error();
-                    crate::tell!("{last_error}");
-                }
-                (Vec::new(), Vec::new())
-            }
-            (Err(failure), None) => return Err(failure),
-        };
-        if !text.is_empty() && shown.as_ref() != Some(&change_key) {
-            let mut out = io::stdout().lock();
-            let clear: &[u8] = if redraws { b"\x1b[H\x1b[2J" } else { b"" };
-            let done =
-                out.write_all(clear).and_then(|()| out.write_all(&text)).and_then(|()| out.flush());
-            match done {
-                Err(error) if error.kind() == io::ErrorKind::BrokenPipe => return Ok(0),
-                Err(error) => {
-                    return Err(Failure::unreadable(
-                        format!("cannot write the answer: {error}"),
-                        None,
-                    ));
-                }
-                Ok(()) => shown = Some(change_key),
-            }
+
+    let (mut chosen, started) = (None, Instant::now());
+    let first = poll(command, &connection, &mut chosen, redraws).await?;
+    let watch = Watch { connection, chosen, redraws, usual_time: started.elapsed() };
+    match watch.follow(command, first).await {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+            Err(Failure::unreadable(format!("cannot write the answer: {error}"), None))
         }
-        // A slow poll gets an equally long pause, so that a watch never saturates a core.
-        tokio::time::sleep(POLL_INTERVAL.max(started.elapsed())).await;
+        _ => Ok(0),
     }
 }
 
-/// Cuts the end of an answer, so that its verdict does not scroll away. The cursor needs one line.
-fn fit_to_height(text: Vec<u8>, height: usize) -> Vec<u8> {
-    let lines: Vec<&[u8]> = text.split_inclusive(|byte| *byte == b'\n').collect();
-    if lines.len() < height || height < 3 {
-        return text;
+/// A watch that has its first answer. Later errors are not fatal: the API server may be restarting.
+struct Watch {
+    connection: ConnectionFlags,
+    chosen: ChosenInstall,
+    redraws: bool,
+    /// The time of the last poll that succeeded.
+    usual_time: Duration,
+}
+
+impl Watch {
+    /// Returns only if standard output cannot be written.
+    async fn follow(mut self, command: &impl ReadOnlyCommand, first: Answer) -> io::Result<()> {
+        let mut screen = Screen::start(first, self.redraws)?;
+        let mut pause = POLL_INTERVAL;
+        loop {
+            tokio::time::sleep(pause).await;
+            let started = Instant::now();
+            let polling = poll(command, &self.connection, &mut self.chosen, self.redraws);
+            let mut polling = pin!(with_busy_time(polling));
+            let timed = tokio::time::timeout(self.usual_time + PATIENCE, &mut polling).await;
+            let (result, busy_time) = match timed {
+                Ok(finished) => finished,
+                Err(_) => {
+                    screen.show_wait()?;
+                    polling.await
+                }
+            };
+            // A watch pauses for as long as it has computed, so that it never saturates a core.
+            pause = POLL_INTERVAL.max(busy_time);
+            match result {
+                Ok(answer) => {
+                    // One slow poll must not hide the next outage for long.
+                    self.usual_time = started.elapsed().min(self.usual_time + PATIENCE);
+                    screen.show_answer(answer)?;
+                }
+                Err(failure) => {
+                    if let Some(shared) = &self.connection.shared {
+                        shared.close();
+                    }
+                    screen.show_error(failure.format_error())?;
+                }
+            }
+        }
     }
-    let (shown, rest) = lines.split_at(height - 2);
-    [shown.concat(), format!("{} more lines without -w.\n", rest.len()).into_bytes()].concat()
+}
+
+async fn poll(
+    command: &impl ReadOnlyCommand,
+    connection: &ConnectionFlags,
+    chosen: &mut ChosenInstall,
+    redraws: bool,
+) -> Result<Answer, Failure> {
+    let read_at = jiff::Timestamp::now();
+    let request = pipeline::view_options(command, connection);
+    let (document, _) = pipeline::read_and_assess(command, connection, &request, chosen).await?;
+    let mut text = Vec::new();
+    let options = super::gate::page_options(command, connection, chosen.is_some());
+    output::write(&document, command.common_flags().output, &options, &mut text)
+        .map_err(|error| output::write_error(&error))?;
+    // A terminal is redrawn as ages advance. Other output repeats only on a real change.
+    let fingerprint = if redraws { Vec::new() } else { fingerprint(&document)? };
+    Ok(Answer { text, fingerprint, read_at })
+}
+
+/// Also returns the time that the future ran, without the time that it waited.
+async fn with_busy_time<T>(future: impl Future<Output = T>) -> (T, Duration) {
+    let (mut future, mut busy_time) = (pin!(future), Duration::ZERO);
+    let output = poll_fn(|context| {
+        let started = Instant::now();
+        let progress = future.as_mut().poll(context);
+        busy_time += started.elapsed();
+        progress
+    });
+    (output.await, busy_time)
 }
 
 /// Serializes a document without its time-dependent fields, for change detection.
@@ -119,10 +156,17 @@ fn fingerprint(document: &impl Report) -> Result<Vec<u8>, Failure> {
 
 #[cfg(test)]
 mod tests {
-    #[test]
-    fn a_high_answer_keeps_its_first_lines() {
-        let text = b"1\n2\n3\n4\n";
-        assert_eq!(super::fit_to_height(text.to_vec(), 5), text);
-        assert_eq!(super::fit_to_height(text.to_vec(), 4), b"1\n2\n2 more lines without -w.\n");
+    use super::*;
+
+    #[tokio::test]
+    async fn waiting_is_no_busy_time() {
+        let started = Instant::now();
+        let ((), busy_time) = with_busy_time(async {
+            std::thread::sleep(Duration::from_millis(10));
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        })
+        .await;
+        assert!(busy_time >= Duration::from_millis(10));
+        assert!(busy_time + Duration::from_millis(50) < started.elapsed());
     }
 }

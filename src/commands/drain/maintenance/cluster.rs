@@ -23,9 +23,7 @@ impl LiveNodes {
     pub(super) async fn connect(flags: &mut ConnectionFlags) -> Result<Self, Failure> {
         let (reader, snapshot) = reading::connect_and_read(flags, &NODES).await?;
         check_listed(&snapshot)?;
-        if flags.context.is_none() && flags.server.is_none() {
-            flags.context.clone_from(&snapshot.context);
-        }
+        flags.pin_context(snapshot.context.as_deref());
         Ok(Self { reader, snapshot })
     }
 
