@@ -34,27 +34,40 @@ fn compare_with_kubectl(user: &User<'_>) -> Step {
         Ok::<_, String>(start.elapsed().as_secs_f64())
     };
     let drain = format!("drain {node} --ignore-daemonsets --delete-emptydir-data --dry-run=server");
+    let baseline = switches::BASELINE.value();
+    let baseline = baseline.as_deref().and_then(|binary| Path::new(binary).parent());
     println!("| command | seconds | against | seconds | ratio (range) |\n|---|---|---|---|---|");
     for (ours, theirs) in [
         ("placement", "get pods -A"),
         ("leases", "get pods -A"),
         (&format!("drain-preflight {node}"), &drain),
+        (&format!("drain-preflight {node} --dry-run=server"), &drain),
     ] {
         // This fills kubectl's cache of the server's resources.
         user.succeed(&format!("kubectl {theirs} {} > /dev/null", relay.flag))?;
-        let (mut own, mut other, mut ratios) = (Vec::new(), Vec::new(), Vec::new());
-        for pair in 0..PAIRS {
-            own.push(seconds(&format!("kubectl gpustack-ha {ours}"))?);
+        let line = format!("kubectl gpustack-ha {ours}");
+        let (mut own, mut other, mut earlier) = (Vec::new(), Vec::new(), Vec::new());
+        for _ in 0..PAIRS {
+            own.push(seconds(&line)?);
             other.push(seconds(&format!("kubectl {theirs}"))?);
-            ratios.push(own[pair] / other[pair]);
+            if let Some(folder) = baseline {
+                earlier.push(seconds(&format!("PATH='{}':$PATH {line}", folder.display()))?);
+            }
         }
-        let [own, other, ratio] = [&mut own, &mut other, &mut ratios].map(|all| median(all));
-        let range = format!("{:.2} to {:.2}", ratios[0], ratios[PAIRS - 1]);
-        println!(
-            "| `{ours}` | {own:.2} | `kubectl {theirs}` | {other:.2} | {ratio:.2} ({range}) |"
-        );
+        print_row((ours, &own), (&format!("kubectl {theirs}"), &other));
+        if baseline.is_some() {
+            print_row((ours, &own), ("BASELINE", &earlier));
+        }
     }
     Ok(())
+}
+
+fn print_row((ours, own): (&str, &[f64]), (theirs, other): (&str, &[f64])) {
+    let mut ratios: Vec<f64> = own.iter().zip(other).map(|(own, other)| own / other).collect();
+    let (own, other) = (median(&mut own.to_vec()), median(&mut other.to_vec()));
+    let ratio = median(&mut ratios);
+    let range = format!("{:.2} to {:.2}", ratios[0], ratios[PAIRS - 1]);
+    println!("| `{ours}` | {own:.2} | `{theirs}` | {other:.2} | {ratio:.2} ({range}) |");
 }
 
 /// Also sorts the numbers.
