@@ -462,7 +462,7 @@ fn respond(
     }
     if path.starts_with("/api/v1/namespaces/ai/secrets?labelSelector=owner%3Dhelm%2Cname%3Dours%2Cstatus%3Ddeployed") {
         let Some(release) = release else {
-            let status = serde_json::json!({"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "Forbidden", "message": "no", "code": 403});
+            let status = serde_json::json!({"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "Forbidden", "message": "secrets is forbidden", "code": 403});
             return ("403 Forbidden", status.to_string());
         };
         let mut packed = Vec::new();
