@@ -50,6 +50,7 @@ pub enum Action {
     Forward,
     /// Sends this HTTP/1 response.
     Answer(Vec<u8>),
+    AnswerAfter(Duration, Vec<u8>),
     /// Ends the connection. HTTP/2 sends a GOAWAY first.
     HangUp,
     /// Never answers.
@@ -255,6 +256,10 @@ impl State {
         match (self.decide)(&request) {
             Action::Forward => Some(self.forward(&request).await),
             Action::Answer(response) => Some(response),
+            Action::AnswerAfter(delay, response) => {
+                tokio::time::sleep(delay).await;
+                Some(response)
+            }
             Action::HangUp => None,
             Action::Stall => std::future::pending().await,
         }

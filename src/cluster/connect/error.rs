@@ -220,7 +220,8 @@ impl ConnectError {
             }
             Self::Oidc { .. } => return compare("log in again", "fails"),
             Self::Proxy { message, .. } if message.contains("authorization required") => {
-                "put the user and password into the proxy's URL (proxy-url, HTTPS_PROXY)".to_owned()
+                "put the right user and password into the proxy's URL (proxy-url, HTTPS_PROXY)"
+                    .to_owned()
             }
             Self::Proxy { .. } => {
                 "check proxy-url in the kubeconfig and HTTPS_PROXY; NO_PROXY names servers that \

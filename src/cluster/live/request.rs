@@ -186,6 +186,12 @@ impl ApiReader {
                 message,
             });
         }
+        if let Some(location) = headers.get(header::LOCATION).filter(|_| status.is_redirection()) {
+            // The query of a login page may hold a secret.
+            let location = String::from_utf8_lossy(location.as_bytes());
+            let target = sanitize(location.split('?').next().unwrap_or_default());
+            return self.not_an_api_server(format!("it redirects to {target} ({status})"));
+        }
         if status.is_redirection() || message.contains("HTTP request to an HTTPS server") {
             return self.not_an_api_server(format!("it answers {status}: {message}"));
         }

@@ -23,8 +23,8 @@ const MAX_PAUSE: Duration = Duration::from_secs(10);
 /// The longest pause after a 429 without `Retry-After`.
 const MAX_THROTTLED_PAUSE: Duration = Duration::from_secs(2);
 
-/// The limit on all pauses of one request.
-const MAX_TOTAL_PAUSE: Duration = Duration::from_secs(30);
+/// The limit on the time that one request spends on pauses and on error responses.
+const MAX_WAIT: Duration = Duration::from_secs(30);
 
 /// A failure that may pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +72,7 @@ impl RetryState {
 struct Attempts {
     throttled: u32,
     failed: u32,
-    paused: Duration,
+    waited: Duration,
 }
 
 impl Attempts {
@@ -91,8 +91,8 @@ impl Attempts {
         let backoff = first.saturating_mul(1 << *count).min(longest);
         let pause = asked.unwrap_or(backoff).min(MAX_PAUSE) + first.mul_f64(jitter);
         *count += 1;
-        self.paused += pause;
-        (self.paused <= MAX_TOTAL_PAUSE).then_some(pause)
+        self.waited += pause;
+        (self.waited <= MAX_WAIT).then_some(pause)
     }
 }
 
@@ -107,6 +107,7 @@ impl ApiReader {
         let mut attempts = Attempts::default();
         loop {
             let permit = slots.acquire_if_throttled().await;
+            let started = Instant::now();
             let result = self.send(request, receiver()).await;
             drop(permit);
             let fault = match result {
@@ -129,6 +130,11 @@ impl ApiReader {
             }
             if matches!(failure, Transient::Throttled(_)) {
                 slots.throttle();
+            }
+            // A gateway answers 504 only after its own timeout. A large list may break off late, too,
+            // but its retry is worth the time.
+            if matches!(fault, RequestError::Refused(_)) {
+                attempts.waited += started.elapsed();
             }
             if state.has_just_given_up() {
                 return Err(fault);

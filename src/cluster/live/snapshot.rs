@@ -29,8 +29,9 @@ impl ApiReader {
             ..Snapshot::default()
         };
         let _progress = self.show_progress(format!("asking {}", sanitize(&self.connection.server)));
-        let (version, read) = tokio::join!(self.version(), self.read_scopes(first, &mut snapshot));
-        snapshot.server_version = version?;
+        let reading = async { Ok(self.read_scopes(first, &mut snapshot).await) };
+        let (version, read) = tokio::try_join!(self.version(), reading)?;
+        snapshot.server_version = version;
         // `/version` responded, so the server is reachable. Read again to record the failures per
         // list instead of as a connection error.
         if read.is_err() {
