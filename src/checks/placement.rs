@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::models::ModelPods;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
@@ -339,6 +340,18 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all_namespaces: bool) -> BTreeSet<Gap>
             && (all_namespaces || is_checked(extension.service.0))
         {
             gaps.insert(Gap::unread("who answers what the API server calls", missing).decisive());
+        }
+    }
+    if let Some(install) = facts.install
+        && let Err(missing) = snapshot.stateful_sets.in_namespace(install.namespace)
+    {
+        let mut pods = snapshot.pods.loaded_in_namespace(install.namespace);
+        let has_member = pods.any(|pod| {
+            pod.metadata.controller().is_some_and(|it| it.kind == WorkloadKind::StatefulSet)
+        });
+        // The server of GPUStack's own chart is a StatefulSet.
+        if install.is_subchart || has_member {
+            gaps.insert(Gap::unread("some workloads", &missing).decisive());
         }
     }
     if let Some(namespace) = &facts.only {

@@ -7,7 +7,7 @@ use std::time::Instant;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
-use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::cluster::snapshot::{NotReadReason, Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::rbac::Permissions;
 use crate::commands::common::view_failures::FailureCache;
@@ -105,11 +105,14 @@ pub(crate) async fn read_with_reader(
         control_plane::read_remaining(&reader, &mut snapshot).await?;
     }
     let namespace = fallback_namespace(connection);
-    if snapshot.deployments.all().is_err() {
+    if let Err(missing) = snapshot.deployments.all() {
         if connection.namespace.is_none() {
+            let why = match missing.reason {
+                NotReadReason::Forbidden => "not allowed",
+                _ => "not able",
+            };
             crate::tell!(
-                "note: not allowed to look for GPUStack everywhere, so only in namespace \
-                    {namespace}"
+                "note: {why} to look for GPUStack everywhere, so only in namespace {namespace}"
             );
         }
         let scope = Scope::Namespace(namespace.clone());
