@@ -52,6 +52,11 @@ impl NotReadReason {
     pub(crate) fn is_about_files(&self) -> bool {
         !matches!(self, Self::NotRequested | Self::Forbidden | Self::Failed(_))
     }
+
+    /// Returns whether the list was requested, and was forbidden or has failed.
+    pub(crate) fn is_about_request(&self) -> bool {
+        matches!(self, Self::Forbidden | Self::Failed(_))
+    }
 }
 
 /// The error for nodes that were captured without the status that their kubelets report.

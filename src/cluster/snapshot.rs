@@ -166,14 +166,22 @@ impl Snapshot {
 
     /// Returns whether any list request was forbidden.
     pub(crate) fn has_forbidden_lists(&self) -> bool {
+        self.read_failures().any(|missing| missing.reason == NotReadReason::Forbidden)
+    }
+
+    /// Returns whether any list request was forbidden or has failed.
+    pub(crate) fn has_unlisted_kinds(&self) -> bool {
+        self.read_failures().any(|missing| missing.reason.is_about_request())
+    }
+
+    fn read_failures(&self) -> impl Iterator<Item = &NotRead> {
         // Older roles lack these kinds, and an assumption replaces them.
         let kinds = Kind::ALL.iter().filter(|kind| {
             !matches!(kind, Kind::NodePool | Kind::LonghornReplica | Kind::LonghornSetting)
                 && !kind.is_supplementary()
         });
         let outcomes = kinds.flat_map(|kind| self.objects.coverage(*kind));
-        let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());
-        missing.any(|missing| missing.reason == NotReadReason::Forbidden)
+        outcomes.filter_map(|(_, outcome)| outcome.as_ref().err())
     }
 
     /// Returns whether the pod is Running and not terminating, on a node with a responsive kubelet.

@@ -19,7 +19,9 @@ use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{FailOn, RoutineFlags, ViewFlags, fail_on_except};
-use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand, no_install_error};
+use crate::commands::common::pipeline::{
+    CommonFlags, ReadOnlyCommand, install_lookup_error, no_install_error,
+};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::reading::views::{self, ReadSpec};
 
@@ -140,6 +142,14 @@ impl ReadOnlyCommand for VerifyArgs {
             && !matches!(install::find(snapshot, None, None), Installations::None)
         {
             return Err(no_install_error::<Self>(None, namespace));
+        }
+
+        // Without any Deployment, GPUStack's components would be taken for applications.
+        if let Installations::Unknown(missing) = installations
+            && !missing.reason.is_about_files()
+            && snapshot.deployments.loaded().is_empty()
+        {
+            return Err(install_lookup_error(missing));
         }
 
         let install = installations.single();

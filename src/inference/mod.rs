@@ -52,6 +52,9 @@ const CONTROLLER_KINDS: &[Kind] = &[
     Kind::Job,
 ];
 
+const CONTROLLERS_ASSUMPTION: &str =
+    "each pod's controller still exists and keeps the current number of replicas";
+
 /// Kinds that make the API server call other services.
 const CALLOUT_KINDS: &[Kind] = &[
     Kind::MutatingWebhookConfiguration,
@@ -67,8 +70,7 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
     }
     let owners = unread_kinds(snapshot, CONTROLLER_KINDS);
     owners::infer_from_pods(snapshot, &owners);
-    let mut assumption =
-        "each pod's controller still exists and keeps the current number of replicas".to_owned();
+    let mut assumption = CONTROLLERS_ASSUMPTION.to_owned();
     if snapshot.inferred.iter().any(|(kind, ..)| *kind == Kind::Job) {
         assumption.push_str(", and each Job retries a lost pod");
     }
@@ -100,20 +102,27 @@ pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
     snapshot.objects.sort_and_dedup();
 }
 
-/// Assumes the admission kinds whose lists were forbidden or have failed. This is for the views and
-/// the values, which simulate only to choose their advice.
-pub(crate) fn assume_unlisted_admission(snapshot: &mut Snapshot) {
+/// Assumes ReplicaSets and the admission kinds if their lists were forbidden or have failed. This is
+/// for the views and the values. They need the workloads themselves, because one without pods
+/// leaves no evidence.
+pub(crate) fn assume_unlisted_kinds(snapshot: &mut Snapshot) {
     if snapshot.pods.loaded().is_empty() {
         return;
     }
-    let is_unlisted = |missing: &NotRead| {
-        matches!(missing.reason, NotReadReason::Forbidden | NotReadReason::Failed(_))
-    };
+    if is_unlisted(snapshot, Kind::ReplicaSet) && !is_unlisted(snapshot, Kind::Deployment) {
+        owners::infer_from_pods(snapshot, &[Kind::ReplicaSet]);
+        record_assumption(snapshot, &[Kind::ReplicaSet], CONTROLLERS_ASSUMPTION);
+        snapshot.objects.sort_and_dedup();
+    }
     let mut kinds = [ADMISSION_KINDS, RARE_ADMISSION_KINDS].concat();
-    kinds.retain(|kind| read_failures(snapshot, *kind).any(is_unlisted));
+    kinds.retain(|kind| is_unlisted(snapshot, *kind));
     if !kinds.is_empty() {
         assume_admission(snapshot, &kinds);
     }
+}
+
+fn is_unlisted(snapshot: &Snapshot, kind: Kind) -> bool {
+    read_failures(snapshot, kind).any(|missing| missing.reason.is_about_request())
 }
 
 fn assume_admission(snapshot: &mut Snapshot, unread: &[Kind]) {

@@ -26,7 +26,8 @@ const OWNERS: [Kind; 5] =
     [Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
 
 /// Kinds that the simulation of a view reads, and that are not assumed one by one.
-const OTHER_KINDS: [Kind; 7] = [
+const OTHER_KINDS: [Kind; 8] = [
+    Kind::Service,
     Kind::MutatingWebhookConfiguration,
     Kind::ValidatingWebhookConfiguration,
     Kind::ApiService,
@@ -99,15 +100,18 @@ fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
             snapshot.objects.record_coverage(kind, Scope::Cluster, Err(missing.clone()));
             let answers = ask_views(&Input::from_snapshot(snapshot))?;
             for ((view, full), answer) in VIEWS.iter().zip(&full).zip(&answers) {
+                // Only its Deployment shows that the outage of a GPUStack component is harmless.
+                if kind == Kind::Deployment && view.starts_with("placement") {
+                    continue;
+                }
                 let known = list(&full["findings"]);
                 let findings = new_findings(known, answer)
                     .filter(|finding| !follows_from_assumption(answer, kind, finding));
                 let mut invented: Vec<String> = findings.map(describe).collect();
                 let needed = workloads_that_need_room(full);
-                // Without its Deployment, a workload has the name of its ReplicaSet.
-                let mut needless = workloads_that_need_room(answer);
-                needless.retain(|name| !needed.iter().any(|known| name.starts_with(known)));
-                invented.extend(needless.iter().map(|name| format!("room for {name}")));
+                let needless = workloads_that_need_room(answer);
+                invented
+                    .extend(needless.difference(&needed).map(|name| format!("room for {name}")));
                 problems.extend(invented.iter().map(|what| format!("{view}, {missing}: {what}")));
             }
         }

@@ -20,6 +20,9 @@ trials! {
     a_forbidden_list_gives_no_advice_for_room,
     a_failed_list_is_named_and_gives_no_advice_for_room,
     a_limit_of_six_requests_changes_no_answer,
+    unlisted_workloads_of_gpustack_are_not_overlooked,
+    a_slow_gateway_timeout_is_reported_within_a_minute,
+    the_target_of_a_redirect_is_shown,
     eight_seconds_of_throttling_change_no_answer,
     a_dropped_first_connection_changes_no_answer,
     an_expired_token_is_reported_although_a_request_is_dropped,
@@ -72,16 +75,18 @@ fn ask_directly(server: &ApiServer, line: &str) -> Answer {
     ask(&Proxy::start(server, Protocol::Http1, |_| Action::Forward), line)
 }
 
+fn forbidding_server(objects: Vec<Value>, kind: Kind) -> ApiServer {
+    ApiServer::start(objects, move |request| {
+        if request.kind == kind { forbidden_response(request) } else { Reply::Normal }
+    })
+}
+
 fn too_many_requests() -> Action {
     Action::Answer(status_response("429 Too Many Requests", "Retry-After: 1\r\n", "try again"))
 }
 
 fn a_forbidden_list_gives_no_advice_for_room() {
-    let without = |kind: Kind| {
-        ApiServer::start(cluster(), move |request| {
-            if request.kind == kind { forbidden_response(request) } else { Reply::Normal }
-        })
-    };
+    let without = |kind| forbidding_server(cluster(), kind);
     for line in ["placement", "verify", "values generate"] {
         let full = ask_directly(&healthy_server(), line);
         assert!(!asks_for_room(&full.text), "{}", full.text);
@@ -246,4 +251,44 @@ fn an_unimplemented_request_is_not_repeated() {
     });
     assert!(ask(&proxy, "placement").text.contains("501"));
     assert_eq!(count.load(Ordering::Relaxed), 1);
+}
+
+fn unlisted_workloads_of_gpustack_are_not_overlooked() {
+    let mut objects = cluster();
+    let owner = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "gpustack-server", "controller": true});
+    objects.push(json!({
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "gpustack-server-0", "namespace": "gpustack-system", "ownerReferences": [owner]},
+        "spec": {"nodeName": "cp-1"},
+        "status": {"phase": "Running"},
+    }));
+    for line in ["placement -o json", "verify -o json"] {
+        let answer = ask_directly(&forbidding_server(objects.clone(), Kind::StatefulSet), line);
+        let document: Value = serde_json::from_str(&answer.text).unwrap();
+        let is_named = document["notAssessed"].as_array().unwrap().iter().any(|gap| {
+            gap["affectsVerdict"] == true && gap["missingRight"]["resource"] == "statefulsets"
+        });
+        assert!(is_named, "{line}: {}", document["notAssessed"]);
+
+        let answer = ask_directly(&forbidding_server(cluster(), Kind::Deployment), line);
+        assert!(answer.text.contains("cannot look for the GPUStack installation"), "{answer:?}");
+    }
+}
+
+fn a_slow_gateway_timeout_is_reported_within_a_minute() {
+    let proxy = Proxy::start(&healthy_server(), Protocol::Http1, |_| {
+        Action::AnswerAfter(Duration::from_secs(15), http_response("504 Gateway Timeout", "", ""))
+    });
+    let started = Instant::now();
+    let Answer { text, .. } = ask(&proxy, "verify");
+    assert!(started.elapsed() < Duration::from_secs(60) && text.contains("504"), "{text}");
+}
+
+fn the_target_of_a_redirect_is_shown() {
+    let proxy = Proxy::start(&healthy_server(), Protocol::Http2, |_| {
+        Action::Answer(http_response("302 Found", "Location: /login?state=secret\r\n", ""))
+    });
+    let Answer { text, .. } = ask(&proxy, "placement");
+    assert!(text.contains("it redirects to /login (302 Found)"), "{text}");
 }

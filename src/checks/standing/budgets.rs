@@ -369,6 +369,9 @@ pub(crate) fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             return None;
         }
         let meta = &analysis.budget.metadata;
+        // It may select a workload that is scaled to zero.
+        facts.snapshot.deployments.in_namespace(&meta.namespace).ok()?;
+        facts.snapshot.stateful_sets.in_namespace(&meta.namespace).ok()?;
         let finding = budget_finding(
             analysis,
             Code::PdbSelectsNothing,

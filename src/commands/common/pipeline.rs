@@ -408,7 +408,7 @@ pub fn assess_with_changes<C: ReadOnlyCommand>(
         inference::infer_unread_kinds(&mut snapshot);
     }
     if C::SIMULATES_FAILURES {
-        inference::assume_unlisted_admission(&mut snapshot);
+        inference::assume_unlisted_kinds(&mut snapshot);
     }
     if C::PREDICTS_DRAIN || C::SIMULATES_FAILURES {
         inference::assume_unread_add_ons(&mut snapshot);
@@ -542,7 +542,7 @@ pub(crate) fn no_install_error<C: ReadOnlyCommand>(
     )
 }
 
-fn install_lookup_error(missing: &NotRead) -> Failure {
+pub(crate) fn install_lookup_error(missing: &NotRead) -> Failure {
     let hint = match missing.reason {
         _ if missing.reason.is_about_files() => Hint::capture_cluster(),
         NotReadReason::Forbidden => {

@@ -133,7 +133,7 @@ async fn read_target_cluster(
         // The values rest on what was read. Only the simulation needs the missing kinds.
         let mut inferred = snapshot.clone();
         inference::infer_unread_kinds(&mut inferred);
-        inference::assume_unlisted_admission(&mut inferred);
+        inference::assume_unlisted_kinds(&mut inferred);
         inference::assume_unread_add_ons(&mut inferred);
         upgrade::complete_report(&mut report, &inferred, install, &options);
         target.patches.clone_from(&report.patches);

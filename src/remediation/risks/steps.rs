@@ -164,7 +164,8 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
             Ok(ref fixes)
                 if let Some(fix) = fixes.first()
-                    && context.snapshot.nodes.all().is_err() =>
+                    && (context.snapshot.nodes.all().is_err()
+                        || context.snapshot.has_unlisted_kinds()) =>
             {
                 Remedy::new(format!("check that another node has room, and then {}", fix.text))
             }
