@@ -113,6 +113,7 @@ pub(crate) fn assume_unlisted_kinds(snapshot: &mut Snapshot) {
         owners::infer_from_pods(snapshot, &[Kind::ReplicaSet]);
         record_assumption(snapshot, &[Kind::ReplicaSet], CONTROLLERS_ASSUMPTION);
         snapshot.objects.sort_and_dedup();
+        owners::copy_deployment_templates(snapshot);
     }
     let mut kinds = [ADMISSION_KINDS, RARE_ADMISSION_KINDS].concat();
     kinds.retain(|kind| is_unlisted(snapshot, *kind));

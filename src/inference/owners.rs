@@ -149,6 +149,22 @@ impl InferredControllers {
     }
 }
 
+/// Gives each ReplicaSet the pod spec of its Deployment, unless that is rolling out. A pod may have
+/// been resized, and has defaults that a template lacks.
+pub(super) fn copy_deployment_templates(snapshot: &mut Snapshot) {
+    let mut sets = Vec::new();
+    for set in snapshot.replica_sets.loaded() {
+        let Some(deployment) = replica_set::parent_deployment(snapshot, set) else { continue };
+        let has_pods = set.spec.replicas.unwrap_or(1) > 0;
+        if has_pods && deployment.status.updated_replicas == deployment.status.replicas {
+            let mut set = set.clone();
+            set.spec.template.spec.clone_from(&deployment.spec.template.spec);
+            sets.push(set);
+        }
+    }
+    snapshot.objects.replica_sets.upsert_all(sets);
+}
+
 /// Reconstructs the Deployments that own `sets`. The replica count is the sum over the ReplicaSets,
 /// unless a PDB gives the real count during a rollout.
 fn infer_deployments<'a>(

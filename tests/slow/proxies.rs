@@ -97,6 +97,8 @@ fn a_forbidden_list_gives_no_advice_for_room() {
         };
         ADMISSION_KINDS.into_iter().for_each(|kind| check(kind, Protocol::Http2));
         for_each_protocol(|protocol| check(Kind::ResourceQuota, protocol));
+        let Answer { text, .. } = ask_directly(&without(Kind::Service), line);
+        assert!(!asks_for_room(&text), "{line} without Services: {text}");
     }
 }
 
