@@ -149,6 +149,13 @@ fn analyze<'a>(
     let unread = covered.iter().flat_map(|workload| &workload.pods).find_map(|pod| {
         match workloads::resolve_owner(snapshot, pod) {
             Owner::Unknown(_, missing) => Some(missing),
+            // Its Deployment may want more replicas.
+            Owner::ReplicaSet { set, deployment: None, .. }
+                if set.metadata.controller().is_some() =>
+            {
+                let unread = snapshot.deployments.in_namespace(&pod.metadata.namespace).err();
+                unread.filter(|missing| missing.reason.is_about_request())
+            }
             _ => None,
         }
     });

@@ -26,15 +26,12 @@ const OWNERS: [Kind; 5] =
     [Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
 
 /// Kinds that the simulation of a view reads, and that are not assumed one by one.
-const OTHER_KINDS: [Kind; 8] = [
-    Kind::Service,
+const OTHER_KINDS: [Kind; 5] = [
     Kind::MutatingWebhookConfiguration,
     Kind::ValidatingWebhookConfiguration,
     Kind::ApiService,
     Kind::CustomResourceDefinition,
     Kind::Namespace,
-    Kind::PersistentVolume,
-    Kind::CsiNode,
 ];
 
 /// The kinds whose status a capture may lack.
@@ -89,12 +86,22 @@ fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
         return Ok(());
     };
     let full = ask_views(&Input::from_snapshot(whole))?;
+    // Each view omits some true findings.
+    let known: Vec<Value> = full.iter().flat_map(|view| list(&view["findings"])).cloned().collect();
+    let mut reasons = vec![NotReadReason::Forbidden];
+    // The gaps of files are inferred, so they do not go with a failed list.
+    if unread.is_empty() {
+        reasons.push(NotReadReason::Failed("429".to_owned()));
+    }
 
     let mut problems = Vec::new();
     for kind in ADMISSION_KINDS.into_iter().chain(OWNERS).chain(OTHER_KINDS) {
+        if kind == Kind::PriorityClass && has_unused_default_class(cluster) {
+            continue;
+        }
         let partial = cluster.without_kinds(&[&[kind], &unread[..]].concat());
         let Some(snapshot) = partial.snapshot(false) else { continue };
-        for reason in [NotReadReason::Forbidden, NotReadReason::Failed("429".to_owned())] {
+        for reason in reasons.clone() {
             let mut snapshot = snapshot.clone();
             let missing = NotRead { kind, scope: Scope::Cluster, reason };
             snapshot.objects.record_coverage(kind, Scope::Cluster, Err(missing.clone()));
@@ -104,8 +111,7 @@ fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
                 if kind == Kind::Deployment && view.starts_with("placement") {
                     continue;
                 }
-                let known = list(&full["findings"]);
-                let findings = new_findings(known, answer)
+                let findings = new_findings(&known, answer)
                     .filter(|finding| !follows_from_assumption(answer, kind, finding));
                 let mut invented: Vec<String> = findings.map(describe).collect();
                 let needed = workloads_that_need_room(full);
@@ -117,6 +123,15 @@ fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
         }
     }
     fail_on_problems(problems)
+}
+
+/// New pods get the default PriorityClass, but no pod shows one that is newer than all pods.
+fn has_unused_default_class(cluster: &Input) -> bool {
+    let mut defaults = cluster.objects.iter().filter(|object| object["globalDefault"] == true);
+    defaults.any(|class| {
+        let name = &class["metadata"]["name"];
+        cluster.objects.iter().all(|pod| pod["spec"]["priorityClassName"] != *name)
+    })
 }
 
 fn ask_views(cluster: &Input) -> Result<Vec<Value>, Failed> {

@@ -422,8 +422,8 @@ pub(crate) fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<F
         if analysis.covered.len() < 2 || covers_one_leader_worker_set(facts, analysis) {
             return None;
         }
-        // Without its ReplicaSet, a pod is counted apart from its Deployment.
-        if matches!(&analysis.best_case, BestCase::Unknown(it) if it.kind == Kind::ReplicaSet) {
+        // Without its owner, a pod is counted apart from its workload.
+        if matches!(&analysis.best_case, BestCase::Unknown(it) if it.reason.is_about_request()) {
             return None;
         }
         let meta = &analysis.budget.metadata;
