@@ -347,7 +347,7 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all_namespaces: bool) -> BTreeSet<Gap>
     {
         let mut pods = snapshot.pods.loaded_in_namespace(install.namespace);
         let has_member = pods.any(|pod| {
-            pod.metadata.controller().is_some_and(|it| it.kind == WorkloadKind::StatefulSet)
+            pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet)
         });
         // The server of GPUStack's own chart is a StatefulSet.
         if install.is_subchart || has_member {

@@ -1,4 +1,4 @@
-//! What the laws about unread kinds share.
+//! Helpers for the tests of roles that lack a list.
 
 use gpustack_ha::cluster::kinds::Kind;
 

@@ -186,7 +186,9 @@ impl ApiReader {
                 message,
             });
         }
-        if let Some(location) = headers.get(header::LOCATION).filter(|_| status.is_redirection()) {
+        if status.is_redirection()
+            && let Some(location) = headers.get(header::LOCATION)
+        {
             // The query of a login page may hold a secret.
             let location = String::from_utf8_lossy(location.as_bytes());
             let target = sanitize(location.split('?').next().unwrap_or_default());

@@ -35,7 +35,7 @@ enum Transient {
     Failed(Option<Duration>),
 }
 
-/// What the requests of one reader have learned from each other's failures.
+/// The retry state that all requests of one reader share.
 #[derive(Debug)]
 pub(super) struct RetryState {
     /// The first pause. It doubles with each retry.
@@ -125,7 +125,9 @@ impl ApiReader {
             };
             // The API server sends GOAWAY with a 401, and that drops other requests
             // (`k8s.io/apiserver/pkg/endpoints/filters/authentication.go`).
-            if let Some(rejection) = state.rejection.get().filter(|_| !self.server_reached()) {
+            if let Some(rejection) = state.rejection.get()
+                && !self.server_reached()
+            {
                 return Err(RequestError::Connect(rejection.clone()));
             }
             if matches!(failure, Transient::Throttled(_)) {

@@ -22,7 +22,7 @@ pub(super) struct Screen {
     answer: Answer,
     /// Why the answer is old.
     trouble: Option<String>,
-    /// What the terminal shows.
+    /// The page that was last drawn on the terminal.
     drawn: Vec<u8>,
 }
 
