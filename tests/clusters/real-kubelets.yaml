@@ -31,7 +31,7 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [host-port-collision: unsafe, rollout-stalls: at-risk]
-    document: {/rollouts/0/certainty: possible, /rollouts/0/lowest: 1}
+    document: {/rollouts/0/certainty: possible, /rollouts/0/lowest: 0}
   minReadySeconds makes the stall certain:
     ask: [rollout-preflight, deployment/patient, -n, storage]
     verdict: unsafe

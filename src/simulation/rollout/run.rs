@@ -13,7 +13,7 @@ use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
 use super::controllers::Controller;
 use super::model::{GroupModel, PodModel, RolloutModel};
-use super::plan::{REVISION_HASH, Workload};
+use super::plan::REVISION_HASH;
 use super::{RunResult, Stall, Step, daemon_set};
 
 /// The time that the timeline gives a pod to stop. Few use their whole grace period.
@@ -138,12 +138,11 @@ impl<'a> GroupRun<'a> {
             // The scheduler and the controllers retry with a backoff, so others may get ahead.
             let backs_off = seed > 0 && run.rng.u8(..4) == 0 && !run.fills_groups_in_order();
             run.settle(backs_off);
-            // A DaemonSet moves to the next node while the old pod still stops on this one.
-            let is_daemon_set = |it: &Workload| matches!(it, Workload::DaemonSet(_));
-            if run.luck == Luck::Worst && run.restart_crashing_pods(is_daemon_set) {
+            // At worst, a controller deletes the next old pod while the previous one still stops.
+            if run.luck == Luck::Worst && run.restart_crashing_pods() {
                 continue;
             }
-            if !run.advance() && !backs_off && !run.restart_crashing_pods(|_| true) {
+            if !run.advance() && !backs_off && !run.restart_crashing_pods() {
                 return run;
             }
         }
@@ -307,12 +306,12 @@ impl<'a> GroupRun<'a> {
 
     /// Restarts the pods that crash-loop on a port. Without a probe, each is Ready for a moment, in
     /// which its controller may delete an old pod. Returns whether a controller did something.
-    fn restart_crashing_pods(&mut self, applies: impl Fn(&Workload) -> bool) -> bool {
+    fn restart_crashing_pods(&mut self) -> bool {
         let mut crashing = Vec::new();
         for index in self.in_phase(Phase::Starting) {
             let Some(rollout) = self.model.pods[index].rollout else { continue };
             let workload = &self.model.rollouts[rollout].plan.rollout.workload;
-            if !applies(workload) || !workload.counts_crashing_pods() {
+            if !workload.counts_crashing_pods() {
                 continue;
             }
             let blocker = self.start_blocker(index, self.pods[index].node);

@@ -166,8 +166,8 @@ fn deployments_follow_their_strategy() {
         (4, 3, APART, "{}", "Finishes 3"),
         (2, 2, HOST_PORT, "{}", "Stalls 2"),
         (3, 2, HOST_PORT, "{}", "Finishes 2"),
-        (2, 2, UNDECLARED_PORT, "{}", "Stalls? 1"),
-        (3, 2, UNDECLARED_PORT, "{}", "Stalls? 1"),
+        (2, 2, UNDECLARED_PORT, "{}", "Stalls? 0"),
+        (3, 2, UNDECLARED_PORT, "{}", "Stalls? 0"),
         (2, 2, PLAIN, "{paused: true}", "Stalls 2"),
     ] {
         let document = Cluster::new(nodes).web(&Vec::from_iter(0..replicas), pod, spec).restart();
