@@ -9,8 +9,7 @@
 //! - `scale`, `restart`, `budget`, `spread`, `strategy`, `node_label` and `exemption` are the kinds of change.
 //! - `repair` has the one-time commands, such as an uncordon, and `emergency` those for a dead node.
 //! - `one_by_one` drains several nodes in turn.
-//! - `admission` checks that the API server admits the pods that a change adds, and
-//!   `quota_needs` says how large a quota has to be for them.
+//! - `admission` checks that the API server admits the pods that a change adds.
 //! - `recommended` combines those changes for a component of GPUStack.
 //! - `lasting` orders the fixes for each cause.
 
@@ -24,7 +23,6 @@ mod next_apply;
 pub(crate) mod node_label;
 pub(crate) mod one_by_one;
 pub(crate) mod owner;
-pub(crate) mod quota_needs;
 pub(crate) mod recommended;
 pub(crate) mod repair;
 pub(crate) mod restart;

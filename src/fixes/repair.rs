@@ -12,6 +12,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::quota_needs::{self, Demand, QuotaNeed};
 use std::collections::BTreeMap;
 
 use super::owner::Owner;
@@ -84,6 +85,24 @@ pub(crate) fn wait_for_job(job: &Meta) -> PlanAction {
 /// Opens an object in the user's editor.
 pub(crate) fn edit(arguments: &[&str]) -> PlanAction {
     kubectl([&["edit"], arguments].concat())
+}
+
+/// Returns what a quota needs for the rollouts of all of GPUStack's Deployments, if the workload is
+/// one of them. Their charts have no key for `maxSurge`, so a patch of each would not last.
+pub(crate) fn quota_need_of_installation(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    quota: &str,
+) -> Option<QuotaNeed> {
+    let snapshot = context.snapshot;
+    let parts = context.installs.iter().flat_map(|install| install.recommendations(snapshot));
+    let deployments = parts.filter_map(|part| context.deployment(part.subject.key.as_ref()?));
+    let mut demands: Vec<Demand> = deployments.map(Demand::of_deployment).collect();
+    demands.retain(|demand| demand.key.namespace == key.namespace);
+    if !demands.iter().any(|demand| demand.key == *key) {
+        return None;
+    }
+    quota_needs::of_quota(snapshot, &demands, quota)
 }
 
 /// Sets limits of a ResourceQuota, given as names and amounts.

@@ -368,7 +368,7 @@ fn a_restart_stalls_without_room_for_the_surge_pod() {
     };
     let quota = "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, \
         spec: {hard: {pods: '2'}}, status: {used: {pods: '2'}}}";
-    assert!(restart(&format!("{CLUSTER}{quota}")).unwrap_err().contains("exceeded quota"));
+    assert!(restart(&format!("{CLUSTER}{quota}")).unwrap_err().contains("exceeds quota"));
     let no_surge =
         "spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}, replicas: 2, selector";
     let cluster = CLUSTER.replace("spec: {replicas: 2, selector", no_surge);

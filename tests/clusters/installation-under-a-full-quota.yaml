@@ -7,7 +7,8 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [rollout-stalls: at-risk]
-    shows: [exceeded quota, raise the quota]
+    shows: [a new pod exceeds quota pods, raise quota pods to pods=27, kubectl patch resourcequota pods]
+    hides: [maxSurge]
 ---
 apiVersion: v1
 kind: ResourceQuota

@@ -21,6 +21,7 @@ use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::scheduling::{BrokenSpread, Constraint, Obstacle};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::frequency::Frequency;
+use crate::simulation::quota_needs::{self, Demand};
 use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy, Workload};
 
 use super::Assessment;
@@ -153,7 +154,14 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         Stall::Volume { claim, .. } => {
             format!("keep all pods that use {claim} on one node, or give each its own volume")
         }
-        Stall::Quota(_) => "raise the quota, or let the new pods ask for less".to_owned(),
+        Stall::Quota { quota, .. } => {
+            let need = match workload {
+                Workload::Deployment(own) => quota_needs::of_quota(snapshot, &[Demand::of_deployment(own)], quota),
+                _ => None,
+            };
+            let step = need.map_or_else(|| format!("raise quota {quota}"), |need| need.describe_step());
+            format!("{step}, or let the new pods ask for less")
+        }
         Stall::RevisionQuota { quota, resource } => {
             format!("raise {resource} in quota {quota}, or lower revisionHistoryLimit to delete old revisions")
         }
@@ -356,7 +364,7 @@ impl Assessment<'_> {
             (Some(_), Stall::NotRunning(_)) => {
                 "add what is missing to the change, or create it first".to_owned()
             }
-            (_, Stall::NoNode { old_pods_block: true, .. } | Stall::Quota(_))
+            (_, Stall::NoNode { old_pods_block: true, .. } | Stall::Quota { .. })
                 if search::is_second_cluster(rollout) =>
             {
                 "add room for a second cluster. No field avoids that without an outage: with \
@@ -564,6 +572,11 @@ pub(crate) fn advice_for_cause(
             let nodes = waits_for.iter().filter_map(|name| snapshot.nodes.find("", name));
             let nodes: Vec<_> = nodes.filter(|node| repair::can_return(snapshot, node)).collect();
             repair::return_of_nodes(snapshot, &nodes, kubectl).map(Advice::from)
+        }
+        Stall::Quota { quota, .. } => {
+            let need = repair::quota_need_of_installation(context, &key, quota)?;
+            let patch = repair::raise_quota(&need.namespace, &need.name, &need.limits);
+            Some(Remedy::new(need.describe_step()).with_command(kubectl.script(patch)).into())
         }
         _ => None,
     }

@@ -11,7 +11,6 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::placement::ReplicaState;
 use crate::fixes::FixContext;
-use crate::fixes::quota_needs::{self, QuotaNeed};
 use crate::gpustack::components::{
     ComponentId, Election, INSTANCE_LABEL, NAME_LABEL, PART_OF_LABEL,
 };
@@ -24,6 +23,7 @@ use crate::kubernetes::health::PodFault;
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Placement};
 use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::simulation::quota_needs::{self, QuotaNeed};
 
 use super::budgets::BudgetAnalyses;
 use super::rollout::{self, NextRollout};

@@ -17,7 +17,6 @@ use crate::document::risk::Cause;
 use crate::document::rollout::{RolloutOutcome, RolloutPreflight};
 use crate::document::seconds::DurationRange;
 use crate::document::upgrade::{Route, UpgradeEffect, UpgradeObstacle, UpgradeReport};
-use crate::fixes::quota_needs::{self, Demand, QuotaNeed};
 use crate::fixes::recommended::Recommended;
 use crate::fixes::{Cost, Fix, FixContext, lasting, repair, strategy};
 use crate::gpustack::components::LossImpact;
@@ -28,6 +27,7 @@ use crate::kubernetes::runnability::{self, UnprovenImage};
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::{WorkloadKey, pod_template};
 use crate::remediation::risks::causes;
+use crate::simulation::quota_needs::{self, Demand, QuotaNeed};
 use crate::what_if;
 
 use super::events::{Depth, Evaluator, Event, Outcomes};
@@ -153,7 +153,7 @@ impl Upgrade<'_> {
         let mut needs = quota_needs::find(self.snapshot, &demands.collect::<Vec<_>>());
         needs.retain(|need| need.rejects_replicas || !finishes);
 
-        let why = format!("quota {} has no room for all new pods", needs.first()?.name);
+        let why = format!("the new pods exceed quota {}", needs.first()?.name);
         let is_certain = needs.iter().any(|need| need.rejects_replicas);
         let outcome = if is_certain { "cannot finish" } else { "may stall" };
         let steps: Vec<String> = needs.iter().map(QuotaNeed::describe_step).collect();

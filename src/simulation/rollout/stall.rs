@@ -44,8 +44,11 @@ pub(crate) enum Stall {
         holder: String,
         node: String,
     },
-    /// A quota rejects a new pod with this message.
-    Quota(String),
+    /// A quota rejects a new pod with the API server's `message`.
+    Quota {
+        quota: String,
+        message: String,
+    },
     /// A quota has no room for the ReplicaSet or the ControllerRevision of the new template.
     RevisionQuota {
         quota: String,
@@ -130,7 +133,8 @@ impl fmt::Display for Stall {
                     "a new pod waits for the ReadWriteOnce claim {claim}, which is in use on {node}"
                 )
             }
-            Self::Quota(why) | Self::Refused(why) => write!(out, "a new pod is rejected ({why})"),
+            Self::Quota { quota, .. } => write!(out, "a new pod exceeds quota {quota}"),
+            Self::Refused(why) => write!(out, "a new pod is rejected ({why})"),
             Self::RevisionQuota { quota, resource } => {
                 write!(
                     out,
@@ -197,6 +201,7 @@ impl Stall {
                 format!("{holder} has the volume on {node}"),
                 "the scheduler does not check where a volume is attached".to_owned(),
             ],
+            Self::Quota { message, .. } => vec![message.clone()],
             other => vec![other.to_string()],
         }
     }
@@ -319,12 +324,14 @@ impl GroupRun<'_> {
         {
             return Some(stall);
         }
-        let exceeded = |quota: &usize| {
-            self.model.quotas[*quota].0.rejection_message(&self.usage[*quota], &pod.charge)
+        let exceeded = |index: &usize| {
+            let (quota, _) = &self.model.quotas[*index];
+            let message = quota.rejection_message(&self.usage[*index], &pod.charge)?;
+            Some(Stall::Quota { quota: quota.name().to_owned(), message })
         };
         (self.model.rollouts[pod.rollout?].refusal.clone().map(Stall::Refused))
             .or_else(|| self.webhook_blocker(index, Stage::Creation))
-            .or_else(|| pod.quotas.iter().find_map(exceeded).map(Stall::Quota))
+            .or_else(|| pod.quotas.iter().find_map(exceeded))
     }
 
     fn scheduling_blocker(&self, rollout: usize, index: usize) -> Stall {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
@@ -14,6 +15,16 @@ pub(crate) struct Demand {
     pub replicas: usize,
     /// Whether its rollout starts a new pod before an old one stops.
     pub surges: bool,
+}
+
+impl Demand {
+    pub(crate) fn of_deployment(deployment: &Deployment) -> Self {
+        Self {
+            key: WorkloadKey::from_deployment(deployment),
+            replicas: deployment.spec.replicas.unwrap_or(1).try_into().unwrap_or(0),
+            surges: surge::fenceposts(deployment).is_some(),
+        }
+    }
 }
 
 /// The limits that a quota needs.
@@ -41,6 +52,8 @@ struct Growth<'a> {
     replicas: QuotaUsage,
     /// Rollouts can take turns, so room for the largest surge pod is enough.
     surge: QuotaUsage,
+    /// The amount by which the new pods of rollouts are larger than the old ones.
+    resize: QuotaUsage,
 }
 
 /// Returns the quotas that are too small for the demands.
@@ -48,41 +61,57 @@ pub(crate) fn find(snapshot: &Snapshot, demands: &[Demand]) -> Vec<QuotaNeed> {
     let mut growths: BTreeMap<(&str, &str), Growth<'_>> = BTreeMap::new();
     for Demand { key, replicas, surges } in demands {
         let Some((quotas, charge)) = charge_of(snapshot, key) else { continue };
-        let missing = replicas.saturating_sub(count_active_pods(snapshot, key));
+        let pods = active_pods(snapshot, key);
+        let missing = replicas.saturating_sub(pods.len());
         for quota in quotas {
             let growth = growths.entry((quota.namespace(), quota.name())).or_insert(Growth {
                 quota,
                 replicas: QuotaUsage::zero(),
                 surge: QuotaUsage::zero(),
+                resize: QuotaUsage::zero(),
             });
             growth.replicas.add(&charge.times(missing));
             if *surges {
                 growth.surge.raise_to(&charge);
+                for pod in pods.iter().take(*replicas) {
+                    growth.resize.add(&excess_over(pod, &charge));
+                }
             }
         }
     }
     growths.into_values().filter_map(Growth::into_need).collect()
 }
 
+/// Like [`find`], for the quota with a name.
+pub(crate) fn of_quota(snapshot: &Snapshot, demands: &[Demand], quota: &str) -> Option<QuotaNeed> {
+    find(snapshot, demands).into_iter().find(|need| need.name == quota)
+}
+
 /// Returns the demands of the Deployments and StatefulSets in a namespace that lack pods.
 pub(crate) fn unmet_demands(snapshot: &Snapshot, namespace: &str) -> Vec<Demand> {
     let deployments = snapshot.deployments.loaded_in_namespace(namespace).iter();
-    let deployments = deployments.map(|deployment| {
-        (WorkloadKey::from_deployment(deployment), surge::fenceposts(deployment).is_some())
+    let sets = snapshot.stateful_sets.loaded_in_namespace(namespace).iter().map(|set| Demand {
+        key: WorkloadKey::new("StatefulSet", namespace, &set.metadata.name),
+        replicas: set.spec.replicas.unwrap_or(1).try_into().unwrap_or(0),
+        surges: false,
     });
-    let sets = snapshot.stateful_sets.loaded_in_namespace(namespace).iter();
-    let sets =
-        sets.map(|set| (WorkloadKey::new("StatefulSet", namespace, &set.metadata.name), false));
-
-    let demands = deployments.chain(sets).filter_map(|(key, surges)| {
-        let replicas = workloads::desired_replicas(snapshot, &key)?.try_into().ok()?;
-        (count_active_pods(snapshot, &key) < replicas).then_some(Demand { key, replicas, surges })
-    });
-    demands.collect()
+    let demands = deployments.map(Demand::of_deployment).chain(sets);
+    demands.filter(|demand| active_pods(snapshot, &demand.key).len() < demand.replicas).collect()
 }
 
-fn count_active_pods(snapshot: &Snapshot, key: &WorkloadKey) -> usize {
-    workloads::pods_of(snapshot, key).into_iter().filter(|pod| replica_set::is_active(pod)).count()
+fn active_pods<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Vec<&'a Pod> {
+    let mut pods = workloads::pods_of(snapshot, key);
+    pods.retain(|pod| replica_set::is_active(pod));
+    pods
+}
+
+/// Returns how much more of each resource a new pod uses than an old one.
+fn excess_over(old: &Pod, new: &QuotaUsage) -> QuotaUsage {
+    let mut excess = new.clone();
+    excess.subtract(&QuotaUsage::for_pod(&old.spec, false).unwrap_or_default());
+    let mut positive = QuotaUsage::zero();
+    positive.raise_to(&excess);
+    positive
 }
 
 /// Returns the quotas that count a new pod of a workload, and its usage.
@@ -105,11 +134,12 @@ fn charge_of<'a>(
 
 impl Growth<'_> {
     fn into_need(self) -> Option<QuotaNeed> {
-        let Self { quota, replicas, mut surge } = self;
+        let Self { quota, replicas, mut surge, resize } = self;
         let unchanged = QuotaUsage::zero();
         let rejects_replicas = !quota.limits_needed(&unchanged, &replicas).is_empty();
 
         surge.add(&replicas);
+        surge.add(&resize);
         let limits = quota.limits_needed(&unchanged, &surge).into_iter();
         let limits: Vec<_> = limits.map(|(name, amount)| (name, amount.to_string())).collect();
         let (namespace, name) = (quota.namespace().to_owned(), quota.name().to_owned());
@@ -140,6 +170,28 @@ mod tests {
             surges,
         });
         find(&cluster, &demands).pop().map(|need| (need.describe_step(), need.rejects_replicas))
+    }
+
+    #[test]
+    fn only_larger_requests_of_a_new_pod_count_as_excess() {
+        let pod = |name: &str, requests: &str| {
+            format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: n}}, \
+                 spec: {{containers: [{{name: c, resources: {{requests: {requests}}}}}]}}}}\n---\n"
+            )
+        };
+        let cluster = snapshot(
+            &(pod("old", "{cpu: '1', memory: 2Gi}")
+                + &pod("new", "{cpu: '3', memory: 1Gi}")
+                + "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: n}, spec: {hard: {cpu: '0', memory: '0', pods: '0'}}, status: {used: {cpu: '0', memory: '0', pods: '0'}}}"),
+        );
+        let [old, new] = ["old", "new"].map(|name| cluster.pods.find("n", name).unwrap());
+
+        let excess = excess_over(old, &QuotaUsage::for_pod(&new.spec, false).unwrap());
+
+        let quota = Quota::new(&cluster.quotas.loaded()[0]).unwrap();
+        let needed = quota.limits_needed(&QuotaUsage::zero(), &excess);
+        assert_eq!(needed, [("cpu".to_owned(), "2".parse().unwrap())]);
     }
 
     #[test]
