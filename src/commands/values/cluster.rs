@@ -14,13 +14,15 @@ use crate::render::yaml;
 use crate::values::source::SourceFile;
 
 /// Kinds that `values lint` lists.
-pub(super) const KINDS: [Kind; 8] = [
+pub(super) const KINDS: [Kind; 10] = [
     Kind::Pod,
     Kind::PodDisruptionBudget,
     Kind::HorizontalPodAutoscaler,
     Kind::Node,
     Kind::Deployment,
     Kind::DaemonSet,
+    Kind::ResourceQuota,
+    Kind::LimitRange,
     Kind::MutatingWebhookConfiguration,
     Kind::ValidatingWebhookConfiguration,
 ];

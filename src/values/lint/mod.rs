@@ -14,6 +14,7 @@ mod kueue;
 mod node_agents;
 mod parent_chart;
 mod parent_workloads;
+mod quotas;
 mod replicas;
 mod rollouts;
 mod shape;
@@ -130,6 +131,7 @@ pub fn lint(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
     faults.extend(parent_chart::misplaced_keys(chart));
     faults.extend(dotted_keys::in_parent_chart(chart));
     faults.extend(parent_workloads::check(chart));
+    faults.extend(quotas::check(chart));
     if let Some(fault) = parent_chart::ambiguous_chart(chart) {
         // An edit that is right for one chart may break the other.
         faults.iter_mut().for_each(|fault| fault.edits.clear());
