@@ -101,6 +101,9 @@ fn replica_faults(values: &YamlMap) -> Vec<Fault> {
         let Some(entry) = values.find_entry(path) else { continue };
         match entry.value.as_integer() {
             Some(0) => faults.push(no_replica_fault("this workload", path, entry)),
+            Some(2..) if let Some(switch) = enabled_autoscaling(values, path) => {
+                faults.push(autoscaled_replicas_fault(path, entry, &switch));
+            }
             Some(2..) if path == SERVER_REPLICAS => {
                 let message = "GPUStack supports only one server";
                 let fault = Fault::at(Code::ValuesTooManyReplicas, entry.span, path, message)
@@ -114,6 +117,28 @@ fn replica_faults(values: &YamlMap) -> Vec<Fault> {
         }
     }
     faults
+}
+
+/// Returns the key that makes Higress's chart ignore a replica count, if it is on
+/// (`templates/deployment.yaml` and `controller-deployment.yaml` of `higress-core`).
+fn enabled_autoscaling(values: &YamlMap, replicas_key: &str) -> Option<String> {
+    let part = replicas_key.strip_prefix("higress-core.")?.strip_suffix(".replicas")?;
+    let switch = format!("higress-core.{part}.autoscaling.enabled");
+    (values.find_entry(&switch)?.value.data == YamlData::Bool(true)).then_some(switch)
+}
+
+fn autoscaled_replicas_fault(path: &str, entry: &MapEntry, switch: &str) -> Fault {
+    let message = format!("the chart ignores this while `{switch}` is true");
+    let advice = if Some(path) == ServingComponent::Gateway.replicas_key() {
+        "set `autoscaling.minReplicas` instead"
+    } else {
+        "set that to false, because the chart has no autoscaler for the controller. If you have \
+            your own, raise its minimum instead"
+    };
+    Fault::at(Code::ValuesIgnoredKey, entry.span, path, message)
+        .with_rendered("no replica count")
+        .with_consequence("it may keep one replica")
+        .with_advice(advice)
 }
 
 /// Reports the switches of the server and of Higress, if the cluster runs them.

@@ -136,6 +136,12 @@ const MISTAKES: &[(&str, &str)] = &[
     ("worker: {replicas: 0}", "values-removes-component"),
     ("gpustack-operator:", "values-replaces-default"),
     ("higress-core: {gateway: {kind: deployment}}", "values-removes-component"),
+    (
+        "higress-core: {controller: {replicas: 2, autoscaling: {enabled: true}}}",
+        "values-ignored-key",
+    ),
+    ("higress-core: {gateway: {replicas: 2, autoscaling: {enabled: true}}}", "values-ignored-key"),
+    ("higress-core: {controller: {replicas: 2}, gateway: {autoscaling: {enabled: true}}}", ""),
     ("server: {replicas: 2}", "values-too-many-replicas"),
     ("{worker: {enabled: true, cpuEnabled: false, serverURL: a}, appliedRevision: b}", ""),
     (
