@@ -16,6 +16,7 @@ mod kubeconfig;
 mod kuberc;
 mod oidc;
 mod proxy;
+mod redirect;
 mod shared;
 pub(crate) mod slots;
 mod tls;

@@ -26,6 +26,7 @@ use tower::{BoxError, Service, ServiceBuilder};
 use tower_http::decompression::DecompressionLayer;
 
 use super::error::ConnectError;
+use super::redirect;
 
 /// client-go's flow-control window of a stream (`golang.org/x/net/http2/transport.go`).
 const STREAM_WINDOW_BYTES: u32 = 4 << 20;
@@ -174,6 +175,6 @@ where
         .layer(DecompressionLayer::new().gzip(!config.disable_compression))
         .layer(headers)
         .map_err(BoxError::from)
-        .service(client);
+        .service_fn(move |request| redirect::send(client.clone(), request));
     Ok(Client::new(service, config.default_namespace.clone()))
 }
