@@ -32,6 +32,9 @@ pub struct Verification {
     /// The evictions that the PDBs of each component allow now, by its name.
     #[serde(skip)]
     pub allowed_evictions: BTreeMap<String, i64>,
+    /// Whether a component may have a PDB that was not read.
+    #[serde(skip)]
+    pub has_unread_budgets: bool,
     /// Whether it checks all workloads, so that each check summarizes them.
     #[serde(skip)]
     pub is_whole_cluster: bool,

@@ -128,6 +128,7 @@ fn unchecked(doc: &Verification) -> impl Iterator<Item = &VerifyCheck> {
 fn component_table(doc: &Verification) -> Table {
     let headers = ["COMPONENT", "READY", "NODES", "PDB ALLOWS", "LEADER", "RESULT"];
     let mut table = Table::new(&headers, 2).optional(&["LEADER", "NODES", "PDB ALLOWS"]).wrapping();
+    let without_budget = if doc.has_unread_budgets { "?" } else { "no PDB" };
     for component in doc.components.iter().filter(|component| component.desired != Some(0)) {
         let nodes: BTreeSet<_> =
             component.replicas.iter().filter_map(|pod| pod.node.as_ref()).collect();
@@ -137,7 +138,7 @@ fn component_table(doc: &Verification) -> Table {
             Cell::new(&component.name),
             placement::ready_cell(component),
             Cell::new(nodes.len().to_string()),
-            Cell::new(allowed.map_or_else(|| "no PDB".to_owned(), i64::to_string)),
+            Cell::new(allowed.map_or_else(|| without_budget.to_owned(), i64::to_string)),
             Cell::new(if leaders.is_empty() { "-" } else { &leaders }),
             result_cell(doc, &component.name),
         ];
@@ -167,7 +168,9 @@ fn result_cell(doc: &Verification, component: &str) -> Cell {
         return Cell::new(abbreviated_list(&failed, 2)).tinted(Some(Tint::Bad));
     }
     if let Some(check) = unmet("unknown").next() {
-        return Cell::new(describe_unmet(check)).tinted(Some(Tint::Unknown));
+        let is_only_gap = unmet("unknown").count() == 1;
+        let text = if is_only_gap { describe_unmet(check) } else { "not fully checked".to_owned() };
+        return Cell::new(text).tinted(Some(Tint::Unknown));
     }
     // The column for PDBs has that note.
     Cell::new(match unmet("ok").find(|check| check.code != Some(Code::PdbMissing)) {

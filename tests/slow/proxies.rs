@@ -23,6 +23,8 @@ trials! {
     unlisted_workloads_of_gpustack_are_not_overlooked,
     a_slow_gateway_timeout_is_reported_within_a_minute,
     the_target_of_a_redirect_is_shown,
+    reads_follow_a_redirect_but_dry_runs_do_not,
+    unread_pdbs_are_not_shown_as_missing,
     eight_seconds_of_throttling_change_no_answer,
     a_dropped_first_connection_changes_no_answer,
     an_expired_token_is_reported_although_a_request_is_dropped,
@@ -293,4 +295,40 @@ fn the_target_of_a_redirect_is_shown() {
     });
     let Answer { text, .. } = ask(&proxy, "placement");
     assert!(text.contains("it redirects to /login (302 Found)"), "{text}");
+}
+
+fn reads_follow_a_redirect_but_dry_runs_do_not() {
+    let server = healthy_server();
+    let full = ask_directly(&server, DRAIN);
+    let redirect = |location: String| {
+        let header = format!("Location: {location}\r\n");
+        Action::Answer(http_response("307 Temporary Redirect", &header, ""))
+    };
+    for_each_protocol(|protocol| {
+        let proxy = Proxy::start(&server, protocol, move |request| {
+            if request.path.contains("moved=1") {
+                return Action::Forward;
+            }
+            let separator = if request.path.contains('?') { '&' } else { '?' };
+            redirect(format!("{}{separator}moved=1", request.path))
+        });
+        assert_eq!(ask(&proxy, DRAIN), full);
+    });
+
+    let was_followed = Arc::new(AtomicBool::new(false));
+    let flag = was_followed.clone();
+    let proxy = Proxy::start(&server, Protocol::Http2, move |request| {
+        flag.fetch_or(request.path == "/moved", Ordering::Relaxed);
+        if is_eviction(request) { redirect("/moved".to_owned()) } else { Action::Forward }
+    });
+    let Answer { text, .. } = ask(&proxy, &format!("{DRY_RUN} -o json"));
+    assert!(text.contains("it redirects to /moved"), "{text}");
+    assert!(!was_followed.load(Ordering::Relaxed));
+}
+
+fn unread_pdbs_are_not_shown_as_missing() {
+    let server = forbidding_server(cluster(), Kind::PodDisruptionBudget);
+    let Answer { text, .. } = ask_directly(&server, "verify");
+    assert!(!text.contains("no PDB"), "{text}");
+    assert!(text.contains("not fully checked"), "{text}");
 }

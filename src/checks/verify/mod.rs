@@ -179,6 +179,8 @@ pub(crate) fn assess(
         ConditionalResult::combine(parts.into_iter().filter_map(|header| header.provided.as_ref()));
     let provided = open.and_then(|open| ConditionalResult::new(open.what, &findings));
     let verdict = findings.verdict();
+    let mut namespaces = placement.components.iter().map(|component| &component.namespace);
+    let has_unread_budgets = namespaces.any(|name| snapshot.budgets.in_namespace(name).is_err());
     Verification {
         header: Header {
             provided: provided.filter(|_| verdict == Verdict::Unknown),
@@ -193,6 +195,7 @@ pub(crate) fn assess(
         checks,
         components: placement.components.clone(),
         allowed_evictions: allowed_evictions(&budgets),
+        has_unread_budgets,
         is_whole_cluster: request.whole_cluster,
         findings,
         not_assessed: not_assessed.into_iter().collect(),
