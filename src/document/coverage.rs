@@ -51,6 +51,8 @@ pub struct Unsettled {
     pub gaps: BTreeSet<Gap>,
     /// The findings that are this severe only under some assumptions about the gaps.
     pub disputed: Vec<Finding>,
+    /// Those of them that hold if all gaps are harmless.
+    pub disputed_at_best: Vec<Finding>,
     /// Whether the result depends on the assumptions.
     pub differ: bool,
 }

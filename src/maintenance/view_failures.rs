@@ -159,12 +159,16 @@ impl Failures {
             }
         }
 
-        // Unread data may leave open how an outage ends, but not that it happens.
+        // Unread data may leave open how an outage ends, but not that it happens. The worse cases
+        // word their assumptions as facts, so the view takes the best case and states the gaps.
         let mut findings = failure.findings.into_vec();
         for workload in alone {
             if !findings.iter().any(|finding| finding.object == *workload) {
-                let possible =
-                    failure.unsettled.disputed.iter().filter(|finding| finding.object == *workload);
+                let possible = failure
+                    .unsettled
+                    .disputed_at_best
+                    .iter()
+                    .filter(|finding| finding.object == *workload);
                 findings.extend(possible.min_by_key(|finding| finding.severity).cloned());
             }
         }

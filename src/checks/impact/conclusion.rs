@@ -61,7 +61,14 @@ impl Alternatives {
 
     /// Returns the gaps with what they could change, for a caller that decides them per workload.
     pub(crate) fn unsettled(&self, gaps: &BTreeSet<Gap>) -> Unsettled {
-        Unsettled { gaps: gaps.clone(), disputed: self.disputed.clone(), differ: self.differ }
+        let mut disputed_at_best = self.disputed.clone();
+        disputed_at_best.retain(|finding| self.best_case.contains(finding));
+        Unsettled {
+            gaps: gaps.clone(),
+            disputed: self.disputed.clone(),
+            disputed_at_best,
+            differ: self.differ,
+        }
     }
 
     /// Marks all gaps as harmless if the result is unsafe whatever the missing data contains.
