@@ -26,7 +26,10 @@ const OWNERS: [Kind; 5] =
     [Kind::Deployment, Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
 
 /// Kinds that the simulation of a view reads, and that are not assumed one by one.
-const OTHER_KINDS: [Kind; 5] = [
+const OTHER_KINDS: [Kind; 8] = [
+    Kind::Service,
+    Kind::PersistentVolume,
+    Kind::CsiNode,
     Kind::MutatingWebhookConfiguration,
     Kind::ValidatingWebhookConfiguration,
     Kind::ApiService,
@@ -114,7 +117,8 @@ fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
                 let findings = new_findings(&known, answer)
                     .filter(|finding| !follows_from_assumption(answer, kind, finding));
                 let mut invented: Vec<String> = findings.map(describe).collect();
-                let needed = workloads_that_need_room(full);
+                let mut needed = workloads_that_need_room(full);
+                needed.extend(workloads_without_new_pods(full));
                 let needless = workloads_that_need_room(answer);
                 invented
                     .extend(needless.difference(&needed).map(|name| format!("room for {name}")));
@@ -150,6 +154,12 @@ fn workloads_that_need_room(answer: &Value) -> BTreeSet<&str> {
     let risks = risks.filter(|risk| asks_for_room(&risk["cure"].to_string()));
     let workloads = risks.flat_map(|risk| list(&risk["workloads"]));
     workloads.map(|workload| text(&workload["name"])).collect()
+}
+
+/// A replacement that a webhook rejects never asks for a node, so its lack of room is hidden.
+fn workloads_without_new_pods(answer: &Value) -> impl Iterator<Item = &str> {
+    let risks = list(&answer["risks"]).iter().filter(|risk| risk["cause"] == "webhook-down");
+    risks.flat_map(|risk| list(&risk["workloads"])).map(|workload| text(&workload["name"]))
 }
 
 fn describe(finding: &Value) -> String {

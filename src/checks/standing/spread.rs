@@ -152,6 +152,11 @@ fn manual_move_remedy(
             "spread them over {HOSTNAME} with maxSkew 1 and DoNotSchedule"
         ));
     }
+    if others.keys().any(|decision| matches!(decision, Decision::Unknown(_))) {
+        return Remedy::new(format!(
+            "check that another node can run them, and then spread them over {HOSTNAME}"
+        ));
+    }
     Remedy::new(match others.iter().max_by_key(|(_, nodes)| nodes.len()) {
         Some((Decision::Refused(refusal), _)) => {
             format!("{loosen}. The scheduler says: {}", refusal.message)
