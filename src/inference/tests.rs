@@ -85,3 +85,23 @@ fn leaves_read_and_uninferable_kinds_unchanged() {
     infer_unread_kinds(&mut complete);
     assert!(complete.assumptions.is_empty() && complete.replica_sets.loaded().is_empty());
 }
+
+#[test]
+fn a_replica_set_gets_the_template_of_a_settled_deployment() {
+    let image_with = |updated: u8| {
+        let mut snapshot = snapshot_without(&[], &format!("
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: web, namespace: app}}
+spec: {{template: {{spec: {{containers: [{{name: main, image: 'web:2'}}]}}}}}}
+status: {{replicas: 2, updatedReplicas: {updated}}}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata: {{name: web-abc, namespace: app, ownerReferences: [{{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}}]}}
+spec: {{replicas: 2, template: {{spec: {{containers: [{{name: main, image: 'web:1'}}]}}}}}}"));
+        owners::copy_deployment_templates(&mut snapshot);
+        snapshot.replica_sets.loaded()[0].spec.template.spec.containers[0].image.to_string()
+    };
+    assert_eq!((image_with(2), image_with(1)), ("web:2".to_owned(), "web:1".to_owned()));
+}

@@ -93,3 +93,41 @@ impl RequestError {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn response(status: u16, message: &str) -> ErrorResponse {
+        ErrorResponse {
+            status: StatusCode::from_u16(status).unwrap(),
+            message: message.to_owned(),
+            from_api_server: true,
+            names_object: false,
+            blocked_by_pdb: false,
+            retry_after: None,
+            causes: Vec::new(),
+        }
+    }
+
+    #[test]
+    fn a_429_of_a_pdb_or_a_webhook_is_not_throttling() {
+        assert!(response(429, "Too many requests, please try again later.").is_throttling());
+        assert!(
+            !response(429, r#"admission webhook "a.example" denied the request"#).is_throttling()
+        );
+        assert!(!ErrorResponse { blocked_by_pdb: true, ..response(429, "") }.is_throttling());
+        assert!(!response(503, "try again").is_throttling());
+    }
+
+    #[test]
+    fn only_the_403_of_an_authorizer_means_a_missing_permission() {
+        let denial = r#"pods is forbidden: User "u" cannot list resource "pods""#;
+        let reason = |response| RequestError::Refused(response).not_read_reason();
+        assert_eq!(reason(response(403, denial)), NotReadReason::Forbidden);
+        let page = ErrorResponse { from_api_server: false, ..response(403, denial) };
+        for other in [page, response(403, "exceeded connection limit")] {
+            assert!(matches!(reason(other), NotReadReason::Failed(_)));
+        }
+    }
+}
