@@ -10,14 +10,15 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::proxies::healthy_server;
+use crate::proxies::{cluster, healthy_server};
 use crate::proxy::{Action, Protocol, Proxy, for_each_protocol, write_kubeconfig};
-use crate::support::api_server::status_response;
+use crate::support::api_server::{ApiServer, Reply, status_response};
 use crate::tools::SCRIPT;
 
 trials! {
     needs [SCRIPT];
     each_outage_and_its_end_are_reported,
+    later_polls_repeat_the_first_answer,
     a_silent_connection_makes_the_answer_old,
     a_terminal_shows_an_old_answer_only_during_the_outage,
     a_watch_keeps_its_context_and_takes_a_new_login,
@@ -32,6 +33,22 @@ const CLEAR_SCREEN: &str = "\u{1b}[2J";
 
 /// Less than the timeout of a request.
 const PATIENCE: Duration = Duration::from_secs(25);
+
+const POLICY_WEBHOOK: &str = "
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: guard}
+webhooks:
+  - name: guard.example.com
+    clientConfig: {service: {namespace: policy, name: guard, port: 443}}
+    failurePolicy: Fail
+    rules: [{apiGroups: [''], apiVersions: [v1], resources: [pods], operations: [CREATE]}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: guard, namespace: policy}
+spec: {type: ExternalName, externalName: guard.example.com}
+";
 
 type SharedText = Arc<Mutex<String>>;
 
@@ -242,4 +259,26 @@ fn a_renewed_certificate_gets_a_new_connection() {
     std::fs::write(&draft, second_output.to_string()).unwrap();
     std::fs::rename(draft, &login).unwrap();
     watch.wait_until("the new certificate", |_, _| uses.load(Ordering::Relaxed) > 0);
+}
+
+/// Later polls read less than the first, but a rollout still needs the webhooks of other namespaces.
+fn later_polls_repeat_the_first_answer() {
+    let mut objects = cluster();
+    objects.extend(serde_saphyr::from_multiple::<Value>(POLICY_WEBHOOK).unwrap());
+    let server = ApiServer::start(objects, |_| Reply::Normal);
+    let polls = Arc::new(AtomicUsize::new(0));
+    let counter = polls.clone();
+    let proxy = Proxy::start(&server, Protocol::Http2, move |request| {
+        counter.fetch_add(request.path.starts_with("/api/v1/nodes").into(), Ordering::Relaxed);
+        Action::Forward
+    });
+    let folder = TempDir::new().unwrap();
+    let kubeconfig = folder.path().join("kubeconfig");
+    write_kubeconfig(&kubeconfig, &[("prod", &proxy)], &json!({"token": "secret"}));
+
+    let watch = Watch::start(&kubeconfig);
+    watch.wait_until("four polls", |_, _| polls.load(Ordering::Relaxed) >= 4);
+
+    let output = watch.output.lock().unwrap();
+    assert_eq!(output.matches("COMPONENT").count(), 1, "{output}");
 }

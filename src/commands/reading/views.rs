@@ -23,8 +23,13 @@ use crate::commands::reading::{
 };
 
 /// The kinds that can stall a rollout, besides nodes and pods.
-const ROLLOUT_LIMITS: [Kind; 4] =
-    [Kind::ResourceQuota, Kind::PersistentVolumeClaim, Kind::PersistentVolume, Kind::CsiDriver];
+const ROLLOUT_LIMITS: [Kind; 5] = [
+    Kind::ResourceQuota,
+    Kind::PersistentVolumeClaim,
+    Kind::PersistentVolume,
+    Kind::CsiDriver,
+    Kind::CsiNode,
+];
 
 /// The objects that a status command needs.
 #[derive(Clone, Copy, Debug)]
@@ -89,6 +94,10 @@ pub(crate) async fn read_with_reader(
     let mut first: Vec<(Kind, Scope)> =
         spec.cluster.iter().map(|kind| (*kind, Scope::Cluster)).collect();
     first.push((Kind::Deployment, Scope::Cluster));
+    if spec.is_watch && spec.failures.is_some() && !spec.all_namespaces {
+        // Otherwise the count of other workloads would change with each full read.
+        first.push((Kind::StatefulSet, Scope::Cluster));
+    }
     if spec.all_namespaces {
         first.extend(spec.all_workload_kinds().map(|kind| (kind, Scope::Cluster)));
     }
@@ -187,7 +196,7 @@ async fn read_for_failures(
     all_kinds::read_rare_kinds(reader, snapshot, &[]).await
 }
 
-/// Returns the pod lists needed to detect host port conflicts: all pods if a rollout may surge onto
+/// Returns the lists needed to detect host port conflicts: all pods if a rollout may surge onto
 /// any node, and otherwise the pods on nodes where a pod with a host port is not Ready.
 fn port_conflict_lists(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Vec<(Kind, Scope)> {
     let mut deployments = snapshot.deployments.loaded().iter().filter(|deployment| {
@@ -199,7 +208,8 @@ fn port_conflict_lists(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Ve
             && !host_ports::bound_ports(&deployment.spec.template.spec).is_empty()
     });
     if surges {
-        return vec![(Kind::Pod, Scope::Cluster)];
+        // The rollout also depends on the webhooks that admit its pods.
+        return everywhere([Kind::Pod, Kind::Service]);
     }
     let pods = snapshot.pods.loaded().iter().filter(|pod| {
         namespaces.contains(pod.metadata.namespace.as_str())
