@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use gpustack_ha::cluster::kinds::Kind;
-use gpustack_ha::cluster::snapshot::{NotRead, NotReadReason, Scope};
+use gpustack_ha::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
+use gpustack_ha::gpustack::install::{self, Installations};
 use libtest_mimic::Failed;
 use serde_json::Value;
 
@@ -88,6 +89,7 @@ fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
     let Some(whole) = cluster.without_kinds(&unread).snapshot(false).cloned() else {
         return Ok(());
     };
+    let report_asks_for_room = asks_for_room(&values_report(&whole)?);
     let full = ask_views(&Input::from_snapshot(whole))?;
     // Each view omits some true findings.
     let known: Vec<Value> = full.iter().flat_map(|view| list(&view["findings"])).cloned().collect();
@@ -108,6 +110,12 @@ fn check_views_of_install(cluster: &Input) -> Result<(), Failed> {
             let mut snapshot = snapshot.clone();
             let missing = NotRead { kind, scope: Scope::Cluster, reason };
             snapshot.objects.record_coverage(kind, Scope::Cluster, Err(missing.clone()));
+            if !report_asks_for_room
+                && missing.reason == NotReadReason::Forbidden
+                && asks_for_room(&values_report(&snapshot)?)
+            {
+                problems.push(format!("values generate, {missing}: room"));
+            }
             let answers = ask_views(&Input::from_snapshot(snapshot))?;
             for ((view, full), answer) in VIEWS.iter().zip(&full).zip(&answers) {
                 // Only its Deployment shows that the outage of a GPUStack component is harmless.
@@ -147,6 +155,16 @@ fn ask_views(cluster: &Input) -> Result<Vec<Value>, Failed> {
         answers.push(answer.document.unwrap_or_default());
     }
     Ok(answers)
+}
+
+/// Returns the report of `values generate`, which is empty without an installation.
+fn values_report(snapshot: &Snapshot) -> Result<String, Failed> {
+    if !matches!(install::find(snapshot, None, None), Installations::One(_)) {
+        return Ok(String::new());
+    }
+    let arguments = ["values", "generate"].map(str::to_owned);
+    let output = Input::saved_from(snapshot).run_binary(&arguments, "table", Some(1000))?;
+    Ok(String::from_utf8(output.stderr)?)
 }
 
 fn workloads_that_need_room(answer: &Value) -> BTreeSet<&str> {

@@ -141,9 +141,12 @@ impl Input {
 
     /// Returns the file that `snapshot` writes for these objects.
     pub fn saved(&self) -> Self {
+        Self::saved_from(self.snapshot(true).expect("a whole cluster"))
+    }
+
+    pub fn saved_from(snapshot: &Snapshot) -> Self {
         let mut bytes = Vec::new();
-        files::write(self.snapshot(true).expect("a whole cluster"), &mut bytes)
-            .expect("a snapshot");
+        files::write(snapshot, &mut bytes).expect("a snapshot");
         Self::new(vec![serde_json::from_slice(&bytes).expect("JSON")])
     }
 
