@@ -163,10 +163,13 @@ fn print_report(report: &UpgradeReport, args: &GenerateArgs, connection: &Connec
     verify.extend(connection.namespace.iter().map(|name| format!("-n {}", shell_quote(name))));
 
     // A patch before the upgrade has taken its field from Helm.
-    let release = report.release.as_ref().filter(|_| helm_command.is_some());
-    let rollback_command = release.map(|release| {
-        ValuesUpgrade::print_rollback(release, !report.patches.is_empty(), connection)
-    });
+    let has_conflicts = !report.patches.is_empty();
+    let rollback_command = match (&report.route, &report.release) {
+        (Route::Helm { .. }, Some(release)) => {
+            Some(ValuesUpgrade::print_rollback(release, has_conflicts, connection))
+        }
+        _ => None,
+    };
     let invocation = Invocation {
         file: file.as_deref(),
         helm_command,

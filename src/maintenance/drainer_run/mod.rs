@@ -174,8 +174,10 @@ fn explain_kept_node(drain: &mut DrainPreflight, context: FixContext<'_>) {
             &finding.object.name,
         );
         let recommended = Recommended::find(context, &key)?.recommendation;
-        let count =
-            recommended.min_domains().filter(|_| finding.code == Code::ReplacementPending)?;
+        if finding.code != Code::ReplacementPending {
+            return None;
+        }
+        let count = recommended.min_domains()?;
         let mut text = format!("nothing, because minDomains keeps {count} nodes on purpose");
         if count > 2 {
             text.push_str(&format!(". For fewer, use `values generate --nodes {}`", count - 1));
