@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use crate::document::codes::Code;
 use crate::document::fix::Fix;
 use crate::document::harm::{Harm, HarmClass, NotTolerated};
-use crate::document::helm_values::{HelmSetting, ReleaseValues};
+use crate::document::helm_values::HelmSetting;
 use crate::document::origin::Origin;
 use crate::document::risk::Cause;
 use crate::document::script::Script;
@@ -221,8 +221,8 @@ impl Remedy {
     }
 
     /// Returns the Helm values that apply the remedy.
-    pub(crate) fn releases(&self) -> Vec<ReleaseValues> {
-        ReleaseValues::merge(self.values_key.iter().chain(&self.more_values))
+    pub(crate) fn settings(&self) -> impl Iterator<Item = &HelmSetting> {
+        self.values_key.iter().chain(&self.more_values)
     }
 }
 

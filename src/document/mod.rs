@@ -15,6 +15,7 @@ pub mod codes;
 pub(crate) mod conditional;
 pub mod control_plane;
 pub(crate) mod coverage;
+pub mod cure_step;
 pub(crate) mod downtime;
 pub(crate) mod drain_plan;
 pub(crate) mod drain_report;

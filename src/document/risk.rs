@@ -7,13 +7,13 @@ use serde::{Serialize, Serializer};
 use super::action::{PlanAction, PlanCommand};
 use super::audit::{EventKind, Problem};
 use super::codes::Code;
+use super::cure_step::{CureStep, Generate, StepRole};
 use super::finding::{Certainty, Finding, FindingKey, ObjectRef, Remedy, RemedyTiming, Severity};
-use super::fix::{Applicability, Cost, Fix, script_of};
+use super::fix::{Applicability, Cost, Fix};
 use super::harm::{Harm, HarmClass};
 use super::helm_values::{HelmSetting, ReleaseValues};
 use super::kubectl::CommandBuilder;
 use super::phrasing::{abbreviated_sentence_list, distinct_names};
-use super::script::Script;
 use crate::document::origin::Fault;
 use crate::document::phrasing::singular_or_plural;
 use crate::document::statement::Statement;
@@ -392,36 +392,18 @@ pub struct Cure {
     /// The kind of change in two or three words; empty for a step in words.
     #[serde(skip)]
     pub label: &'static str,
-    /// The commands that people are shown.
+    /// The steps that people are shown. They hold each of `costs`.
     #[serde(skip)]
-    pub shown: Option<Script>,
-    /// The commands that revert those after a maintenance.
-    #[serde(skip)]
-    pub undo: Option<Script>,
+    pub steps: Vec<CureStep>,
     /// The finding whose remedy it repeats, if it was not simulated.
     #[serde(skip)]
     pub advised_by: Option<FindingKey>,
-    /// The commands that are needed along with the Helm values.
-    #[serde(skip)]
-    pub beside_values: Option<Script>,
-    /// The part of it that the upgrade with the values of `values generate` does not make.
-    #[serde(skip)]
-    pub beside_generated: Option<Box<Self>>,
-    /// Whether it is a step in words that `values generate` completes.
-    #[serde(skip)]
-    pub leads_to_generate: bool,
-    /// The `costs` that arise only if a command stands in for the values.
-    #[serde(skip)]
-    pub stopgap_costs: Vec<String>,
     /// Whether it is the whole plan of a drain.
     #[serde(skip)]
     pub is_whole_plan: bool,
     /// Whether it is a step in words that repairs what is broken now.
     #[serde(skip)]
     pub is_repair: bool,
-    /// Whether its values are all that `values generate` changes, and were simulated as one upgrade.
-    #[serde(skip)]
-    pub is_whole_release: bool,
 }
 
 impl Cure {
@@ -433,10 +415,9 @@ impl Cure {
     pub(crate) fn from_remedy(finding: &Finding, remedy: &Remedy) -> Self {
         Self {
             advised_by: Some(finding.key()),
-            values: remedy.values_key.iter().chain(&remedy.more_values).cloned().collect(),
-            releases: remedy.releases(),
-            shown: remedy.command.clone(),
-            undo: remedy.undo.clone(),
+            values: remedy.settings().cloned().collect(),
+            releases: ReleaseValues::merge(remedy.settings()),
+            steps: CureStep::from_remedy(remedy),
             is_inevitable: remedy.timing == RemedyTiming::Never,
             is_repair: remedy.timing == RemedyTiming::First,
             ..Self::in_words(&remedy.text)
@@ -448,47 +429,79 @@ impl Cure {
         let is_conditional = fixes.iter().any(|it| it.applicability == Applicability::IfSupported);
         let accepted = fixes.iter().filter(|it| it.stand_in.is_none());
         let actions = PlanAction::merge_all(accepted.flat_map(|it| it.actions.clone()));
-        let shown = PlanAction::merge_all(fixes.iter().flat_map(|it| it.shown_actions().cloned()));
-        let without_values =
-            fixes.iter().filter(|fix| fix.settings().next().is_none() && !fix.names_conflict());
-        // A harmless result for each of many workloads would bury the costs.
-        let is_shown = |cost: &&Cost| fixes.len() == 1 || !matches!(cost, Cost::Result(_));
-        let (mut costs, mut of_stopgaps) = (Vec::new(), Vec::new());
-        for fix in fixes {
-            for cost in fix.costs.iter().filter(is_shown) {
-                let is_stopgap = fix.is_made_by_values() && matches!(cost, Cost::Helm(..));
-                if is_stopgap { &mut of_stopgaps } else { &mut costs }.push(cost);
-            }
-        }
-        let mut costs = Cost::describe(costs, !shown.is_empty());
-        costs.extend(kubectl.helm_conflict_warning(without_values.flat_map(|it| &it.actions)));
-        let mut stopgap_costs = Cost::describe(of_stopgaps, !shown.is_empty());
-        stopgap_costs.retain(|cost| !costs.contains(cost));
-        costs.extend_from_slice(&stopgap_costs);
-
-        let needed = fixes.iter().filter(|fix| !fix.is_made_by_values());
-        let needed = PlanAction::merge_all(needed.flat_map(|fix| fix.shown_actions().cloned()));
-        let (generated, others): (Vec<&Fix>, Vec<&Fix>) =
-            fixes.iter().partition(|fix| fix.values.iter().any(|value| value.is_generated));
-        let is_mixed = !generated.is_empty() && !others.is_empty();
-        Self {
-            beside_generated: is_mixed.then(|| Box::new(Self::from_fixes(&others, kubectl))),
+        let mut cure = Self {
             kind: if is_conditional { CureKind::IfSupported } else { CureKind::Proven },
             commands: PlanCommand::from_actions(kubectl, actions),
             values: fixes.iter().flat_map(|it| it.values.clone()).collect(),
-            releases: ReleaseValues::merge(fixes.iter().flat_map(|fix| fix.settings())),
-            costs,
-            stopgap_costs,
-            beside_values: script_of(kubectl, needed),
             label: fixes.first().map_or("", |fix| fix.kind.label()),
-            shown: script_of(kubectl, shown),
             ..Self::in_words(describe_fixes(fixes))
+        };
+        cure.set_steps(fixes, kubectl);
+        cure
+    }
+
+    /// Sets the steps for some fixes, and the fields of the JSON that repeat them.
+    pub(crate) fn set_steps(&mut self, fixes: &[&Fix], kubectl: &CommandBuilder) {
+        let was_whole_release = self.is_whole_release();
+        self.steps = CureStep::from_fixes(fixes, kubectl);
+        self.releases = ReleaseValues::merge(fixes.iter().flat_map(|fix| fix.settings()));
+        let whole = self.steps.iter().filter(|step| step.generate != Generate::Leaves);
+        self.costs = whole.flat_map(|step| step.costs.clone()).collect();
+        if was_whole_release {
+            self.mark_whole_release();
         }
+    }
+
+    pub(crate) fn add_cost(&mut self, cost: String) {
+        if self.steps.is_empty() {
+            self.steps.push(CureStep::default());
+        }
+        self.steps[0].costs.push(cost.clone());
+        self.costs.push(cost);
+    }
+
+    /// Adds the lasting fixes to the temporary cure of a drain. They replace its own values.
+    pub(crate) fn add_lasting(&mut self, fixes: &[&Fix]) {
+        self.steps.retain(|step| step.values.is_empty());
+        for step in &mut self.steps {
+            (step.role, step.generate) = (StepRole::Now, Generate::Unrelated);
+        }
+
+        let text = describe_fixes(fixes);
+        let settings: Vec<HelmSetting> =
+            fixes.iter().flat_map(|fix| fix.settings()).cloned().collect();
+        self.lasting = Some(text.clone());
+        self.values = fixes.iter().flat_map(|fix| fix.values.clone()).collect();
+        self.releases = ReleaseValues::merge(&settings);
+        self.steps.push(CureStep::with_values(StepRole::Lasting(text), settings));
+    }
+
+    /// Lets `values generate` complete a step in words, if it writes some values of the fixes.
+    pub(crate) fn lead_to_generate(&mut self, fixes: &[&Fix]) {
+        if fixes.iter().flat_map(|fix| &fix.values).any(|value| value.is_generated) {
+            let (role, generate) = (StepRole::Generate, Generate::Replaces);
+            self.steps.push(CureStep { role, generate, ..CureStep::default() });
+        }
+    }
+
+    pub(crate) fn mark_whole_release(&mut self) {
+        if let Some(upgrade) = self.steps.iter_mut().find(|step| step.role == StepRole::Upgrade) {
+            upgrade.role = StepRole::WholeRelease;
+        }
+    }
+
+    pub(crate) fn is_whole_release(&self) -> bool {
+        self.steps.iter().any(|step| step.role == StepRole::WholeRelease)
     }
 
     /// Returns whether `values generate` writes some of its values.
     pub(crate) fn is_generated(&self) -> bool {
-        self.leads_to_generate || self.values.iter().any(|value| value.is_generated)
+        self.steps.iter().any(|step| step.generate == Generate::Replaces)
+    }
+
+    /// Returns whether `values generate` leaves nothing else to do.
+    pub(crate) fn is_only_generated(&self) -> bool {
+        self.is_generated() && self.steps.iter().all(|step| step.generate != Generate::Leaves)
     }
 
     /// Returns whether it has commands or Helm values.
@@ -584,6 +597,6 @@ mod tests {
     fn a_command_that_was_simulated_by_a_stand_in_is_only_shown() {
         let fix = Fix { stand_in: Some(Vec::new()), ..scale("a") };
         let cure = Cure::from_fixes(&[&fix], &CommandBuilder::default());
-        assert!(cure.commands.is_empty() && cure.shown.is_some());
+        assert!(cure.commands.is_empty() && cure.steps[0].script.is_some());
     }
 }

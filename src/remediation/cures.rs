@@ -9,7 +9,6 @@ use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{FindingKey, Remedy, RemedyTiming};
-use crate::document::helm_values::ReleaseValues;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::{DrainOutcome, describe_outcome};
 use crate::document::phrasing::{
@@ -18,7 +17,7 @@ use crate::document::phrasing::{
 };
 use crate::document::plan::{self, Plan};
 use crate::document::preflight::DrainPreflight;
-use crate::document::risk::{Cause, Cure, CureKind, Risk, describe_fixes};
+use crate::document::risk::{Cause, Cure, CureKind, Risk};
 use crate::fixes::{Fix, FixContext};
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::text::Occasion;
@@ -117,12 +116,15 @@ fn cure(
     // `--with` must accept the commands of a cure. The plan still prints them.
     let is_accepted = !actions.iter().any(|action| what_if::is_unsimulated_scale(snapshot, action));
     let actions = if is_same_drain && is_accepted { actions } else { Vec::new() };
-    Cure {
+    let mut cure = Cure {
         kind: CureKind::Proven,
         commands: PlanCommand::from_actions(&request.kubectl, actions),
-        costs,
         ..Cure::in_words(steps.join(", "))
+    };
+    for cost in costs {
+        cure.add_cost(cost);
     }
+    cure
 }
 
 /// Takes the cures from the first plan of a drain.
@@ -172,9 +174,7 @@ impl Prover for PlanParts<'_> {
                 |hazard: &&Hazard| steps::candidates(self.context, hazard).into_iter().next();
             let fixes: Vec<Fix> = hazards.iter().filter_map(first_fix).collect();
             if !fixes.is_empty() {
-                cure.lasting = Some(describe_fixes(&Vec::from_iter(&fixes)));
-                cure.releases = ReleaseValues::merge(fixes.iter().flat_map(Fix::settings));
-                cure.values = fixes.into_iter().flat_map(|fix| fix.values).collect();
+                cure.add_lasting(&fixes.iter().collect::<Vec<_>>());
             }
             parts.push(Part::new(hazards, cure));
         }

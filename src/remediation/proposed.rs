@@ -83,14 +83,11 @@ impl Prover for FirstCandidates<'_> {
             let cure = if fixes.is_empty() {
                 steps::lasting(context, &hazards, kubectl)
             } else {
-                Cure {
-                    costs: vec!["`audit` prints the commands for that".to_owned()],
-                    leads_to_generate: fixes
-                        .iter()
-                        .flat_map(|fix| &fix.values)
-                        .any(|value| value.is_generated),
-                    ..Cure::in_words(describe_fixes(&Vec::from_iter(&fixes)))
-                }
+                let fixes: Vec<&Fix> = fixes.iter().collect();
+                let mut cure = Cure::in_words(describe_fixes(&fixes));
+                cure.add_cost("`audit` prints the commands for that".to_owned());
+                cure.lead_to_generate(&fixes);
+                cure
             };
             Part::new(hazards, cure)
         });

@@ -1,7 +1,8 @@
-//! Turns cures into steps, each with its own costs.
+//! Selects and labels the steps of cures.
 
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
+use crate::document::cure_step::{CureStep, Generate, StepRole};
 use crate::document::finding::Severity;
 use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::risk::{Cure, Risk};
@@ -28,54 +29,55 @@ impl<'a> Fixes<'a> {
         Self { options, settings, values, scripts }
     }
 
-    /// Returns whether `values generate` stands in for the values of a cure. It simulates the whole
-    /// upgrade, so only it states the costs.
-    fn is_generated(&self, cure: &Cure) -> bool {
-        !self.options.wide && self.options.generate_args.is_some() && cure.is_generated()
+    /// Returns whether the page prints `values generate` instead of the values that it writes.
+    fn offers_generate(&self) -> bool {
+        !self.options.wide && self.options.generate_args.is_some()
     }
 
-    /// Returns the values of a cure, or else its commands. `subject` says what it fixes.
+    fn shows(&self, step: &CureStep) -> bool {
+        match (&step.role, step.generate) {
+            (StepRole::Generate, _) => self.options.generate_args.is_none(),
+            (StepRole::Stopgap, _) if !self.options.wide => false,
+            (_, Generate::Unrelated) => true,
+            (_, Generate::Replaces) => !self.offers_generate(),
+            (_, Generate::Leaves) => self.offers_generate(),
+        }
+    }
+
+    /// Returns the steps of a cure. `subject` says what it fixes.
     pub(super) fn of_cure(&mut self, cure: &Cure, subject: &str) -> Vec<Step> {
         let cure = match &cure.whole_release {
             Some(whole) if self.options.generate_args.is_none() => whole,
             _ => cure,
         };
-        let subject = if cure.is_whole_release { "the components of GPUStack" } else { subject };
-        if let Some(lasting) = &cure.lasting {
-            let mut steps = self.commands(cure, format!("To fix {subject}"), cure.costs.clone());
-            let values = self.new_values(cure);
-            if !values.is_empty() {
-                steps.push(Step {
-                    values,
-                    ..Step::new(format!("For a lasting fix, {lasting}"), [])
-                });
-            }
-            return steps;
-        }
-        if self.is_generated(cure) {
-            let rest = cure.beside_generated.iter();
-            return rest.flat_map(|rest| self.of_cure(rest, subject)).collect();
-        }
-        if cure.leads_to_generate && self.options.generate_args.is_none() {
-            return vec![Step::new("`values generate` writes the Helm values for that", [])];
-        }
-        if cure.releases.is_empty() {
-            return self.commands(cure, format!("To fix {subject}"), cure.costs.clone());
-        }
+        let subject = if cure.is_whole_release() { "the components of GPUStack" } else { subject };
 
-        let values = self.new_values(cure);
-        if values.is_empty() {
-            return Vec::new();
-        }
-        let mut costs = cure.costs.clone();
-        costs.retain(|cost| !cure.stopgap_costs.contains(cost));
-        let commands = self.new_commands(cure.beside_values.as_ref());
-        let upgrade = Step::new(format!("A Helm upgrade fixes {subject}"), commands);
-        let mut steps = vec![Step { values, ..upgrade }.with_notes(costs)];
-        // The next upgrade undoes a command, or fails on it, so the values come first.
-        if self.options.wide && cure.shown != cure.beside_values {
-            let heading = "Or, as a stopgap".to_owned();
-            steps.extend(self.commands(cure, heading, cure.stopgap_costs.clone()));
+        let mut steps = Vec::new();
+        for step in &cure.steps {
+            match &step.role {
+                _ if !self.shows(step) => {}
+                StepRole::Upgrade | StepRole::WholeRelease | StepRole::Lasting(_)
+                    if self.has_printed(&cure.values) => {}
+                StepRole::Now => steps.extend(self.commands(step, format!("To fix {subject}"))),
+                StepRole::Upgrade | StepRole::WholeRelease => {
+                    steps.extend(self.values(
+                        cure,
+                        step,
+                        format!("A Helm upgrade fixes {subject}"),
+                    ));
+                }
+                // An earlier risk has printed the values.
+                StepRole::Stopgap if steps.is_empty() => {}
+                StepRole::Stopgap => {
+                    steps.extend(self.commands(step, "Or, as a stopgap".to_owned()))
+                }
+                StepRole::Lasting(text) => {
+                    steps.extend(self.values(cure, step, format!("For a lasting fix, {text}")));
+                }
+                StepRole::Generate => {
+                    steps.push(Step::new("`values generate` writes the Helm values for that", []));
+                }
+            }
         }
         steps
     }
@@ -84,30 +86,33 @@ impl<'a> Fixes<'a> {
     pub(super) fn remarks(&self, cure: &Cure, covered: &[&Risk]) -> Option<Step> {
         let others = covered.iter().map(|risk| &risk.cure.text);
         let mut notes: Vec<String> = cure.other_steps.iter().chain(others).cloned().collect();
-        if cure.shown.is_none() && (cure.releases.is_empty() || cure.lasting.is_some()) {
-            notes.extend_from_slice(&cure.costs);
+        for step in &cure.steps {
+            if step.role == StepRole::Now && step.script.is_none() && self.shows(step) {
+                notes.extend_from_slice(&step.costs);
+            }
         }
         (!notes.is_empty()).then(|| Step::default().with_notes(notes))
     }
 
-    fn commands(&mut self, cure: &Cure, heading: String, costs: Vec<String>) -> Vec<Step> {
-        let count = cure.shown.as_ref().map_or(0, |script| script.commands().len());
+    fn commands(&mut self, step: &CureStep, heading: String) -> Vec<Step> {
+        let Some(script) = &step.script else { return Vec::new() };
+        let (count, costs) = (script.commands().len(), step.costs.clone());
         if !self.options.wide && count > MAX_COMMANDS {
             let heading = format!("{heading}, run the {count} commands that -o wide prints");
             return vec![Step::new(heading, []).with_notes(costs)];
         }
-        let commands = self.new_commands(cure.shown.as_ref());
+        let commands = self.new_commands(step);
         if commands.is_empty() {
             return Vec::new();
         }
-        let is_read_only = cure.shown.as_ref().is_some_and(Script::is_read_only);
-        let heading = if is_read_only { "To see the details".to_owned() } else { heading };
-        let undo = cure.undo.iter().filter_map(|undo| undo_step(WORK_IS_DONE, undo.commands()));
+        let heading = if script.is_read_only() { "To see the details".to_owned() } else { heading };
+        let undo = step.undo.iter().filter_map(|undo| undo_step(WORK_IS_DONE, undo.commands()));
         std::iter::once(Step::new(heading, commands).with_notes(costs)).chain(undo).collect()
     }
 
-    fn new_commands(&mut self, script: Option<&Script>) -> Vec<String> {
-        let Some(script) = script.filter(|script| !self.scripts.contains(script)) else {
+    fn new_commands(&mut self, step: &CureStep) -> Vec<String> {
+        let Some(script) = step.script.as_ref().filter(|script| !self.scripts.contains(script))
+        else {
             return Vec::new();
         };
         if self.options.change.is_reviewed && !script.is_read_only() {
@@ -117,17 +122,20 @@ impl<'a> Fixes<'a> {
         chain(script.commands(), None)
     }
 
-    fn new_values(&mut self, cure: &Cure) -> Vec<ReleaseValues> {
-        let is_printed =
-            !cure.values.is_empty() && cure.values.iter().all(|own| self.settings.contains(own));
-        if is_printed || self.is_generated(cure) {
-            return Vec::new();
-        }
-        let mut values = cure.releases.clone();
+    fn values(&mut self, cure: &Cure, step: &CureStep, heading: String) -> Option<Step> {
+        self.settings.extend(step.values.iter().filter(|own| cure.values.contains(own)).cloned());
+        let mut values = ReleaseValues::merge(&step.values);
         values.retain(|own| !self.values.contains(own));
-        self.settings.extend_from_slice(&cure.values);
+        if values.is_empty() {
+            return None;
+        }
         self.values.extend_from_slice(&values);
-        values
+        let commands = self.new_commands(step);
+        Some(Step { values, ..Step::new(heading, commands) }.with_notes(step.costs.clone()))
+    }
+
+    fn has_printed(&self, settings: &[HelmSetting]) -> bool {
+        !settings.is_empty() && settings.iter().all(|own| self.settings.contains(own))
     }
 }
 
@@ -143,14 +151,11 @@ impl Answer<'_> {
         let risks = if self.options.wide { &[] } else { self.risks };
         for (index, risk) in risks.iter().enumerate() {
             let cure = &risk.cure;
-            let covers_release = cure.is_whole_release || cure.whole_release.is_some();
+            let covers_release = cure.is_whole_release() || cure.whole_release.is_some();
             if !is_chosen(index, risk) && !covers_release {
-                let is_printed = !cure.values.is_empty()
-                    && cure.values.iter().all(|own| fixes.settings.contains(own));
-                has_more |= risk.severity > Severity::Info
-                    && cure.can_be_pasted()
-                    && !is_printed
-                    && !fixes.is_generated(cure);
+                let is_covered = fixes.has_printed(&cure.values)
+                    || fixes.offers_generate() && cure.is_generated();
+                has_more |= risk.severity > Severity::Info && cure.can_be_pasted() && !is_covered;
                 continue;
             }
             let subject = match risk.workloads.first() {
@@ -185,8 +190,7 @@ impl Answer<'_> {
             return None;
         }
         let groups = self.groups();
-        let is_fixed = |cure: &Cure| cure.is_generated() && cure.beside_generated.is_none();
-        let fixed = groups.iter().filter(|group| is_fixed(&group.risk.cure)).count();
+        let fixed = groups.iter().filter(|group| group.risk.cure.is_only_generated()).count();
         let risks = match (fixed, groups.len()) {
             (0, _) => "the components of GPUStack".to_owned(),
             (1, 1) => "this risk".to_owned(),

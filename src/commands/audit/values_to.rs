@@ -12,7 +12,7 @@ use crate::document::audit::Audit;
 use crate::document::fix::{Cost, Fix};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
-use crate::document::risk::{Cure, Risk};
+use crate::document::risk::Risk;
 use crate::document::values_file::{KeyStatus, ValuesFile};
 use crate::values::cure_file;
 use crate::values::source::SourceFile;
@@ -165,9 +165,7 @@ fn show_found_keys(risks: &mut [Risk], file: &ValuesFile, kubectl: &CommandBuild
         }
         if is_changed {
             let fixes: Vec<&Fix> = risk.fixes.iter().map(|chosen| &chosen.fix).collect();
-            let Cure { releases, beside_values, stopgap_costs, costs, .. } =
-                Cure::from_fixes(&fixes, kubectl);
-            risk.cure = Cure { releases, beside_values, stopgap_costs, costs, ..risk.cure.clone() };
+            risk.cure.set_steps(&fixes, kubectl);
         }
     }
 }

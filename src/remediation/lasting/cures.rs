@@ -147,7 +147,7 @@ fn cure_part<'h>(
         cure.kind = CureKind::Manual;
     }
     if !inherited.is_empty() {
-        cure.costs.push(format!(
+        cure.add_cost(format!(
             "This was simulated for {} of {} workloads",
             simulated.len(),
             hazards.len()

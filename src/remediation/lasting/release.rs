@@ -181,13 +181,17 @@ impl ReleasePlan {
 
     /// Returns the cure of the plan, with the fixes that a risk has for other releases.
     pub(crate) fn cure(&self, risk: Option<&Risk>, options: &ViewOptions) -> Option<Cure> {
+        if self.fixes.is_empty() {
+            return None;
+        }
         let others = risk
             .into_iter()
             .flat_map(|risk| &risk.fixes)
             .filter(|chosen| chosen.fix.values.is_empty());
         let fixes: Vec<&Fix> = self.fixes.iter().chain(others).map(|chosen| &chosen.fix).collect();
-        (!self.fixes.is_empty())
-            .then(|| Cure { is_whole_release: true, ..Cure::from_fixes(&fixes, &options.kubectl) })
+        let mut cure = Cure::from_fixes(&fixes, &options.kubectl);
+        cure.mark_whole_release();
+        Some(cure)
     }
 
     /// Adds the plan to the first risk that has values, if it cures that one. Returns whether it does.
@@ -200,7 +204,9 @@ impl ReleasePlan {
         if is_cured {
             let whole =
                 self.cure(Some(risk), options).filter(|whole| whole.releases != risk.cure.releases);
-            risk.cure.is_whole_release = whole.is_none();
+            if whole.is_none() {
+                risk.cure.mark_whole_release();
+            }
             risk.cure.whole_release = whole.map(Box::new);
         }
         is_cured

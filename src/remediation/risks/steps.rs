@@ -7,6 +7,7 @@ use crate::checks::present;
 use crate::cluster::objects::Node;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
+use crate::document::cure_step::CureStep;
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::{Cause, Cure, CureKind};
@@ -171,8 +172,9 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
             }
             Ok(ref fixes) if let Some(fix) = fixes.first().filter(|fix| !fix.values.is_empty()) => {
                 let text = format!("add a node or free room on one, and then {}", fix.text);
-                let leads_to_generate = fix.values.iter().any(|value| value.is_generated);
-                return Cure { leads_to_generate, ..Cure::in_words(text) };
+                let mut cure = Cure::in_words(text);
+                cure.lead_to_generate(&[fix]);
+                return cure;
             }
             Ok(_) => Remedy::new(format!(
                 "find a node for a second replica of {name}, if it supports one"
@@ -222,10 +224,9 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
         .filter(|info| info.has_no_peer() == Some(true))
         .and_then(|info| info.add_replica_step())
     {
-        return Cure {
-            shown: operators_script(kubectl, step.command),
-            ..Cure::in_words(step.text)
-        };
+        let script = operators_script(kubectl, step.command);
+        let steps = vec![CureStep { script, ..CureStep::default() }];
+        return Cure { steps, ..Cure::in_words(step.text) };
     }
 
     let own =
@@ -235,7 +236,7 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
     let mut cure = Cure { is_inevitable, ..Cure::in_words(&remedy.text) };
     if let Some(node) = &lead.node {
         let taint = kubectl.script(emergency::release_pods(std::slice::from_ref(node)));
-        cure.costs.push(format!(
+        cure.add_cost(format!(
             "If {node} has died and is powered off, run `{taint}`. `node-failure {node}` has all steps"
         ));
         if is_inevitable {
@@ -245,7 +246,7 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
         }
         let labels = context.snapshot.nodes.find("", node).map(|node| &node.metadata.labels);
         if labels.is_some_and(|labels| labels.contains_key("karpenter.sh/nodepool")) {
-            cure.costs.push("With the feature gate NodeRepair, Karpenter replaces a dead node by itself. That is not simulated".to_owned());
+            cure.add_cost("With the feature gate NodeRepair, Karpenter replaces a dead node by itself. That is not simulated".to_owned());
             if is_inevitable {
                 cure.text = format!(
                     "if {node} dies and Karpenter's NodeRepair does not replace it, make sure that it is off, then taint it out-of-service"
