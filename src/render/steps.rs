@@ -56,15 +56,9 @@ impl<'a> Fixes<'a> {
         for step in &cure.steps {
             match &step.role {
                 _ if !self.shows(step) => {}
-                StepRole::Upgrade | StepRole::WholeRelease | StepRole::Lasting(_)
-                    if self.has_printed(&cure.values) => {}
                 StepRole::Now => steps.extend(self.commands(step, format!("To fix {subject}"))),
                 StepRole::Upgrade | StepRole::WholeRelease => {
-                    steps.extend(self.values(
-                        cure,
-                        step,
-                        format!("A Helm upgrade fixes {subject}"),
-                    ));
+                    steps.extend(self.values(step, format!("A Helm upgrade fixes {subject}")));
                 }
                 // An earlier risk has printed the values.
                 StepRole::Stopgap if steps.is_empty() => {}
@@ -72,7 +66,7 @@ impl<'a> Fixes<'a> {
                     steps.extend(self.commands(step, "Or, as a stopgap".to_owned()))
                 }
                 StepRole::Lasting(text) => {
-                    steps.extend(self.values(cure, step, format!("For a lasting fix, {text}")));
+                    steps.extend(self.values(step, format!("For a lasting fix, {text}")));
                 }
                 StepRole::Generate => {
                     steps.push(Step::new("`values generate` writes the Helm values for that", []));
@@ -122,8 +116,11 @@ impl<'a> Fixes<'a> {
         chain(script.commands(), None)
     }
 
-    fn values(&mut self, cure: &Cure, step: &CureStep, heading: String) -> Option<Step> {
-        self.settings.extend(step.values.iter().filter(|own| cure.values.contains(own)).cloned());
+    fn values(&mut self, step: &CureStep, heading: String) -> Option<Step> {
+        if self.has_printed(&step.values) {
+            return None;
+        }
+        self.settings.extend_from_slice(&step.values);
         let mut values = ReleaseValues::merge(&step.values);
         values.retain(|own| !self.values.contains(own));
         if values.is_empty() {
