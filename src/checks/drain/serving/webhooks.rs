@@ -1,40 +1,47 @@
-//! Reports `webhook-unserved` and `webhook-deadlock` for admission webhooks that lose their
-//! endpoints.
+//! Reports `webhook-unserved` and `webhook-deadlock`: a drain takes the last endpoint of an
+//! admission webhook.
+//!
+//! Kueue is the usual case. Its chart runs one replica, and its webhooks with `failurePolicy: Fail`
+//! intercept new pods. While that replica is down, the API server rejects the replacements of all
+//! other evicted pods. If a webhook also intercepts its own replacement, it never comes back.
+//!
+//! The check knows no product by name. `outage` decides whether a backend goes down, and
+//! `impact::backend` how much that matters.
 
 use std::collections::BTreeMap;
 
-use crate::checks::describe_rejection;
 use crate::checks::drain::{CheckContext, missed_mutations};
 use crate::checks::impact::Grade;
 use crate::checks::impact::backend::Criticality;
-use crate::checks::{describe_first_request, grade_by_frequency, object_ref};
+use crate::checks::{describe_first_request, describe_rejection, grade_by_frequency, object_ref};
 use crate::cluster::objects::Webhook;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::phrasing::capitalize_clause;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Severity};
+use crate::document::phrasing::capitalize;
 use crate::document::preflight::OutageEnd;
+use crate::document::statement::Statement;
 use crate::kubernetes::admission;
 use crate::simulation::eviction::ids::{BackendId, WebhookId};
 use crate::simulation::frequency::Frequency;
 
-use super::outage::{BackendOutage, backend_outage, is_deadlocked};
+use super::outage::{BackendOutage, backend_outage, blocks_itself, is_deadlocked};
 use super::report::{
     add_endpoint_remedy, describe_endpoints, describe_outage_period, first_removed_endpoint_node,
     grade_outage, outage_verb, service_name,
 };
 
-/// Reports admission webhooks that lose their endpoints.
 pub(super) fn check_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (backend, hooks) in webhooks_by_backend(context) {
-        if let Some(outage) = backend_outage(context.trace, backend) {
-            findings.extend(webhook_outage_findings(context, backend, &hooks, &outage));
-        }
+        let Some(outage) = backend_outage(context.trace, backend) else { continue };
+        let unserved = UnservedWebhooks { context, backend, hooks, outage }.finding();
+        findings.extend(deadlock_finding(context, backend, &unserved));
+        findings.push(unserved);
     }
     findings
 }
 
-/// Groups the webhooks by backend.
+/// Groups the webhooks by backend, because one Service often serves dozens of them.
 fn webhooks_by_backend(context: &CheckContext<'_>) -> BTreeMap<BackendId, Vec<WebhookId>> {
     let mut groups: BTreeMap<BackendId, Vec<WebhookId>> = BTreeMap::new();
     for (index, hook) in context.trace.model.webhooks.with_ids() {
@@ -45,131 +52,176 @@ fn webhooks_by_backend(context: &CheckContext<'_>) -> BTreeMap<BackendId, Vec<We
     groups
 }
 
-/// Builds the finding for the webhooks of one unavailable backend, plus a deadlock finding if they
-/// reject that backend's replacement.
-fn webhook_outage_findings(
+/// The webhooks of a backend that has no ready endpoint at some point.
+struct UnservedWebhooks<'c, 'a> {
+    context: &'c CheckContext<'a>,
+    backend: BackendId,
+    /// It is never empty.
+    hooks: Vec<WebhookId>,
+    outage: BackendOutage,
+}
+
+impl UnservedWebhooks<'_, '_> {
+    fn finding(&self) -> Finding {
+        let Self { context, backend, .. } = *self;
+        let (grade, missed_mutation) = self.grade();
+        let (statement, consequence) = match missed_mutation {
+            Some(consequence) => (None, consequence),
+            None => (self.statement(), self.consequence()),
+        };
+
+        let mut finding = grade
+            .finding(Code::WebhookUnserved, self.object(), self.message())
+            .with_statement(statement)
+            .with_evidence(describe_endpoints(context, backend))
+            .with_consequence(consequence)
+            .with_remedy(add_endpoint_remedy(context, backend));
+        finding.aliases = self.configurations();
+        finding.node = first_removed_endpoint_node(context, backend);
+        finding
+    }
+
+    /// Grades the outage by its most critical webhook. Also returns the mutation that replacements
+    /// may miss, if that decides the grade.
+    fn grade(&self) -> (Grade, Option<String>) {
+        let Self { context, backend, .. } = *self;
+        let webhooks = &context.trace.model.webhooks;
+        let criticalities = self.hooks.iter().map(|hook| {
+            Criticality::of_webhook(context.snapshot, context.install, &webhooks[*hook].configured)
+        });
+        let criticality = criticalities.max().unwrap_or(Criticality::Optional);
+        let grade = grade_outage(context, backend, &self.outage, criticality);
+        if grade.severity > Severity::Info {
+            return (grade, None);
+        }
+
+        // With `failurePolicy: Ignore`, nothing is rejected, but a pod may start without its sidecar.
+        let mut ignored = self.hooks.clone();
+        ignored.retain(|hook| !admission::fails_closed(webhooks[*hook].configured.webhook));
+        let Some(missed) = missed_mutations::describe_missed_mutation(context, backend, &ignored)
+        else {
+            return (grade, None);
+        };
+        let (severity, certainty) = (Severity::AtRisk, Certainty::Possible);
+        (Grade { severity, certainty, ..grade }, Some(missed))
+    }
+
+    /// Returns the webhooks with `failurePolicy: Fail`.
+    fn rejecting_webhooks(&self) -> Vec<&Webhook> {
+        let webhooks = &self.context.trace.model.webhooks;
+        let all = self.hooks.iter().map(|hook| webhooks[*hook].configured.webhook);
+        all.filter(|webhook| admission::fails_closed(webhook)).collect()
+    }
+
+    /// Returns the configuration of each webhook.
+    fn configurations(&self) -> Vec<ObjectRef> {
+        let webhooks = &self.context.trace.model.webhooks;
+        let all = self.hooks.iter().map(|hook| &webhooks[*hook].configured);
+        all.map(|hook| object_ref(hook.configuration_kind(), "", &hook.configuration.metadata.name))
+            .collect()
+    }
+
+    fn object(&self) -> ObjectRef {
+        let model = &self.context.trace.model;
+        // A webhook that is called by its URL has no Service.
+        if model.webhooks[self.hooks[0]].url.is_some() {
+            return self.configurations().swap_remove(0);
+        }
+        let service = &model.backends[self.backend];
+        object_ref("Service", &service.namespace, &service.name)
+    }
+
+    fn certainty(&self) -> Certainty {
+        match self.outage.any_downtime {
+            Frequency::Always => Certainty::Certain,
+            _ => Certainty::Possible,
+        }
+    }
+
+    fn was_down_already(&self) -> bool {
+        self.outage.until == OutageEnd::Already
+    }
+
+    /// Says what a user notices: the requests that are rejected.
+    fn statement(&self) -> Option<Statement> {
+        if self.was_down_already() {
+            return None;
+        }
+        let (snapshot, webhooks) = (self.context.snapshot, self.rejecting_webhooks());
+        let period = describe_outage_period(self.context, &self.outage);
+        describe_rejection(snapshot, &webhooks, self.certainty(), &period)
+    }
+
+    fn message(&self) -> String {
+        let context = self.context;
+        if let Some(failure) = &context.trace.model.backends[self.backend].failure {
+            return format!("already before the drain, {failure}");
+        }
+
+        let period = describe_outage_period(context, &self.outage);
+        let cause = self.describe_missing_endpoint();
+        match admission::pod_creation_outage_scope(context.snapshot, &self.rejecting_webhooks()) {
+            Some(place) if !self.was_down_already() => {
+                let rejects = match self.certainty() {
+                    Certainty::Certain => "rejects",
+                    Certainty::Possible => "may reject",
+                };
+                let cause = capitalize(&cause);
+                format!("the API server {rejects} new pods{place} {period}. {cause} until then")
+            }
+            _ => format!("{cause} {period}"),
+        }
+    }
+
+    fn describe_missing_endpoint(&self) -> String {
+        let mut configurations = self.configurations();
+        // A chart often gives its mutating and its validating configuration the same name.
+        configurations.dedup_by(|one, other| one.name == other.name);
+        let subject = match configurations.as_slice() {
+            [one] => format!("webhook {}", one.name),
+            _ => {
+                format!("the webhooks of {}", self.context.trace.model.backends[self.backend].name)
+            }
+        };
+        let has = outage_verb(&self.outage, configurations.len() > 1);
+        format!("{subject} {has} no ready endpoint")
+    }
+
+    fn consequence(&self) -> String {
+        let webhooks = self.rejecting_webhooks();
+        if webhooks.is_empty() {
+            return "failurePolicy is Ignore: requests wait for the timeout, then skip this webhook"
+                .to_owned();
+        }
+        let affected = admission::affected_requests(self.context.snapshot, &webhooks);
+        let request = describe_first_request(&affected);
+        format!("while it is down, the API server rejects requests to {request}")
+    }
+}
+
+/// Reports an outage that rejects the very pod that would end it.
+fn deadlock_finding(
     context: &CheckContext<'_>,
     backend: BackendId,
-    hooks: &[WebhookId],
-    outage: &BackendOutage,
-) -> Vec<Finding> {
+    unserved: &Finding,
+) -> Option<Finding> {
     let trace = context.trace;
-    let webhook = |hook: &WebhookId| trace.model.webhooks[*hook].configured.webhook;
-    let (closed, open): (Vec<WebhookId>, Vec<WebhookId>) =
-        hooks.iter().partition(|hook| admission::fails_closed(webhook(hook)));
-    let missed_mutation = missed_mutations::describe_missed_mutation(context, backend, &open);
-    let configured = hooks.iter().map(|hook| &trace.model.webhooks[*hook].configured);
-    let criticality =
-        configured.clone().map(|it| Criticality::of_webhook(context.snapshot, context.install, it));
-    let rejection_grade =
-        grade_outage(context, backend, outage, criticality.max().unwrap_or(Criticality::Optional));
-    // Report a missed mutation only if the rejected requests are merely informational.
-    let missed_mutation = missed_mutation.filter(|_| rejection_grade.severity == Severity::Info);
-    let grade = if missed_mutation.is_some() {
-        Grade { severity: Severity::AtRisk, certainty: Certainty::Possible, ..rejection_grade }
+    let frequency = trace.frequency(|end| is_deadlocked(trace, end, backend));
+    let (if_certain, if_possible) = (unserved.severity, unserved.severity.min(Severity::AtRisk));
+    let (severity, certainty) = grade_by_frequency(frequency, if_certain, if_possible)?;
+
+    let problem = if trace.final_states.iter().any(|end| blocks_itself(trace, end, backend)) {
+        "rejects its own replacement"
     } else {
-        rejection_grade
+        "and another one reject each other's pods"
     };
-    let is_rejection = missed_mutation.is_none() && outage.until != OutageEnd::Already;
-    let consequence = match (closed.is_empty(), missed_mutation) {
-        (_, Some(missed_mutation)) => missed_mutation,
-        (false, _) => {
-            let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
-            let affected = admission::affected_requests(context.snapshot, &called);
-            format!(
-                "while it is down, the API server rejects requests to {}",
-                describe_first_request(&affected)
-            )
-        }
-        (true, None) => "failurePolicy is Ignore: requests wait for the timeout, then skip this \
-            webhook"
-            .to_owned(),
-    };
-    let name = |hook: &WebhookId| {
-        trace.model.webhooks[*hook].configured.configuration.metadata.name.clone()
-    };
-    let mut configurations: Vec<String> = hooks.iter().map(name).collect();
-    configurations.dedup();
-    let webhooks = format!(
-        "{} {} no ready endpoint",
-        match configurations.as_slice() {
-            [one] => format!("webhook {one}"),
-            _ => format!("the webhooks of {}", trace.model.backends[backend].name),
-        },
-        outage_verb(outage, configurations.len() > 1),
-    );
-    let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
-    let no_new_pods = admission::pod_creation_outage_scope(context.snapshot, &called)
-        .filter(|_| outage.until != OutageEnd::Already);
-    let rejects = match outage.any_downtime {
-        Frequency::Always => "the API server rejects",
-        _ => "the API server may reject",
-    };
-    let certainty = if outage.any_downtime == Frequency::Always {
-        Certainty::Certain
-    } else {
-        Certainty::Possible
-    };
-    let statement = describe_rejection(
-        context.snapshot,
-        &called,
-        certainty,
-        &describe_outage_period(context, outage),
-    )
-    .filter(|_| is_rejection);
-    let (first, entry) = (&trace.model.webhooks[hooks[0]], &trace.model.backends[backend]);
-    let mut finding = grade
-        .finding(
-            Code::WebhookUnserved,
-            match first.url {
-                Some(_) => {
-                    object_ref(first.configured.configuration_kind(), "", &configurations[0])
-                }
-                None => object_ref("Service", &entry.namespace, &entry.name),
-            },
-            match no_new_pods {
-                _ if let Some(failure) = &entry.failure => {
-                    format!("already before the drain, {failure}")
-                }
-                Some(place) => {
-                    format!(
-                        "{rejects} new pods{place} {}. {} until then",
-                        describe_outage_period(context, outage),
-                        capitalize_clause(&webhooks)
-                    )
-                }
-                None => format!("{webhooks} {}", describe_outage_period(context, outage)),
-            },
-        )
-        .with_statement(statement)
-        .with_evidence(describe_endpoints(context, backend))
-        .with_consequence(consequence)
-        .with_remedy(add_endpoint_remedy(context, backend));
-    finding.aliases = configured
-        .map(|it| object_ref(it.configuration_kind(), "", &it.configuration.metadata.name))
-        .collect();
-    finding.node = first_removed_endpoint_node(context, backend);
-    let deadlocked = trace.frequency(|end| is_deadlocked(trace, end, backend));
-    let deadlock =
-        grade_by_frequency(deadlocked, grade.severity, grade.severity.min(Severity::AtRisk));
-    let problem = match trace
-        .final_states
-        .iter()
-        .any(|end| super::outage::blocks_itself(trace, end, backend))
-    {
-        true => "rejects its own replacement",
-        false => "and another one reject each other's pods",
-    };
-    let deadlock = deadlock.map(|(severity, certainty)| Finding {
+    let service = service_name(context, backend);
+    Some(Finding {
+        code: Code::WebhookDeadlock,
         severity,
         certainty,
-        code: Code::WebhookDeadlock,
-        message: format!(
-            "the webhook of {} {problem}, so it stays down",
-            service_name(context, backend)
-        ),
+        message: format!("the webhook of {service} {problem}, so it stays down"),
         statement: None,
-        ..finding.clone()
-    });
-    deadlock.into_iter().chain([finding]).collect()
+        ..unserved.clone()
+    })
 }
