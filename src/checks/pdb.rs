@@ -18,10 +18,14 @@ use crate::kubernetes::workloads::WorkloadKey;
 use super::budgets::format_threshold;
 use super::object_ref;
 use super::results::{ViewOptions, build_header, build_view, install_lookup_gap};
+use super::standing::budgets::BudgetAnalyses;
 use super::standing::facts::{ClusterFacts, WorkloadFacts};
 use super::standing::{self, Topic, budgets};
 
 /// Reports each PDB, the workloads it protects, and whether it allows an eviction now or ever.
+///
+/// `kubectl get pdb` shows only the present allowance. It cannot tell a PDB that waits for a pod from
+/// one that blocks every drain. `pdb_analysis` answers that, and `standing::budgets` has the findings.
 pub fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -29,99 +33,90 @@ pub fn assess(
 ) -> BudgetView {
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster)
         .within(request.only.as_deref());
-    let budgets = facts.budgets();
-    let analyses = &budgets.analyses;
-    let mut gaps: BTreeSet<Gap> = budgets
-        .missing
-        .iter()
-        .map(|missing| {
-            let what = if missing.kind == Kind::Pod {
-                "which pods the PDBs select"
-            } else {
-                "which PDBs there are"
-            };
-            Gap::unread(what, missing).decisive()
-        })
-        .collect();
-    gaps.extend(install_lookup_gap(snapshot, install).filter(|_| request.only.is_none()));
-    for analysis in analyses {
+    let findings = standing::run_checks(Topic::Budgets, &facts);
+
+    let mut gaps = find_gaps(snapshot, facts.budgets());
+    // The PDBs of one namespace do not depend on where GPUStack is.
+    if request.only.is_none() {
+        gaps.extend(install_lookup_gap(snapshot, install));
+    }
+
+    let header = build_header("BudgetStatus", snapshot, install);
+    let about = object_ref("Namespace", "", install.map_or("default", |install| install.namespace));
+    build_view(header, build_rows(&facts), findings, &gaps, &about, request)
+}
+
+fn find_gaps(snapshot: &Snapshot, budgets: &BudgetAnalyses<'_>) -> BTreeSet<Gap> {
+    let mut gaps = BTreeSet::new();
+    for missing in &budgets.missing {
+        let what = match missing.kind {
+            Kind::Pod => "which pods the PDBs select",
+            _ => "which PDBs there are",
+        };
+        gaps.insert(Gap::unread(what, missing).decisive());
+    }
+
+    for analysis in &budgets.analyses {
+        let (namespace, name) =
+            (&analysis.budget.metadata.namespace, &analysis.budget.metadata.name);
         if let BestCase::Unknown(missing) = &analysis.best_case {
-            let meta = &analysis.budget.metadata;
-            gaps.insert(
-                Gap::unread(
-                    format!(
-                        "whether PDB {}/{} can ever allow an eviction",
-                        meta.namespace, meta.name
-                    ),
-                    missing,
-                )
-                .decisive(),
-            );
+            let what = format!("whether PDB {namespace}/{name} can ever allow an eviction");
+            gaps.insert(Gap::unread(what, missing).decisive());
         }
-    }
-    for analysis in analyses.iter().filter(|analysis| !analysis.covered.is_empty()) {
-        if let Err(missing) = snapshot.autoscalers.in_namespace(&analysis.budget.metadata.namespace)
+        // An autoscaler changes only later numbers, so the verdict stands without it.
+        if !analysis.covered.is_empty()
+            && let Err(missing) = snapshot.autoscalers.in_namespace(namespace)
         {
-            gaps.insert(Gap::unread(
-                "whether autoscalers change how many replicas a PDB counts",
-                &missing,
-            ));
+            let what = "whether autoscalers change how many replicas a PDB counts";
+            gaps.insert(Gap::unread(what, &missing));
         }
     }
-    let about = install.map_or_else(
-        || object_ref("Namespace", "", "default"),
-        |install| object_ref("Namespace", "", install.namespace),
-    );
+    gaps
+}
+
+fn build_rows(facts: &ClusterFacts<'_>) -> BudgetRows {
+    let budgets = facts.budgets();
+    let mut rows: Vec<BudgetRow> = budgets.analyses.iter().map(budget_row).collect();
+    rows.extend(budgets.unevaluated.iter().copied().map(recorded_row));
+    let workloads = facts.workloads.iter();
+    BudgetRows {
+        components: workloads.map(|workload| workload_row(workload, budgets)).collect(),
+        elsewhere: facts.snapshot.budgets.loaded().len().saturating_sub(rows.len()),
+        budgets: rows,
+        unevaluated: budgets.unevaluated.len(),
+        pods: pod_rows(&budgets.analyses),
+    }
+}
+
+fn workload_row(workload: &WorkloadFacts<'_>, budgets: &BudgetAnalyses<'_>) -> ComponentBudgets {
+    let evaluated = budgets.protecting(workload).map(|analysis| analysis.budget);
+    // Without the pods, the labels of the template show whose PDB it is.
+    let unevaluated =
+        budgets.unevaluated.iter().copied().filter(|budget| selects_template(budget, workload));
+    ComponentBudgets {
+        name: workload.key.name.clone(),
+        kind: workload.key.kind.to_string(),
+        namespace: workload.key.namespace.clone(),
+        replicas: workload.desired,
+        budgets: evaluated.chain(unevaluated).map(|budget| budget.metadata.name.clone()).collect(),
+    }
+}
+
+/// Returns each selected pod with all of its PDBs.
+fn pod_rows(analyses: &[PdbAnalysis<'_>]) -> Vec<PodBudgets> {
     let mut by_pod: BTreeMap<(&str, &str), PodBudgets> = BTreeMap::new();
     for analysis in analyses {
         for pod in analysis.pods() {
-            let entry = by_pod.entry(pod.key()).or_insert_with(|| PodBudgets {
+            let row = by_pod.entry(pod.key()).or_insert_with(|| PodBudgets {
                 pod: pod.metadata.name.clone(),
                 namespace: pod.metadata.namespace.to_string(),
                 healthy: health::counts_for_budget(pod),
                 budgets: Vec::new(),
             });
-            entry.budgets.push(analysis.budget.metadata.name.clone());
+            row.budgets.push(analysis.budget.metadata.name.clone());
         }
     }
-    let rows = BudgetRows {
-        components: facts
-            .workloads
-            .iter()
-            .map(|workload| ComponentBudgets {
-                name: workload.key.name.clone(),
-                kind: workload.key.kind.to_string(),
-                namespace: workload.key.namespace.clone(),
-                replicas: workload.desired,
-                budgets: budgets
-                    .protecting(workload)
-                    .map(|analysis| analysis.budget)
-                    .chain(
-                        budgets
-                            .unevaluated
-                            .iter()
-                            .copied()
-                            .filter(|it| selects_template(it, workload)),
-                    )
-                    .map(|budget| budget.metadata.name.clone())
-                    .collect(),
-            })
-            .collect(),
-        budgets: analyses
-            .iter()
-            .map(budget_row)
-            .chain(budgets.unevaluated.iter().copied().map(recorded_row))
-            .collect(),
-        elsewhere: snapshot
-            .budgets
-            .loaded()
-            .len()
-            .saturating_sub(analyses.len() + budgets.unevaluated.len()),
-        unevaluated: budgets.unevaluated.len(),
-        pods: by_pod.into_values().collect(),
-    };
-    let header = build_header("BudgetStatus", snapshot, install);
-    build_view(header, rows, standing::run_checks(Topic::Budgets, &facts), &gaps, &about, request)
+    by_pod.into_values().collect()
 }
 
 fn selects_template(budget: &PodDisruptionBudget, workload: &WorkloadFacts<'_>) -> bool {
