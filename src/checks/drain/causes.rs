@@ -24,10 +24,8 @@ use super::leaders::DrainedLeader;
 use super::losses::non_kueue_gate;
 use super::more_replicas::{add_budget_remedy, add_replica_remedy};
 use super::remaining::{describe_loss, describe_pending_loss, ready_after_drain};
-use super::replacements::{
-    not_created_issue, not_running_issue, pending_issue, port_collision_issue,
-};
-use super::{CheckContext, operators, preemption};
+use super::replacements::{not_created_issue, not_running_issue, pending_issue};
+use super::{CheckContext, host_ports, operators, preemption};
 
 /// Returns the issues that apply to a workload. The order matters: the first one carries the
 /// severity of the workload's loss.
@@ -45,10 +43,7 @@ pub(super) fn workload_issues(
     let is_doubted = trace.model.controllers_of(index).any(|controller| controller.doubt.is_some());
     let doubted = untried.take_if(|_| is_doubted);
     let all = [
-        replacement_frequency(trace, index, |_, replacement| {
-            replacement_crashes(trace, replacement, false)
-        })
-        .map(|frequency| port_collision_issue(context, index, entry, frequency)),
+        host_ports::port_collision_issue(context, index, entry),
         replacement_frequency(trace, index, |_, replacement| {
             replacement_crashes(trace, replacement, true)
         })
@@ -81,7 +76,7 @@ pub(super) fn workload_issues(
 
 /// Returns how often a replacement of the workload satisfies `predicate` in a final state, or
 /// `None` if it never does.
-fn replacement_frequency<'a>(
+pub(super) fn replacement_frequency<'a>(
     trace: &Trace<'a>,
     workload: WorkloadId,
     predicate: impl Fn(&RunState<'a>, &SimulatedPod) -> bool,
@@ -99,7 +94,11 @@ fn unless_never(frequency: Frequency) -> Option<Frequency> {
 
 /// Returns whether a scheduled replacement fails to run: because of an obstacle on its node if
 /// `by_obstacle` is set, and because of a host port conflict otherwise.
-fn replacement_crashes(trace: &Trace<'_>, replacement: &SimulatedPod, by_obstacle: bool) -> bool {
+pub(super) fn replacement_crashes(
+    trace: &Trace<'_>,
+    replacement: &SimulatedPod,
+    by_obstacle: bool,
+) -> bool {
     match replacement.progress {
         ReplacementStage::Placed { crashes: true, node } => {
             let obstacle = trace.model.controllers[replacement.controller].obstacle_on(node);

@@ -1,5 +1,8 @@
 //! Turns a simulated drain into findings and the `drain-preflight` document.
 //!
+//! The two main checks are GPUStack's traps: `serving/webhooks.rs` for Kueue's webhook, and
+//! `host_ports.rs` for the port of the NFS controller. `avoided_traps.rs` says when neither applies.
+//!
 //! `preflight` is the entry point. It simulates the drain once for each set of assumptions about
 //! unknown data, runs the checks on each trace, and keeps the findings that all traces share.
 //! `one_by_one` repeats that for each node, and `fixes::one_by_one` builds the matching command
@@ -15,13 +18,16 @@
 
 pub(crate) mod adapted_remedies;
 mod aftermath;
+mod avoided_traps;
 mod awaited;
-pub(crate) mod budgets;
+mod blocking_budgets;
+mod budgets;
 mod causes;
 mod crowding;
 mod dependencies;
 mod dry_run_denials;
 mod eviction_webhooks;
+mod host_ports;
 mod issue;
 mod jobs;
 pub(crate) mod leaders;
@@ -48,7 +54,6 @@ pub(crate) mod sequence;
 pub(crate) mod serving;
 pub(crate) mod slow_starts;
 mod terminating;
-mod traps;
 mod unavailable_webhooks;
 mod unschedulable;
 pub(crate) mod volumes;
@@ -104,6 +109,7 @@ pub type DrainCheck = for<'a> fn(&CheckContext<'a>) -> Vec<Finding>;
 /// All drain checks, grouped by file.
 const CHECKS: &[&[DrainCheck]] = &[
     dry_run_denials::CHECKS,
+    blocking_budgets::CHECKS,
     budgets::CHECKS,
     crowding::CHECKS,
     leaders::CHECKS,

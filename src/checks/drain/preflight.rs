@@ -220,7 +220,7 @@ pub(crate) fn evaluate_drain(
             other_drainers: Vec::new(),
         };
         if let Some(install) = context.install {
-            document.avoided_traps = super::traps::avoided(&document, install);
+            document.avoided_traps = super::avoided_traps::avoided(&document, install);
         }
         (document, changes)
     })

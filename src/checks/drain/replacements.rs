@@ -1,7 +1,7 @@
-//! Explains why replacements do not run: `host-port-collision`, `gpu-capacity-short`,
-//! `volume-pinned`, `replacement-pending` and `replacement-not-running`.
+//! Explains why replacements do not run: `gpu-capacity-short`, `volume-pinned`,
+//! `replacement-pending` and `replacement-not-running`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::checks::join_names;
 use crate::cluster::objects::{Pod, StatefulSet, WorkloadKind};
@@ -12,8 +12,7 @@ use crate::document::fix::script_of;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
-use crate::fixes::lasting::{for_host_port, shared_port_step};
-use crate::fixes::{Fix, lasting, repair};
+use crate::fixes::{lasting, repair};
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{Constraint, NodeSet, Obstacle, Rejection};
@@ -31,104 +30,6 @@ use super::issue::WorkloadIssue;
 use super::unavailable_webhooks::UnavailableWebhooks;
 use super::unschedulable::{filter_rejections, pending_reasons};
 use super::{CheckContext, losses, remaining, volumes, worker_label};
-
-pub(super) fn port_collision_issue(
-    context: &CheckContext<'_>,
-    index: WorkloadId,
-    entry: &Workload<'_>,
-    frequency: Frequency,
-) -> WorkloadIssue {
-    let trace = context.trace;
-    let mut evidence = Vec::new();
-    let (mut taken_ports, mut nodes) = (BTreeSet::new(), BTreeSet::new());
-    for end in &trace.final_states {
-        for (_, replacement) in end.replacements_of(index) {
-            let ReplacementStage::Placed { node, crashes: true } = replacement.progress else {
-                continue;
-            };
-            let ports = &trace.model.controllers[replacement.controller].ports;
-            let state = &end.placement.node(node);
-            for occupant in state.occupants().filter(|occupant| {
-                !occupant.terminating
-                    && !trace.model.replacement_names.iter().any(|name| name == occupant.name)
-            }) {
-                for taken in crate::kubernetes::host_ports::bound_ports(occupant.spec) {
-                    if let Some(port) = ports
-                        .iter()
-                        .find(|port| crate::kubernetes::host_ports::ports_conflict(port, &taken))
-                    {
-                        taken_ports.insert(port.port.to_string());
-                        nodes.insert(state.name().to_owned());
-                        evidence.push(format!(
-                            "{}: {}/{} binds {} port {} ({})",
-                            state.name(),
-                            occupant.namespace,
-                            occupant.name,
-                            port.protocol,
-                            port.port,
-                            taken.source
-                        ));
-                    }
-                }
-            }
-        }
-    }
-    evidence.sort();
-    evidence.dedup();
-    let list = |names: BTreeSet<String>| join_names(&names.into_iter().collect::<Vec<_>>());
-    let (name, ports, nodes) = (&entry.key.name, list(taken_ports), list(nodes));
-    let crashes = if frequency == Frequency::Always { "crash-loops" } else { "may crash-loop" };
-    let spread = for_host_port(context.fixes(), &entry.key);
-    let starts = if frequency == Frequency::Always { "starts" } else { "may start" };
-    let why = if nodes.is_empty() {
-        format!("the new pod {starts} on a node where its host port is in use")
-    } else {
-        format!("the new pod {starts} on {nodes}, where host port {ports} is in use")
-    };
-    WorkloadIssue {
-        code: Code::HostPortCollision,
-        statement: Some(
-            Statement::new(remaining::describe_loss(trace, index, entry, frequency, crashes))
-                .because(why),
-        ),
-        frequency,
-        min_severity: if frequency == Frequency::Always {
-            Severity::Unsafe
-        } else {
-            Severity::AtRisk
-        },
-        message: remaining::describe_loss(
-            trace,
-            index,
-            entry,
-            frequency,
-            &match nodes.is_empty() {
-                true => format!("{crashes}, as its host port is in use"),
-                false => format!("{crashes} on {nodes}, where host port {ports} is in use"),
-            },
-        ),
-        evidence,
-        remedy: match entry.ready_before {
-            // No pod was Ready before the drain, so another node would not help.
-            0 => Remedy::new(format!("find out why no pod of {name} is Ready")),
-            _ => Remedy::new(format!(
-                "delete the crashing pods of {name} after you uncordon {}",
-                drained_nodes_label(trace)
-            )),
-        }
-        .after_drain()
-        .with_alternative(match nodes.is_empty() {
-            _ if let Some(spread) = &spread => spread.describe(),
-            _ if let Some(step) = shared_port_step(context.snapshot, &entry.key) => step,
-            true => format!("add a node that can run {name} and has that port free"),
-            false => format!(
-                "keep {name} off {nodes} with a spread constraint, and have another node for it"
-            ),
-        })
-        .with_values(spread.iter().flat_map(Fix::settings))
-        .into(),
-    }
-}
 
 /// Describes a replacement that is scheduled on a node where it cannot run, or not for long.
 pub(super) fn not_running_issue(
@@ -442,7 +343,7 @@ fn recovery_after_uncordon(
 }
 
 /// Returns the drained node's name, or "the nodes" if there are several.
-fn drained_nodes_label(trace: &Trace<'_>) -> String {
+pub(super) fn drained_nodes_label(trace: &Trace<'_>) -> String {
     match trace.model.nodes.len() {
         1 => trace.model.node_name(0).to_owned(),
         _ => "the nodes".to_owned(),
