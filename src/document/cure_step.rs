@@ -49,9 +49,13 @@ pub enum Generate {
 }
 
 impl CureStep {
+    /// Returns the commands of a remedy. Its text states their costs.
+    pub(crate) fn commands_of(remedy: &Remedy) -> Self {
+        Self { script: remedy.command.clone(), undo: remedy.undo.clone(), ..Self::default() }
+    }
+
     pub(crate) fn from_remedy(remedy: &Remedy) -> Vec<Self> {
-        let now =
-            Self { script: remedy.command.clone(), undo: remedy.undo.clone(), ..Self::default() };
+        let now = Self::commands_of(remedy);
         let values: Vec<HelmSetting> = remedy.settings().cloned().collect();
         if values.is_empty() {
             return vec![now];

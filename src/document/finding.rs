@@ -197,9 +197,9 @@ impl Remedy {
         matches!(self.timing, RemedyTiming::First | RemedyTiming::Before) && !self.text.is_empty()
     }
 
-    /// Returns the command, unless it only shows objects.
-    pub(crate) fn mutating_command(&self) -> Option<&Script> {
-        self.command.as_ref().filter(|command| !command.is_read_only())
+    /// Returns whether it has a command that does more than show objects.
+    pub(crate) fn changes_cluster(&self) -> bool {
+        self.command.as_ref().is_some_and(|command| !command.is_read_only())
     }
 
     /// Creates a remedy for a problem that has no fix.
@@ -378,6 +378,11 @@ impl Finding {
     /// that know only the older code still find it.
     pub(crate) fn repeats_outage(&self) -> bool {
         self.code == Code::ReplicasNotReady && self.is_present() && !self.stays_up
+    }
+
+    /// Returns whether its remedy is a repair that comes before any plan.
+    pub(crate) fn needs_repair_first(&self) -> bool {
+        self.affects_verdict() && self.remedy.timing == RemedyTiming::First
     }
 
     /// Returns the fix, unless it is only for one maintenance.

@@ -232,8 +232,7 @@ impl PlanParts<'_> {
         let problems = || hazards.iter().flat_map(|hazard| &hazard.problems);
         let mut findings = self.document.findings.iter();
         let finding = findings.find(|finding| {
-            finding.affects_verdict()
-                && finding.remedy.timing == RemedyTiming::First
+            finding.needs_repair_first()
                 && problems().any(|problem| problem.subject == finding.object)
                 && problems().all(|problem| problem.finding.key() != finding.key())
         })?;

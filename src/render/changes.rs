@@ -143,7 +143,8 @@ fn correction(finding: &Finding) -> Option<String> {
         Some(_) => {
             return Some("correct the change, or use --accept if that is intended".to_owned());
         }
-        None => finding.remedy.mutating_command().map(|_| finding.remedy.text.clone())?,
+        None if finding.remedy.changes_cluster() => finding.remedy.text.clone(),
+        None => return None,
     };
     Some(format!("correct the change: {step}"))
 }

@@ -3,21 +3,21 @@
 use crate::document::action::PlanCommand;
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
+use crate::document::cure_step::CureStep;
 use crate::document::downtime::sorted_by_harm;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
-use crate::document::finding::{Finding, ObjectRef, Remedy, Severity, Verdict};
+use crate::document::finding::{Finding, ObjectRef, Severity, Verdict};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, capitalize, join_counts,
     pluralize, singular_or_plural,
 };
 use crate::document::plan::{LastingChange, Plan};
-use crate::document::script::Script;
 use crate::render::accepted::verdict_label;
 use crate::render::answer::Answer;
 use crate::render::options::PageOptions;
 use crate::render::page::{Listing, Page, Report, Step};
-use crate::render::steps::{chain, generate_step};
+use crate::render::steps::{chain, command_steps, generate_step};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{each, plans};
@@ -201,23 +201,26 @@ fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
 
 /// Returns the remedies of the blocked nodes that have no plan.
 fn remedy_steps(nodes: &[BlockedNode]) -> Vec<Step> {
-    let mut remedies: Vec<(&Remedy, Vec<String>)> = Vec::new();
-    for node in nodes.iter().filter(|node| node.remedy.command.is_some()) {
-        match remedies.iter_mut().find(|(known, _)| known.command == node.remedy.command) {
-            Some((_, names)) => names.push(node.node.clone()),
-            None => remedies.push((&node.remedy, vec![node.node.clone()])),
+    let mut remedies: Vec<(CureStep, &str, Vec<String>)> = Vec::new();
+    for node in nodes {
+        let step = CureStep::commands_of(&node.remedy);
+        match remedies.iter_mut().find(|(known, ..)| known.script == step.script) {
+            Some((.., names)) => names.push(node.node.clone()),
+            None if step.script.is_none() => {}
+            None => remedies.push((step, &node.remedy.text, vec![node.node.clone()])),
         }
     }
-    let steps = remedies.into_iter().map(|(remedy, names)| {
-        let heading =
-            format!("For {}, {}", abbreviated_list(&names, MAX_LISTED_NAMES), remedy.text);
-        Step::new(heading, remedy.command.iter().map(Script::to_string))
-    });
-    let mut steps: Vec<Step> = steps.collect();
-    if let Some(last) = steps.last_mut()
+    if let Some((last, ..)) = remedies.last_mut()
         && nodes.iter().any(|node| !node.ways.is_empty())
     {
-        last.notes.push("that may not be enough. `drain-preflight NODE` looks for all commands, and those that undo them.".to_owned());
+        let note = "that may not be enough. `drain-preflight NODE` looks for all commands";
+        last.costs.push(note.to_owned());
+    }
+
+    let mut steps = Vec::new();
+    for (step, text, names) in remedies {
+        let heading = format!("For {}, {text}", abbreviated_list(&names, MAX_LISTED_NAMES));
+        steps.extend(command_steps(heading, &step));
     }
     steps
 }

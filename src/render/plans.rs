@@ -4,7 +4,7 @@ use super::page::Step;
 use super::steps::{WORK_IS_DONE, chain, undo_step};
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::downtime::{self, OutageKind};
-use crate::document::finding::{Certainty, Finding, RemedyTiming};
+use crate::document::finding::Certainty;
 use crate::document::helm_values::ReleaseValues;
 use crate::document::no_fix_reason::NoFixReason;
 use crate::document::phrasing::{
@@ -62,13 +62,6 @@ pub(super) fn only_uncordon(plan: &Plan) -> Option<(&PlanCommand, &[String])> {
         }
         _ => None,
     }
-}
-
-/// Returns the start of the "To do" text if something is already broken and needs repair first.
-pub(crate) fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
-    let mut remedies = findings.into_iter().filter(|it| it.affects_verdict()).map(|it| &it.remedy);
-    let repair = remedies.find(|remedy| remedy.timing == RemedyTiming::First)?;
-    Some(repair.before_other_steps())
 }
 
 /// Describes a plan's outcome: the remaining downtime and any other side effects.

@@ -90,18 +90,16 @@ impl<'a> Fixes<'a> {
 
     fn commands(&mut self, step: &CureStep, heading: String) -> Vec<Step> {
         let Some(script) = &step.script else { return Vec::new() };
-        let (count, costs) = (script.commands().len(), step.costs.clone());
+        let count = script.commands().len();
         if !self.options.wide && count > MAX_COMMANDS {
             let heading = format!("{heading}, run the {count} commands that -o wide prints");
-            return vec![Step::new(heading, []).with_notes(costs)];
+            return vec![Step::new(heading, []).with_notes(step.costs.clone())];
         }
-        let commands = self.new_commands(step);
-        if commands.is_empty() {
+        if self.new_commands(step).is_empty() {
             return Vec::new();
         }
         let heading = if script.is_read_only() { "To see the details".to_owned() } else { heading };
-        let undo = step.undo.iter().filter_map(|undo| undo_step(WORK_IS_DONE, undo.commands()));
-        std::iter::once(Step::new(heading, commands).with_notes(costs)).chain(undo).collect()
+        command_steps(heading, step)
     }
 
     fn new_commands(&mut self, step: &CureStep) -> Vec<String> {
@@ -197,6 +195,14 @@ impl Answer<'_> {
         };
         generate_step(&format!("fixes {risks}"), self.options)
     }
+}
+
+/// Returns the commands of a step with their costs, and then their undo.
+pub(super) fn command_steps(heading: String, step: &CureStep) -> Vec<Step> {
+    let commands = step.script.iter().flat_map(|script| chain(script.commands(), None));
+    let mut steps = vec![Step::new(heading, commands).with_notes(step.costs.clone())];
+    steps.extend(step.undo.as_ref().and_then(|undo| undo_step(WORK_IS_DONE, undo.commands())));
+    steps
 }
 
 /// Builds the step `values generate`, unless that cannot see the same cluster. `effect` says what

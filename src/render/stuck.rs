@@ -1,6 +1,7 @@
 //! Renders the result of `stuck`.
 
 use crate::document::codes::Code;
+use crate::document::cure_step::CureStep;
 use crate::document::finding::Finding;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, capitalize, format_duration, pluralize,
@@ -14,7 +15,7 @@ use crate::render::options::PageOptions;
 use crate::render::page::{Listing, Page, Report, Step};
 use crate::render::plans::{self};
 use crate::render::prometheus::{self, Gauge};
-use crate::render::steps::emergency_steps;
+use crate::render::steps::{command_steps, emergency_steps};
 use crate::render::stuck_risks;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
@@ -186,32 +187,26 @@ fn remedy_steps(doc: &StuckNodes) -> Vec<Step> {
         |node: &String| doc.nodes.iter().any(|own| own.node == *node && !own.ways.is_empty());
     let (mut steps, mut uncordons) = (Vec::new(), Vec::new());
     for finding in &doc.findings {
-        let remedy = &finding.remedy;
+        let (text, step) = (&finding.remedy.text, CureStep::commands_of(&finding.remedy));
         if finding.code == Code::ChangesLeft {
-            let heading = format!(
-                "Changes were left by a drain of {}. {}",
-                finding.object.name,
-                capitalize(&remedy.text)
-            );
-            let step = Step::new(heading, remedy.command.iter().map(Script::to_string));
-            steps.push(step.with_notes(finding.evidence.clone()));
+            let node = &finding.object.name;
+            let heading = format!("Changes were left by a drain of {node}. {}", capitalize(text));
+            let costs = finding.evidence.clone();
+            steps.extend(command_steps(heading, &CureStep { costs, ..step }));
             continue;
         }
-        let Some(command) = &remedy.command else { continue };
+        let Some(script) = &step.script else { continue };
         match (finding.code, &finding.node) {
             _ if finding.accepted || finding.node.as_ref().is_some_and(has_plan) => {}
-            (Code::NodeForgotten, _) => uncordons.push(command),
-            (_, Some(node)) => {
-                steps
-                    .push(Step::new(format!("For {node}, {}", remedy.text), [command.to_string()]));
-            }
+            (Code::NodeForgotten, _) => uncordons.push(script.clone()),
+            (_, Some(node)) => steps.extend(command_steps(format!("For {node}, {text}"), &step)),
             (_, None) => {}
         }
     }
     if !uncordons.is_empty() {
         steps.push(Step::new(
             "If the work is over",
-            Script::merge(uncordons).iter().map(Script::to_string),
+            Script::merge(&uncordons).iter().map(Script::to_string),
         ));
     }
     steps

@@ -16,7 +16,6 @@ use crate::document::statement::Statement;
 use crate::document::stuck::{HeldNode, HeldState, StuckNodes};
 use crate::render::options::PageOptions;
 use crate::render::page::{RiskBlock, Size};
-use crate::render::plans;
 use crate::render::steps::Fixes;
 
 struct NodeRisk<'a> {
@@ -135,7 +134,8 @@ fn stuck_drain<'a>(
         risk.to_do =
             Some(format!("restart {name}, or make sure that it is off and release its pods"));
     } else if let Some(plan) = first.ways.first() {
-        let repair = plans::repair_prefix(&doc.findings).unwrap_or_default();
+        let broken = doc.findings.iter().find(|finding| finding.needs_repair_first());
+        let repair = broken.map(|finding| finding.remedy.before_other_steps()).unwrap_or_default();
         let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps);
         let steps = if steps.is_empty() { plan::join_steps(plan) } else { steps.join(", and ") };
         risk.to_do = Some(format!("{repair}{steps}. The drain then continues"));
