@@ -158,3 +158,15 @@ fn only_the_checks_assign_the_remedy_of_a_finding() {
     });
     assert!(files.is_empty(), "use Findings::set_advice in {files:?}");
 }
+
+/// A page must take its commands from a `CureStep`, which keeps each with its undo and its costs.
+#[test]
+fn pages_read_no_command_of_a_remedy() {
+    for file in source_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/render")) {
+        let code = production_code(&fs::read_to_string(&file).unwrap());
+        let code: String = code.split_whitespace().collect();
+        for field in ["remedy.command", "remedy.undo"] {
+            assert!(!code.contains(field), "{} reads {field}", file.display());
+        }
+    }
+}

@@ -129,9 +129,10 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         if needs_owner || LOST_WORK_CODES.contains(&finding.code) {
             text.push(with_period(&finding.message));
         } else if blocks {
-            let command = finding.remedy.command.iter().map(|command| format!(": {command}"));
-            let fix = format!("{}{}", finding.remedy.text, command.collect::<String>());
-            text.push(format!("{} To do: {}", with_period(&finding.message), with_period(&fix)));
+            // A cell wraps, so a command in it could not be pasted.
+            let risk = doc.risks.iter().find(|risk| risk.contains(finding));
+            let to_do = risk.map_or(&finding.remedy.text, |risk| &risk.cure.text);
+            text.push(format!("{} To do: {}", with_period(&finding.message), with_period(to_do)));
         }
     }
     let models = doc.models.iter().filter(|model| model.namespace == namespace && model.loads > 0);
