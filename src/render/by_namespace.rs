@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
-use crate::document::phrasing::{self, MAX_LISTED_NAMES, abbreviated_list, pluralize, with_period};
+use crate::document::phrasing::{
+    self, MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, pluralize, with_period,
+};
 use crate::document::preflight::{DrainPreflight, OutageEnd, ServedKind, WorkloadLoss};
 use crate::render::answer::Answer;
 use crate::render::options::PageOptions;
@@ -147,12 +149,14 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
 fn describe_losses(losses: &[&WorkloadLoss], [one, several]: [String; 2]) -> Option<String> {
     let names: Vec<String> = losses.iter().map(|loss| name_with_duration(loss)).collect();
     let predicate = if names.len() == 1 { one } else { several };
-    (!names.is_empty())
-        .then(|| format!("{} {predicate}.", abbreviated_list(&names, MAX_LISTED_WORKLOADS)))
+    (!names.is_empty()).then(|| {
+        format!("{} {predicate}.", abbreviated_sentence_list(&names, MAX_LISTED_WORKLOADS))
+    })
 }
 
 fn name_with_duration(loss: &WorkloadLoss) -> String {
     match (loss.downtime_seconds, loss.impact.ready_precondition) {
+        _ if loss.serves_much_later() => format!("{} (minutes)", loss.name),
         (Some(seconds), _) => format!("{} ({})", loss.name, seconds.format_long()),
         (None, Some(once)) => format!("{} (Ready only once {once})", loss.name),
         (None, None) => loss.name.clone(),
