@@ -380,6 +380,14 @@ impl Finding {
         self.code == Code::ReplicasNotReady && self.is_present() && !self.stays_up
     }
 
+    /// Returns the names of the objects that it is about.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        let origins = self.origin.iter();
+        let broken = origins.flat_map(|origin| origin.workloads.iter().chain([&origin.object]));
+        let objects = self.aliases.iter().chain([&self.object]).chain(broken);
+        objects.map(|object| object.name.as_str()).chain(self.node.as_deref())
+    }
+
     /// Returns whether its remedy is a repair that comes before any plan.
     pub(crate) fn needs_repair_first(&self) -> bool {
         self.affects_verdict() && self.remedy.timing == RemedyTiming::First

@@ -119,27 +119,58 @@ pub(crate) fn format_finding_subject(finding: &Finding) -> String {
 
 /// Words that start a clause, and are no name.
 const COMMON_WORDS: &str = "a after all an any aggregated both by could each every everything \
-    evictions if in it its lease model models no none nothing one only pod pods replacements set that the then \
-    there they this up webhook webhooks what when where whether which without your";
+    evictions if in it its make no none nothing one only put replacements run set that the then \
+    there they this up what when where whether which without your";
+
+/// Words that stand before a name, as in `webhook guard`. A workload may be named like them.
+const KINDS: [&str; 7] = ["lease", "model", "models", "pod", "pods", "webhook", "webhooks"];
+
+/// Words that follow the name of a workload at the start of a clause.
+const AFTER_NAME: &str = "and can cannot crash-loops does fits gets goes has hangs is keeps lacks \
+    loses may runs starts stays stops";
+
+/// Programs whose names stay in lowercase.
+const PROGRAMS: [&str; 6] = ["containerd", "etcd", "kops", "kubeadm", "kubectl", "kured"];
+
+fn is_listed(list: &str, word: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
+}
 
 /// Reverts [`capitalize_clause`], for a sentence that follows a label.
 pub(crate) fn uncapitalize_clause(sentence: &str) -> String {
     match sentence.split_once(' ') {
-        Some((first, rest)) if COMMON_WORDS.split(' ').any(|word| capitalize(word) == first) => {
+        Some((first, rest))
+            if is_listed(COMMON_WORDS, &first.to_lowercase())
+                || KINDS.contains(&first.to_lowercase().as_str()) =>
+        {
             format!("{} {rest}", first.to_lowercase())
         }
         _ => sentence.to_owned(),
     }
 }
 
-/// Capitalizes a clause that starts a sentence. A leading name keeps its case.
+/// Capitalizes a clause that starts a sentence, if its first word is known to be no name. Prefer
+/// [`capitalize_unless_name`] where the names are at hand.
 pub(crate) fn capitalize_clause(clause: &str) -> String {
+    let mut words = clause.split(' ');
+    let (first, second) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+    let is_kind =
+        KINDS.contains(&first) && !is_listed(AFTER_NAME, second) && !second.starts_with('(');
+    if is_kind || is_listed(COMMON_WORDS, first) { capitalize(clause) } else { clause.to_owned() }
+}
+
+/// Capitalizes a clause about some objects, unless it starts with one of their names.
+pub(crate) fn capitalize_unless_name<'a>(
+    clause: &str,
+    names: impl IntoIterator<Item = &'a str>,
+) -> String {
     let first = clause.split(' ').next().unwrap_or_default();
-    if COMMON_WORDS.split(' ').any(|word| word == first) {
-        capitalize(clause)
-    } else {
-        clause.to_owned()
+    // A pod or a Service is named after its workload.
+    let is_name = |name: &str| name.split(['-', '.']).next() == Some(first);
+    if PROGRAMS.contains(&first) || names.into_iter().any(is_name) {
+        return capitalize_clause(clause);
     }
+    capitalize(clause)
 }
 
 /// Joins clauses into sentences. The first is not capitalized, because it follows a label.
@@ -234,5 +265,17 @@ mod tests {
         let keys = [("dev", "web"), ("prod", "web"), ("prod", "db")]
             .map(|(namespace, name)| WorkloadKey::new("Deployment", namespace, name));
         assert_eq!(distinct_names(&keys), ["dev/web", "prod/web", "db"]);
+    }
+
+    #[test]
+    fn a_name_keeps_its_case_even_if_it_is_a_common_noun() {
+        assert_eq!(capitalize_clause("webhook is down"), "webhook is down");
+        assert_eq!(capitalize_clause("webhook guard is down"), "Webhook guard is down");
+        assert_eq!(capitalize_unless_name("web is down", ["web-0"]), "web is down");
+        assert_eq!(capitalize_unless_name("etcd is down", ["n1"]), "etcd is down");
+        assert_eq!(
+            capitalize_unless_name("leader election moves", ["n1"]),
+            "Leader election moves"
+        );
     }
 }

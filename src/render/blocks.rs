@@ -139,7 +139,11 @@ impl<'a> Answer<'a> {
         if risk.code() == Some(Code::NotAssessed) {
             statement = self.describe_unknown().unwrap_or(statement);
         }
-        let block = RiskBlock { code: risk.code(), ..RiskBlock::new(risk.severity, &statement) };
+        let names = group
+            .problems()
+            .flat_map(|problem| problem.finding.names().chain([problem.subject.name.as_str()]));
+        let block = RiskBlock::new(risk.severity, &statement).about(names);
+        let block = RiskBlock { code: risk.code(), ..block };
         let mut to_do = risk.cure.text.clone();
         if !risk.cure.other_steps.is_empty() && !risk.cure.is_inevitable {
             to_do.push_str(". -o wide has the steps for the others");
@@ -229,7 +233,8 @@ pub(super) fn finding_block(
     options: &PageOptions,
 ) -> RiskBlock {
     let severity = if finding.accepted { Severity::Info } else { finding.severity };
-    let mut block = RiskBlock::new(severity, &Statement::new(&finding.message));
+    let mut block =
+        RiskBlock::new(severity, &Statement::new(&finding.message)).about(finding.names());
     block.code = Some(finding.code);
     if finding.accepted && finding.severity > Severity::Info {
         block.label = "accepted";

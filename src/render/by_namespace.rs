@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::phrasing::{
-    self, MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, pluralize, with_period,
+    self, MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, capitalize_unless_name,
+    pluralize, with_period,
 };
 use crate::document::preflight::{DrainPreflight, OutageEnd, ServedKind, WorkloadLoss};
 use crate::render::answer::Answer;
@@ -129,7 +130,7 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
             && (finding.code == Code::LocalData
                 || finding.code == Code::ReplicaNeverReady && finding.object.kind == "Pod");
         if needs_owner || LOST_WORK_CODES.contains(&finding.code) {
-            text.push(with_period(&finding.message));
+            text.push(with_period(&capitalize_unless_name(&finding.message, finding.names())));
         } else if blocks {
             // A cell wraps, so a command in it could not be pasted.
             let risk = doc.risks.iter().find(|risk| risk.contains(finding));

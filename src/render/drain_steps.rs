@@ -3,7 +3,7 @@
 use crate::document::action::PlanCommand;
 use crate::document::downtime::{self, Downtime, OutageKind};
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, with_period,
+    MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, uncapitalize_clause, with_period,
 };
 use crate::document::plan::{self, LastingChange, MAX_LISTED_COMMANDS, Plan};
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
@@ -205,7 +205,7 @@ fn side_effects(doc: &DrainPreflight, plan: &Plan, wide: bool) -> Vec<String> {
     } else if wide {
         notes.extend(plan.failed_requests.clone());
     }
-    notes.iter().map(|note| with_period(note)).collect()
+    notes.iter().map(|note| with_period(&uncapitalize_clause(note))).collect()
 }
 
 fn cautions_of_safe_drain(doc: &DrainPreflight) -> Vec<String> {

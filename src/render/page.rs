@@ -10,7 +10,8 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, Location, ObjectRef, Severity, Verdict};
 use crate::document::helm_values::ReleaseValues;
 use crate::document::phrasing::{
-    abbreviated_sentence_list, capitalize_clause, pluralize, uncapitalize_clause, with_period,
+    abbreviated_sentence_list, capitalize_clause, capitalize_unless_name, pluralize,
+    uncapitalize_clause, with_period,
 };
 use crate::document::statement::Statement;
 
@@ -131,6 +132,11 @@ impl RiskBlock {
             fix: Vec::new(),
             acceptance: None,
         }
+    }
+
+    /// Capitalizes the effect, unless it starts with one of the names that it is about.
+    pub(crate) fn about<'a>(self, names: impl IntoIterator<Item = &'a str>) -> Self {
+        Self { effect: capitalize_unless_name(&self.effect, names), ..self }
     }
 
     pub(crate) fn note(effect: impl Into<String>) -> Self {
