@@ -131,7 +131,9 @@ fn caption(doc: &DrainPreflight) -> Vec<String> {
             "{names} {is} cordoned already. If you did not do that, find out who did"
         ));
     }
-    if doc.risks.iter().any(|risk| risk.cause == Cause::NoRoom) {
+    // The block of a PDB names the other cordon itself.
+    let is_stated = doc.risks.first().is_some_and(|risk| risk.cause == Cause::BlockingBudget);
+    if !is_stated && doc.risks.iter().any(|risk| risk.cause == Cause::NoRoom) {
         let other = doc.findings.iter().find(|finding| finding.code == Code::AnotherNodeCordoned);
         lines.extend(other.map(|finding| finding.message.clone()));
     }
