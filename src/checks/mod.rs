@@ -59,6 +59,7 @@ pub(crate) fn new_finding(
         fix: None,
         stays_up: false,
         is_minor: false,
+        is_probe_ignored: false,
         waits_by_design: false,
         is_covered: false,
         is_about_unread_lists: false,

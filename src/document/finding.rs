@@ -309,6 +309,9 @@ pub struct Finding {
     /// Whether it is so common and harmless that only `-o wide` shows it.
     #[serde(skip)]
     pub is_minor: bool,
+    /// For `probe-missing`: whether there is a probe, but a Service ignores it.
+    #[serde(skip)]
+    pub is_probe_ignored: bool,
     /// Whether a replica waits for a node of its own, as the recommended settings intend.
     #[serde(skip)]
     pub waits_by_design: bool,

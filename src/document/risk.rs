@@ -99,7 +99,7 @@ const fn title_of_code(code: Code) -> &'static str {
         Code::ApiServiceUnserved => "an API is down",
         Code::ServiceUnserved | Code::ServiceLosesEndpoints => "a Service is down",
         Code::LocalTrafficDropped => "requests are dropped",
-        Code::ProbeMissing => "no readiness probe",
+        Code::ProbeMissing => "gets requests too early",
         Code::PreStopMissing => "no preStop hook",
         Code::HostPortCollision | Code::SurgePortCollision => "host port is in use",
         Code::PdbMissing => "no PDB",

@@ -263,9 +263,13 @@ fn ignored_probe(key: &WorkloadKey, slow: Option<String>, service: &Service) -> 
         "Service {name} has publishNotReadyAddresses, so requests may fail until a new pod of {} listens",
         key.name
     );
-    Finding { message, ..missing_probe(key, slow, Some(format!("Service {name}"))) }
-        .with_consequence("a new pod gets requests as soon as it has an address")
-        .with_remedy(Remedy::new(format!("remove publishNotReadyAddresses from Service {name}")))
+    Finding {
+        message,
+        is_probe_ignored: true,
+        ..missing_probe(key, slow, Some(format!("Service {name}")))
+    }
+    .with_consequence("a new pod gets requests as soon as it has an address")
+    .with_remedy(Remedy::new(format!("remove publishNotReadyAddresses from Service {name}")))
 }
 
 fn missing_hook(key: &WorkloadKey, spec: &PodSpec, sender: &str) -> Finding {
