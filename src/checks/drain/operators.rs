@@ -14,7 +14,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::fixes::repair;
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
-use crate::kubernetes::health;
+use crate::kubernetes::{eviction, health};
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::model::Budget;
 use crate::simulation::eviction::state::PodFate;
@@ -308,6 +308,11 @@ fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
                 1 => ". The other one stays Ready".to_owned(),
                 several => format!(". The other {several} stay Ready"),
             };
+            let mut consequence = info.describe_loss().to_string();
+            let budgets = context.snapshot.budgets.loaded_in_namespace(&pod.metadata.namespace);
+            if budgets.iter().any(|budget| eviction::selects(budget, pod)) {
+                consequence.push_str(". Its PDB can block the next drain until it is Ready");
+            }
             let mut finding = new_finding(
                 Code::ReplicaNeverReady,
                 Severity::AtRisk,
@@ -319,10 +324,7 @@ fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
                 ),
             )
             .with_evidence(vec![info.describe_recreation()])
-            .with_consequence(format!(
-                "{}. Its PDB blocks the next drain until it is Ready",
-                info.describe_loss()
-            ))
+            .with_consequence(consequence)
             .with_remedy(first_step_remedy(context.kubectl, &info).after_drain());
             finding.node = pod.node().map(str::to_owned);
             Some(finding)
