@@ -91,9 +91,12 @@ impl view::ViewContent for BudgetRows {
 
     fn hints(doc: &BudgetView) -> Vec<String> {
         let mut hints = Vec::new();
-        let names: Vec<String> =
-            unprotected(doc).map(|finding| finding.object.name.clone()).collect();
-        if names.len() > usize::from(count_single_replicas(doc) == 0) {
+        // A platform may own the PDBs of a workload, which then has no fix.
+        let fixable = unprotected(doc).filter(|finding| finding.fix.is_some());
+        let names: Vec<String> = fixable.map(|finding| finding.object.name.clone()).collect();
+        let has_step = count_single_replicas(doc) == 0
+            && unprotected(doc).next().is_some_and(|first| first.fix.is_some());
+        if names.len() > usize::from(has_step) {
             hints.push(format!("-o wide has a PDB for {}", abbreviated_sentence_list(&names, 2)));
         }
         if doc.elsewhere > 0 {
