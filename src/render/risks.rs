@@ -86,8 +86,10 @@ fn side_effect(problem: &Problem) -> Option<&'static str> {
         }
         _ if blocks(problem) => pick("blocks the drain", "may block the drain"),
         (Code::LocalData, _) => pick("loses data", "may lose data"),
-        (Code::WebhookUnserved | Code::ConversionWebhookUnserved, _) => Some("webhook is down"),
-        (Code::ApiServiceUnserved, _) => Some("API is down"),
+        (Code::WebhookUnserved | Code::ConversionWebhookUnserved, _) => {
+            pick("webhook is down", "webhook may be down")
+        }
+        (Code::ApiServiceUnserved, _) => pick("API is down", "API may be down"),
         (Code::SingleReplica | Code::FailureOutage | Code::FailureStaysDown, class) => {
             match class {
                 HarmClass::Platform => Some("stops GPUStack"),
@@ -122,7 +124,10 @@ pub(super) fn effect(finding: &Finding) -> String {
         (Code::SingleReplica, HarmClass::Platform, _) => {
             ("down for minutes", "may be down for minutes")
         }
-        (.., Some(time)) => return format!("down {}", time.format_short()),
+        (.., Some(time)) => {
+            let may = if finding.certainty == Certainty::Certain { "" } else { "may be " };
+            return format!("{may}down {}", time.format_short());
+        }
         _ => ("goes down", "may go down"),
     };
     (if finding.certainty == Certainty::Certain { certain } else { possible }).to_owned()

@@ -24,7 +24,7 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::WebhookDown => "its webhooks are down",
         Code::ApiServiceDown => "its API is down",
         Code::NodeNotReady => "is NotReady",
-        Code::NodeUnhealthy => "has no network",
+        Code::NodeUnhealthy => "reports a fault",
         Code::PdbHoldsPods => "its PDB holds drains",
         Code::StuckTerminating => "stays Terminating",
         Code::BelowHaReplicas => "has one replica",
@@ -32,9 +32,10 @@ fn describe_unmet(check: &VerifyCheck) -> String {
         Code::TooFewNodes => "has too few nodes",
         Code::SpreadWithoutSelector | Code::SpreadNotEnforced => "not kept apart",
         Code::SpreadSkewed => "replicas are spread unevenly",
-        Code::PdbMissing => "has no PDB",
+        Code::PdbMissing => "no PDB protects it",
         Code::PdbNeverAllows => "its PDB never allows an eviction",
-        Code::PdbSelectsNothing | Code::PdbSelectsOthers => "its PDB selects the wrong pods",
+        Code::PdbSelectsNothing => "its PDB selects no pod",
+        Code::PdbSelectsOthers => "its PDB selects other pods, too",
         Code::PdbOverlap => "several PDBs select its pods",
         Code::PdbStatusUncomputable | Code::PdbStale | Code::HpaBudget => {
             "its PDB can block a drain"
