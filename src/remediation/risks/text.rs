@@ -105,6 +105,16 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> Statement
         statement.effect.push_str(&format!(". The API of {} is down, too", lead.subject.name));
     }
 
+    // A routine drain is far more likely than the failure that makes the worse headline.
+    let is_unsafe_drain = |problem: &Problem| {
+        problem.event == EventKind::Drain && problem.node == lead.node && problem.is_unsafe()
+    };
+    if let (EventKind::NodeFailure, Some(node)) = (lead.event, &lead.node)
+        && first.problems.iter().any(is_unsafe_drain)
+    {
+        statement.effect.push_str(&format!(". A drain of {node} is unsafe, too"));
+    }
+
     let others = others.iter().map(|hazard| sharing::closest_problem(hazard, lead));
     let mut others: Vec<&Problem> = others.collect();
     if let Some(shared) = sharing::describe_together(lead, &mut others, occasion) {
