@@ -41,6 +41,9 @@ pub(super) fn listing(doc: &DrainPreflight, wide: bool) -> Listing {
     let mut table = Table::new(&["WORKLOAD", "READY", "DOWN FOR", "REPLACEMENT"], 2)
         .optional(if wide { &[] } else { &["REPLACEMENT"] })
         .limited("workload", wide);
+    // A narrow terminal drops the replacements, but must still show what blocks the drain.
+    let mut narrow =
+        Table::new(&["WORKLOAD", "READY", "DOWN FOR", "EFFECT"], 2).limited("workload", wide);
     for (key, row) in &rows {
         let mut name = key.name.clone();
         if counts[&(&key.namespace, &key.name)] > 1 {
@@ -77,13 +80,20 @@ pub(super) fn listing(doc: &DrainPreflight, wide: bool) -> Listing {
                 |ready| format!("{} -> {}", ready.before, ready.lowest),
             )),
             Cell::new(length),
-            replacement_cell(row),
         ];
-        table.push(cells, Vec::new());
-        table.grade_last(
-            severity.map(Severity::verdict).or(is_known.then_some(Verdict::Safe)),
-            false,
-        );
+        let verdict = severity.map(Severity::verdict).or(is_known.then_some(Verdict::Safe));
+        let blocker = row.pod.and_then(|pod| blocker_cell(doc, pod));
+        let last_cells = [
+            (&mut table, blocker.clone().unwrap_or_else(|| replacement_cell(row))),
+            (&mut narrow, blocker.unwrap_or_else(|| Cell::new("-"))),
+        ];
+        for (table, last) in last_cells {
+            table.push([cells.clone(), vec![last]].concat(), Vec::new());
+            table.grade_last(verdict, false);
+        }
+    }
+    if !wide && doc.evictions.iter().any(|pod| blocker_cell(doc, pod).is_some()) {
+        table = table.or_if_narrow(narrow);
     }
 
     let mut legend = Vec::new();
@@ -118,7 +128,14 @@ fn caption(doc: &DrainPreflight) -> Vec<String> {
         if doc.removed_pods().count() > 0 {
             let finishes = doc.drain.certainly_finishes() && doc.header.provided.is_none();
             let start = if finishes { "The drain finishes, and" } else { "The drain" };
-            lines.push(format!("{start} {}", describe_evictions(doc)));
+            let stuck = doc.evictions.iter().filter(|pod| {
+                pod.action == PodAction::Stuck && pod.certainty == Certainty::Certain
+            });
+            let rest = match stuck.count() {
+                0 => String::new(),
+                count => format!(", and cannot remove {count} more"),
+            };
+            lines.push(format!("{start} {}{rest}", describe_evictions(doc)));
         }
         lines.extend_from_slice(&doc.avoided_traps);
     }
@@ -183,26 +200,28 @@ fn rank_fate(pod: &EvictionRow) -> (bool, bool, bool) {
     )
 }
 
-fn replacement_cell(row: &Row<'_>) -> Cell {
-    let Some(pod) = row.pod else { return Cell::new("-") };
+/// Describes a pod that the drain cannot remove.
+fn blocker_cell(doc: &DrainPreflight, pod: &EvictionRow) -> Option<Cell> {
+    let lacks_budgets =
+        doc.not_assessed.iter().any(|gap| gap.absent_kind == Some("PodDisruptionBudget"));
     let (certain, possible) = match pod.action {
-        PodAction::Stuck => ("old pod blocks the drain", "old pod may block the drain"),
+        PodAction::Stuck if lacks_budgets => ("blocks the drain", "PDBs not read"),
+        PodAction::Stuck => ("blocks the drain", "may block the drain"),
         PodAction::Fail => ("eviction fails", "eviction may fail"),
         PodAction::Refuse => ("eviction is refused", "eviction may be refused"),
-        _ => {
-            let cell = evictions::tinted_replacement(&pod.replacement, false);
-            let is_pending = pod.replacement.outcome == ReplacementOutcome::Pending
-                && pod.replacement.certainty == Certainty::Certain;
-            let returns = row.loss.is_some_and(|loss| loss.after_uncordon.least >= loss.before);
-            return if is_pending && returns {
-                Cell::new("Pending until uncordon").tinted(cell.tint)
-            } else {
-                cell
-            };
-        }
+        _ => return None,
     };
-    Cell::new(if pod.certainty == Certainty::Certain { certain } else { possible })
-        .tinted(Some(Tint::Bad))
+    let text = if pod.certainty == Certainty::Certain { certain } else { possible };
+    Some(Cell::new(text).tinted(Some(Tint::Bad)))
+}
+
+fn replacement_cell(row: &Row<'_>) -> Cell {
+    let Some(pod) = row.pod else { return Cell::new("-") };
+    let cell = evictions::tinted_replacement(&pod.replacement, false);
+    let is_pending = pod.replacement.outcome == ReplacementOutcome::Pending
+        && pod.replacement.certainty == Certainty::Certain;
+    let returns = row.loss.is_some_and(|loss| loss.after_uncordon.least >= loss.before);
+    if is_pending && returns { Cell::new("Pending until uncordon").tinted(cell.tint) } else { cell }
 }
 
 fn describe_length(loss: &WorkloadLoss) -> String {

@@ -189,6 +189,9 @@ impl Table {
     pub(crate) fn show_another_row(&mut self) -> bool {
         let omits_rows = self.omits_rows();
         self.limit.iter_mut().for_each(|(limit, _)| *limit += 1);
+        if let Some(narrow) = &mut self.narrow {
+            narrow.show_another_row();
+        }
         omits_rows
     }
 
