@@ -224,8 +224,14 @@ fn leaderless_finding(
     lease: ObjectRef,
 ) -> Finding {
     let message = format!("{} has no leader", state.key.name);
-    new_finding(code, severity, Certainty::Certain, lease, message)
-        .with_consequence("its controllers do nothing")
+    let mut consequence = "its controllers do nothing".to_owned();
+    // `leases` reads no webhooks, but these components serve theirs from the same pods.
+    if state.ready == 0
+        && matches!(state.component(), Some(ComponentId::Kueue | ComponentId::Worker))
+    {
+        consequence.push_str(". Its webhooks are down, too, so the API server may reject new pods");
+    }
+    new_finding(code, severity, Certainty::Certain, lease, message).with_consequence(consequence)
 }
 
 fn explain(state: &WorkloadState<'_, '_>, cause: &RootCause, mut finding: Finding) -> Finding {
