@@ -224,10 +224,8 @@ pub(crate) fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
 
 fn explain_empty_selection(analysis: &PdbAnalysis<'_>) -> &'static str {
     match &analysis.budget.spec.selector {
-        None => "it selects no pod: it has no selector",
-        Some(_) => {
-            "it selects no pod: no pod and no workload's template has the labels of its selector"
-        }
+        None => "it has no selector",
+        Some(_) => "no pod has the labels of its selector",
     }
 }
 
@@ -382,7 +380,8 @@ pub(crate) fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             },
             format!("PDB {} selects no pod", meta.name),
         )
-        .with_fact(explain_empty_selection(analysis).to_owned())
+        .with_fact(explain_empty_selection(analysis))
+        .because(explain_empty_selection(analysis))
         .with_consequence("the pods that it was written for are not protected")
         .with_remedy(new_remedy(
             "give it the labels of the pods that it should protect, or delete it",
