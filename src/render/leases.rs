@@ -155,13 +155,23 @@ fn holder_table(doc: &LeaseStatus, by_holder: bool) -> Table {
     };
     for group in groups {
         let Some(oldest) = group.iter().max_by_key(|lease| lease.age_seconds) else { continue };
-        let (holder, node, tint) = holder_cells(oldest);
+        let (mut holder, mut node, tint) = holder_cells(oldest);
+        let mut notes = row_notes(oldest, false);
+        // The identity of a holder that is gone helps nobody.
+        if oldest.holder.is_none()
+            && let (Some(true), Some(age)) = (oldest.stale, oldest.age_seconds)
+        {
+            let name = oldest.component.as_ref().and_then(|own| own.rsplit('/').next());
+            let leaderless = format!("no leader for {}", format_duration(age));
+            holder = name.map_or(leaderless.clone(), |name| format!("{name}: {leaderless}"));
+            "-".clone_into(&mut node);
+            notes.retain(|note| Some(note) != oldest.holder_unknown.as_ref());
+        }
         let mut cells = vec![
             Cell::new(holder).tinted(tint),
             Cell::new(node),
             standby_cell(oldest, MAX_LISTED_NAMES),
         ];
-        let mut notes = row_notes(oldest, false);
         if by_holder {
             cells.push(Cell::new(group.len().to_string()));
             if healthy_holder(oldest).is_none() {
