@@ -261,10 +261,11 @@ fn list_nodes(component: &ComponentPlacement) -> Vec<String> {
     replicas
         .sort_by_key(|replica| (replica.node.is_none(), replica.node.as_deref(), replica.state));
     for replica in replicas {
-        let mut place = replica.node.clone().unwrap_or_else(|| "-".to_owned());
-        if replica.state != ReplicaState::Ready {
-            place = format!("{place}({})", replica.state.as_str());
-        }
+        let place = match &replica.node {
+            Some(node) if replica.state == ReplicaState::Ready => node.clone(),
+            Some(node) => format!("{node}({})", replica.state.as_str()),
+            None => format!("({})", replica.state.as_str()),
+        };
         // If the leader's node is known but its pod is not, mark the node.
         let leads = !replica.leads.is_empty()
             || replica.node.as_ref().is_some_and(|node| {

@@ -22,7 +22,7 @@ pub(crate) const EMPTY_CELL: &str = "<none>";
 pub(crate) const MIN_ROWS: usize = 12;
 
 /// The least width at which a column of sentences wraps.
-const MIN_WRAPPED_WIDTH: usize = 24;
+const MIN_WRAPPED_WIDTH: usize = 18;
 
 const COLUMN_GAP: usize = 3;
 const INDENT: usize = 3;

@@ -18,7 +18,7 @@ const COLUMN_GAP: usize = 3;
 /// Maximum width of the grid in the terminal. Longer rows are hard to follow.
 const MAX_WIDTH: usize = 160;
 /// Minimum width of the last column in the terminal.
-const MIN_EFFECT_WIDTH: usize = 20;
+const MIN_EFFECT_WIDTH: usize = EFFECT_HEADER.len();
 /// Maximum number of replicas in a cell that are drawn one by one in text.
 const MAX_TEXT_MARKS: usize = 4;
 /// Maximum number of replicas in a cell that are drawn one by one in HTML.
