@@ -4,7 +4,6 @@ use crate::document::action::PlanCommand;
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::cure_step::CureStep;
-use crate::document::downtime::sorted_by_harm;
 use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Finding, ObjectRef, Severity, Verdict};
@@ -158,14 +157,19 @@ pub(super) fn describe_preparation(plan: &Plan) -> String {
     format!("first {}", steps.join(", and "))
 }
 
-/// Names the workloads that go down in a step, if its cell only counts them.
-fn describe_outages(step: &PlanStep) -> Option<String> {
+/// Returns the cell for the outages of a step, and a note that names them if the cell only counts.
+fn describe_outages(step: &PlanStep, wide: bool) -> (String, Option<String>) {
     const MAX_NAMED_OUTAGES: usize = 12;
-    let outages = sorted_by_harm(&step.down);
-    let names: Vec<String> =
-        outages.iter().map(|down| down.subject.name_among(&step.down)).collect();
-    (names.len() > 1)
-        .then(|| format!("all outages: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES)))
+    let names = each::name_outages(&step.down);
+    if names.is_empty() || step.verdict == Verdict::Unknown {
+        return ("-".to_owned(), None);
+    }
+    let harmless = if step.verdict == Verdict::Safe && !step.accepted { ", harmless" } else { "" };
+    if wide || names.len() == 1 {
+        return (format!("{}{harmless}", names.join(", ")), None);
+    }
+    let note = format!("down: {}", abbreviated_list(&names, MAX_NAMED_OUTAGES));
+    (format!("{}{harmless}", pluralize(names.len(), "workload")), Some(note))
 }
 
 fn blocked_table(nodes: &[BlockedNode], wide: bool) -> Table {
@@ -327,10 +331,8 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
     table = table.optional(optional).limited("step", wide);
     let worst = doc.steps.iter().rev().max_by_key(|step| step.verdict).map(|step| step.number);
     for step in &doc.steps {
-        let mut notes = step_notes(doc, step, wide);
-        if !wide && step.verdict != Verdict::Unknown {
-            notes.splice(0..0, describe_outages(step));
-        }
+        let (down, names) = describe_outages(step, wide);
+        let notes = names.into_iter().chain(step_notes(doc, step, wide)).collect();
         table.push(
             vec![
                 Cell::new(step.number.to_string()),
@@ -341,13 +343,7 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
                 Cell::new(step.pending_pods.to_string()),
                 Cell::new(if wide { step.leaders.len().to_string() } else { "-".to_owned() }),
                 Cell::new(step_duration(step)),
-                Cell::new(match each::list_outages(&step.down, wide) {
-                    none if none.is_empty() || step.verdict == Verdict::Unknown => "-".to_owned(),
-                    names if step.verdict == Verdict::Safe && !step.accepted => {
-                        format!("{names}, harmless")
-                    }
-                    names => names,
-                }),
+                Cell::new(down),
             ],
             notes,
         );

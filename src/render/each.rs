@@ -257,16 +257,20 @@ fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
     }
 }
 
-/// Lists the workloads that have no Ready pod at some point, worst first. Without `wide`, names
-/// only the worst and counts the rest.
-pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
+/// Names the workloads that have no Ready pod at some point, worst first, each with its duration.
+pub(super) fn name_outages(all: &[Downtime]) -> Vec<String> {
     let outages = sorted_by_harm(all).into_iter().filter(|downtime| {
         matches!(
             downtime.kind,
             OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod | OutageKind::ModelUnavailable
         )
     });
-    let names = Vec::from_iter(outages.map(|down| name_with_duration(down, all)));
+    outages.map(|down| name_with_duration(down, all)).collect()
+}
+
+/// Lists those workloads. Without `wide`, names only the worst and counts the rest.
+pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
+    let names = name_outages(all);
     match names.as_slice() {
         [worst, others @ ..] if !wide && !others.is_empty() => {
             format!("{worst} and {} more", others.len())
