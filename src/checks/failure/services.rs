@@ -248,11 +248,13 @@ fn service_finding(
     let object = object_ref("Service", &backend.namespace, &backend.name);
     let lasting = if lasting == Frequency::Never { lasting } else { Frequency::Sometimes };
     let message = describe_outage(&title, lasting, downtime);
+    let fact = match context.failure.lost_endpoints[id].pods.as_slice() {
+        [only] => format!("its only pod is on {}", model.node_of(&model.candidates[*only])),
+        _ => "it selects no pod on another node".to_owned(),
+    };
     let finding =
         new_finding(Code::ServiceUnserved, Severity::AtRisk, Certainty::Possible, object, message)
-            .with_fact(
-                "it selects only pods on the failed nodes, although their workload has others",
-            )
+            .with_fact(fact)
             .with_consequence("connections to it fail, unless an operator points it to another pod")
             .with_remedy(remedy);
     Some(finding)
