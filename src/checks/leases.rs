@@ -341,8 +341,10 @@ fn collect_gaps(
     requires_all_leases: bool,
 ) -> BTreeSet<Gap> {
     let snapshot = facts.snapshot;
-    let mut gaps =
-        BTreeSet::from_iter(install_lookup_gap(snapshot, install).filter(|_| facts.only.is_none()));
+    let mut gaps = BTreeSet::new();
+    if facts.only.is_none() {
+        gaps.extend(install_lookup_gap("the leases", snapshot, install));
+    }
     if let Err(missing) = snapshot.nodes.all() {
         gaps.insert(
             Gap::unread(

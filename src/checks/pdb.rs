@@ -38,7 +38,7 @@ pub fn assess(
     let mut gaps = find_gaps(snapshot, facts.budgets());
     // The PDBs of one namespace do not depend on where GPUStack is.
     if request.only.is_none() {
-        gaps.extend(install_lookup_gap(snapshot, install));
+        gaps.extend(install_lookup_gap("which workloads need a PDB", snapshot, install));
     }
 
     let header = build_header("BudgetStatus", snapshot, install);

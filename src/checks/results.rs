@@ -71,13 +71,14 @@ impl ViewOptions {
 }
 
 /// Returns a gap if no install was found and Deployments could not be listed, because GPUStack may
-/// then be installed with none of its components checked.
+/// then be installed with none of its components checked. `what` is the subject of the view.
 pub(crate) fn install_lookup_gap(
+    what: &str,
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
 ) -> Option<Gap> {
     let missing = snapshot.deployments.all().err().filter(|_| install.is_none())?;
-    Some(Gap::unread("which components of GPUStack there are", &missing).decisive())
+    Some(Gap::unread(what, &missing).decisive())
 }
 
 /// Builds the informational finding for a cluster without GPUStack.

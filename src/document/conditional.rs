@@ -47,7 +47,7 @@ impl ConditionalResult {
 
     /// Describes the conditions, and what goes wrong even if they hold.
     pub fn describe(&self) -> String {
-        let even = self.why.as_ref().map(|why| format!(". Even then, {why}"));
+        let even = self.why.as_ref().map(|why| format!(". In the best case, {why}"));
         format!("provided that {}{}", self.describe_conditions(), even.unwrap_or_default())
     }
 

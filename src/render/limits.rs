@@ -67,8 +67,7 @@ impl Answer<'_> {
             && provided.verdict != Verdict::Safe
             && self.counted_risks().all(|risk| risk.severity == Severity::Unknown)
         {
-            let start = if self.unknown.is_some() { "Even then" } else { "Even at best" };
-            statement.effect.push_str(&format!(". {start}, {harm}"));
+            statement.effect.push_str(&format!(". In the best case, {harm}"));
         }
         Some(statement)
     }
@@ -137,7 +136,8 @@ fn describe_gaps(gaps: Vec<&NotAssessed>, wide: bool) -> Vec<Gap> {
     }
 
     for (gap, others) in groups.iter_mut().filter(|(_, others)| *others > 0) {
-        gap.what.push_str(&format!(" (and {})", pluralize(*others, "related fact")));
+        let others = pluralize(*others, "other check");
+        gap.why.push_str(&format!(". That also prevents {others}, which -o wide names"));
     }
     groups.into_iter().map(|(gap, _)| gap).collect()
 }
@@ -206,11 +206,12 @@ mod tests {
             absent_kind: None,
         };
         let gaps = [gap("a", "forbidden"), gap("b", "timed out"), gap("c", "forbidden")];
-        let subjects = |wide| {
+        let reasons = |wide| {
             let described = describe_gaps(gaps.iter().collect(), wide);
-            described.into_iter().map(|gap| gap.what).collect::<Vec<_>>()
+            described.into_iter().map(|gap| gap.why).collect::<Vec<_>>()
         };
-        assert_eq!(subjects(false), ["a (and 1 related fact)", "b"]);
-        assert_eq!(subjects(true), ["a", "b", "c"]);
+        let merged = "forbidden. That also prevents 1 other check, which -o wide names";
+        assert_eq!(reasons(false), [merged, "timed out"]);
+        assert_eq!(reasons(true), ["forbidden", "timed out", "forbidden"]);
     }
 }

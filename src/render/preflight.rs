@@ -1,5 +1,7 @@
 //! Renders the result of `drain-preflight`.
 
+use std::collections::BTreeSet;
+
 use crate::document::codes::Code;
 use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Certainty, Finding};
@@ -97,7 +99,23 @@ fn describe_unknown(doc: &DrainPreflight) -> Option<String> {
     };
     let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
     let start = describe_outcome(&doc.nodes, outcome, provided.certainty);
-    Some(format!("{start}, provided that {}", provided.describe_conditions()))
+    match unread_blockers(doc) {
+        Some(blockers) if outcome == DrainOutcome::Finishes => {
+            Some(format!("{start}, unless {blockers} blocks it"))
+        }
+        _ => Some(format!("{start}, provided that {}", provided.describe_conditions())),
+    }
+}
+
+/// Names what could block the drain, if the files lack the PDBs, and at most some pods besides.
+fn unread_blockers(doc: &DrainPreflight) -> Option<&'static str> {
+    let decisive = doc.not_assessed.iter().filter(|gap| gap.affects_verdict);
+    let kinds: BTreeSet<&str> = decisive.map(|gap| gap.absent_kind).collect::<Option<_>>()?;
+    match kinds.into_iter().collect::<Vec<_>>()[..] {
+        ["PodDisruptionBudget"] => Some("a PDB"),
+        ["Pod", "PodDisruptionBudget"] => Some("a PDB or an unread pod"),
+        _ => None,
+    }
 }
 
 /// Says how the drain ends, unless its first risk does, or it finishes despite a risk.
