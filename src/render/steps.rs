@@ -7,6 +7,7 @@ use crate::document::finding::Severity;
 use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::risk::{Cure, Risk};
 use crate::document::script::Script;
+use crate::text::split_chain;
 
 use super::answer::Answer;
 use super::options::PageOptions;
@@ -219,7 +220,9 @@ pub(super) fn generate_step(effect: &str, options: &PageOptions) -> Option<Step>
 /// Joins commands with `&&`, because a shell otherwise continues a pasted block after a failure.
 pub(super) fn chain(commands: &[PlanCommand], drain: Option<&String>) -> Vec<String> {
     let lines = commands.iter().map(|command| (command.to_string(), command.is_manual()));
-    let lines: Vec<_> = lines.chain(drain.map(|line| (line.clone(), false))).collect();
+    // The drain of several nodes is a chain itself.
+    let drains = drain.into_iter().flat_map(|line| split_chain(line));
+    let lines: Vec<_> = lines.chain(drains.map(|line| (line, false))).collect();
     let last = lines.iter().rposition(|(_, is_manual)| !is_manual);
     let joined = lines.into_iter().enumerate().map(|(index, (line, is_manual))| {
         if is_manual || Some(index) == last { line } else { format!("{line} &&") }

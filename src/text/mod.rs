@@ -215,7 +215,8 @@ fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
             Some(part)
                 if joins_previous
                     && (width(part) + 1 + width(argument) <= columns
-                        || width(argument) > columns) =>
+                        || width(argument) > columns
+                        || argument == "&&" && width(part) > columns) =>
             {
                 part.push(' ');
                 part.push_str(argument);
@@ -225,6 +226,12 @@ fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
         after_flag = is_flag && !argument.contains('=');
     }
     parts
+}
+
+/// Splits a line at each `&&` that is not quoted.
+pub(crate) fn split_chain(line: &str) -> Vec<String> {
+    let arguments = split_arguments(line);
+    arguments.split(|argument| *argument == "&&").map(|command| command.join(" ")).collect()
 }
 
 /// Splits a command into its arguments, keeping quotes and backslashes as written.
@@ -266,6 +273,11 @@ mod tests {
     fn wrapping_keeps_a_flag_with_its_value_and_a_number_with_its_unit() {
         assert_eq!(wrap("use -o wide", 8), ["use", "-o wide"]);
         assert_eq!(wrap("(about 5 s).", 9), ["(about", "5 s)."]);
+    }
+
+    #[test]
+    fn a_chain_is_split_only_outside_of_quotes() {
+        assert_eq!(split_chain("echo 'a && b' && read -r _"), ["echo 'a && b'", "read -r _"]);
     }
 
     #[test]

@@ -109,7 +109,8 @@ fn duplicate_commands(page: &str) -> Vec<String> {
     let (mut seen, mut problems) = (BTreeSet::new(), Vec::new());
     for (index, line) in lines.iter().enumerate() {
         // Each node's block of commands is self-contained, so it may repeat earlier ones.
-        if line.starts_with("To drain ") || line.starts_with("To let the drain of ") {
+        let starts = ["To drain ", "To let the drain of ", "echo 'Work on "];
+        if starts.iter().any(|start| line.starts_with(start)) {
             seen.clear();
         }
         let fix = match line.strip_prefix("fix: ") {
