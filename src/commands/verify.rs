@@ -30,7 +30,10 @@ use crate::commands::reading::views::{self, ReadSpec};
 #[command(
     after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 unknown, or \
         the cluster or a file cannot be read.",
-    mut_arg("fail_on", |arg| arg.value_parser(fail_on_except(&[FailOn::Blocked]))),
+    mut_arg("fail_on", |arg| {
+        arg.value_parser(fail_on_except(&[FailOn::Blocked]))
+            .help("Threshold: at-risk, unsafe, new or never")
+    }),
     mut_arg("since", |arg| arg.conflicts_with("watch")),
     mut_arg("metrics_to", |arg| arg.conflicts_with("watch")),
 )]

@@ -337,7 +337,12 @@ fn format_help(arg: &Arg) -> String {
     let mut help = help.replace("\n\n", ". ").trim_end_matches('.').to_owned();
     let values = arg.get_possible_values().into_iter().filter(|it| !it.is_hide_set());
     let values: Vec<String> = values.map(|value| value.get_name().to_owned()).collect();
-    if !listed.is_empty() || !values.is_empty() && !arg.is_hide_possible_values_set() {
+    let unnamed = values.iter().filter(|value| !help.contains(value.as_str())).count();
+    if help.starts_with("Print as ") {
+        // The short help has room only for the common formats.
+        help = format!("Print as {}", values.join(", "));
+    } else if unnamed > 0 && (!listed.is_empty() || !arg.is_hide_possible_values_set()) {
+        assert_eq!(unnamed, values.len(), "`{help}` names only some of {values:?}");
         write!(help, " ({})", values.join(", ")).unwrap();
     }
     let defaults = arg.get_default_values();

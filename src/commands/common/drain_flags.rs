@@ -52,7 +52,7 @@ pub struct KubectlDrainFlags {
     #[arg(long, value_name = "SELECTOR")]
     pub pod_selector: Option<String>,
 
-    /// Drain nothing. With =server, also ask the API server
+    /// Only predict. With =server, also ask the API server
     ///
     /// The API server then tries each eviction and each replacement, and stores nothing.
     /// By default, only GPUStack's webhooks get a dry run of a pod. With =none, no dry run is sent,
