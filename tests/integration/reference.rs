@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{Arg, Command};
 use gpustack_ha::catalog::drainers::{
@@ -12,6 +12,7 @@ use gpustack_ha::catalog::drainers::{
     TimeoutSource,
 };
 use gpustack_ha::cli::help;
+use gpustack_ha::document::codes::Code;
 
 use crate::support::switches;
 
@@ -63,23 +64,75 @@ fn the_page_of_drainers_is_current() {
 fn the_page_of_codes_is_current() {
     let output = crate::snapshot::run_binary(&["explain", "-o", "json"]);
     let document: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-    let mut rows = Vec::new();
+    let (mut rows, sources) = (Vec::new(), read_sources(Path::new("src")));
     for entry in document["codes"].as_array().unwrap() {
         let [code, meaning] = ["code", "meaning"].map(|field| entry[field].as_str().unwrap());
         let severities: Vec<String> = serde_json::from_value(entry["severities"].clone()).unwrap();
         rows.push(format!(
-            "| [`{code}`](../src/document/explain/{code}.md) | {} | {meaning} |\n",
-            severities.join(", ")
+            "| [`{code}`](../src/document/explain/{code}.md) | {} | {meaning} | {} |\n",
+            severities.join(", "),
+            link_sources(code, &sources)
         ));
     }
     rows.sort();
 
     let head = "# Finding codes\n\nEach code links to its rules, an example and its fix. `kubectl gpustack-ha explain CODE` prints the same text.\n\
-        This page is generated from that command.\n\n| code | severity | meaning |\n|---|---|---|\n";
+        This page is generated from that command. The last column has the files that raise the code.\n\n\
+        | code | severity | meaning | source |\n|---|---|---|---|\n";
     assert_up_to_date(&BTreeMap::from([(
         docs_path("codes.md"),
         [head, &rows.concat()].concat().into_bytes(),
     )]));
+}
+
+/// Returns the path and the code of each Rust file, without its tests and its whitespace.
+fn read_sources(folder: &Path) -> BTreeMap<PathBuf, String> {
+    let mut sources = BTreeMap::new();
+    for entry in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)).unwrap() {
+        let entry = entry.unwrap();
+        let path = folder.join(entry.file_name());
+        if path.file_stem().is_some_and(|name| name == "tests") {
+            continue;
+        }
+        if entry.path().is_dir() {
+            sources.extend(read_sources(&path));
+        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            let text = fs::read_to_string(entry.path()).unwrap();
+            let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+            sources.insert(path, code.split_whitespace().collect());
+        }
+    }
+    sources
+}
+
+/// Links the files that use a code as a value. A comparison or a pattern only reads it.
+fn link_sources(code: &str, sources: &BTreeMap<PathBuf, String>) -> String {
+    let variant = format!("Code::{:?}", Code::ALL.iter().find(|own| own.as_str() == code).unwrap());
+    let raises = |source: &str| {
+        source.match_indices(&variant).any(|(start, _)| {
+            let (before, after) = (&source[..start], &source[start + variant.len()..]);
+            let is_read = ["==", "!=", "|", "[", "&", ".code,"]
+                .iter()
+                .any(|mark| before.ends_with(mark))
+                || before.rsplit([';', '(', '{']).next().is_some_and(|list| list.contains("=["));
+            !is_read && after.starts_with([',', '}', ';', ')']) && !after.starts_with(")=>")
+        })
+    };
+    let mut links = Vec::new();
+    // The higher layers raise only a few codes, and name many others.
+    for layers in [&["src/checks", "src/values"][..], &["src/maintenance", "src/commands"]] {
+        for (path, source) in sources {
+            if layers.iter().any(|layer| path.starts_with(layer)) && raises(source) {
+                let name = path.strip_prefix("src").unwrap().display();
+                links.push(format!("[{name}](../{})", path.display()));
+            }
+        }
+        if !links.is_empty() {
+            break;
+        }
+    }
+    assert!(!links.is_empty(), "no file raises {code}");
+    links.join(", ")
 }
 
 fn add_man_page(pages: &mut BTreeMap<PathBuf, Vec<u8>>, command: Command, name: &str) {
