@@ -113,10 +113,12 @@ fn task(doc: &DrainPlan, step: &PlanStep) -> [Step; 2] {
     };
     let heading = format!("Step {}: drain {}", step.number, step.nodes.join(" and "));
     let undo = Step::new("After the work", [after, step.waits.clone()].concat());
-    [
-        Step::new(heading, now).with_notes(step_notes(doc, step, true)),
-        Step { is_undo: true, ..undo },
-    ]
+    let mut notes = step_notes(doc, step, true);
+    if let Some(plan) = &step.plan {
+        notes.extend(plans::costs(plan));
+        notes.extend_from_slice(&plan.side_effects);
+    }
+    [Step::new(heading, now).with_notes(notes), Step { is_undo: true, ..undo }]
 }
 
 /// Returns the steps that let the blocked nodes drain.
