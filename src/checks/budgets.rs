@@ -87,7 +87,8 @@ pub(crate) fn uncomputable_finding(
             }
         };
     budget_finding(budget, Code::PdbStatusUncomputable, severity, certainty, message)
-        .with_evidence(vec![format_threshold(budget), why.to_owned()])
+        .with_fact(format!("it has {}", format_threshold(budget)))
+        .with_fact(format!("the disruption controller reports: {why}"))
         .with_consequence("a drain hangs on any node that runs one of its pods")
         .with_remedy(remedy)
 }

@@ -376,7 +376,7 @@ mod tests {
             }
         }
         let text = render(&doc, 100, false);
-        assert!(text.contains("The drain evicts 202 pods."), "{text}");
+        assert!(text.contains("The drain evicts 202 pods, and cannot remove 1"), "{text}");
         assert!(text.contains("blocks the drain") && text.contains(" more workloads"), "{text}");
         assert_eq!(render(&doc, 200, true).matches("web-39-").count(), 10);
     }

@@ -52,6 +52,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         fix: None,
         stays_up: false,
         is_minor: false,
+        is_probe_ignored: false,
         waits_by_design: false,
         is_covered: false,
         is_about_unread_lists: false,

@@ -100,7 +100,7 @@ fn stuck_pod_finding(
     if !candidate.pod.metadata.finalizers.is_empty() {
         finding
             .evidence
-            .push(format!("finalizers: {}", candidate.pod.metadata.finalizers.join(", ")));
+            .push(format!("it is held by {}", candidate.pod.metadata.finalizers.join(", ")));
     }
     let update_hooks = update_hooks.names().into_iter();
     finding.evidence.extend(
@@ -322,7 +322,7 @@ fn delayed_finalizer_finding(
         )
         .on_node(trace.model.node_of(candidate))
         .with_evidence(vec![format!(
-            "finalizers: {}; their removal is an update of the pod",
+            "removing {} is an update of the pod",
             candidate.pod.metadata.finalizers.join(", ")
         )])
         .with_consequence("the drain takes that much longer")

@@ -50,7 +50,7 @@ pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Op
     let message = format!("a new pod of {} {verb} pods of a lower priority", key.name);
     Some(
         new_finding(Code::ReplacementPreempts, severity, certainty, workload_ref(&key), message)
-            .with_fact(format!("possible victims: {}", join_names(&victims)))
+            .with_fact(format!("the scheduler may choose {}", join_names(&victims)))
             .with_consequence("the scheduler deletes them, even against their PDBs")
             .with_remedy(Remedy::new(
                 "free room on a node first, or use --accept replacement-preempts",

@@ -267,7 +267,10 @@ fn budget_finding(
 ) -> Finding {
     let finding =
         budgets::budget_finding(analysis.budget, code, severity, Certainty::Certain, message);
-    with_release_note(analysis, finding.with_fact(format_threshold(analysis.budget)))
+    with_release_note(
+        analysis,
+        finding.with_fact(format!("it has {}", format_threshold(analysis.budget))),
+    )
 }
 
 fn with_release_note(analysis: &PdbAnalysis<'_>, finding: Finding) -> Finding {
@@ -441,7 +444,7 @@ pub(crate) fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<F
         .with_fact(format!("it guards {}", join_names(&workload_names(analysis))));
         if selects_all {
             finding.evidence.push(format!(
-                "its selector is empty ({{}}): every pod of namespace {}",
+                "its empty selector matches every pod of namespace {}",
                 meta.namespace
             ));
         }

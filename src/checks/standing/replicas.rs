@@ -44,7 +44,7 @@ pub(crate) fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 workload.key.name
             ),
         )
-        .with_evidence(vec!["replicas: 1".to_owned()])
+        .with_evidence(vec!["its spec asks for 1 replica".to_owned()])
         .with_consequence(match info.loss {
             LossImpact::ApiRequests => {
                 "its webhooks and APIs are down until it runs on another node, which takes \

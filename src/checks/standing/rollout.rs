@@ -151,7 +151,7 @@ pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> 
                 workload.key.name
             ),
         )
-        .with_evidence(vec!["strategy.type: Recreate".to_owned()])
+        .with_evidence(vec!["its strategy is Recreate".to_owned()])
         .with_consequence(match served {
             true => {
                 "during every upgrade its webhooks and APIs are down until a new replica is Ready"

@@ -112,7 +112,7 @@ pub(super) fn describe(hazards: &[&Hazard], occasion: Occasion<'_>) -> Statement
     if let (EventKind::NodeFailure, Some(node)) = (lead.event, &lead.node)
         && first.problems.iter().any(is_unsafe_drain)
     {
-        statement.effect.push_str(&format!(". A drain of {node} is unsafe, too"));
+        statement.effect.push_str(&format!(". A drain of {node} is also unsafe"));
     }
 
     let others = others.iter().map(|hazard| sharing::closest_problem(hazard, lead));

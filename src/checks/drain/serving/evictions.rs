@@ -58,7 +58,7 @@ pub(super) fn check_blocked_evictions(context: &CheckContext<'_>) -> Vec<Finding
             ),
         )
         .on_node(trace.model.node_of(&trace.model.candidates[pods[0]]))
-        .with_evidence(vec![format!("evictions that it has to approve: {}", join_names(&names))])
+        .with_evidence(vec![format!("it has to approve the eviction of {}", join_names(&names))])
         .with_consequence(format!(
             "{} does not evict these pods, so they stay on the cordoned node",
             context.drained_by.name()
