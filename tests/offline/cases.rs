@@ -80,6 +80,8 @@ struct Case {
     /// Substrings that neither the text output nor standard error may have.
     #[serde(default)]
     hides: Vec<String>,
+    /// The width of the terminal for those substrings, if it matters.
+    columns: Option<usize>,
     /// Whether `--complete` is not passed, although no kind is left out.
     #[serde(default)]
     partial: bool,
@@ -135,6 +137,10 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
         trials.push(Trial::test(format!("suggestions/{name}"), move || {
             crate::suggestions::check(&input)
         }));
+    }
+    if has_laws {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("costs/{name}"), move || crate::costs::check(&input)));
     }
     let has_budgets = input.objects.iter().any(|object| object["kind"] == "PodDisruptionBudget");
     if has_laws && has_budgets {
@@ -350,7 +356,13 @@ impl Case {
         for page in answer.pages() {
             problems.extend(wording::wording_problems(document, page, &input.objects));
         }
-        problems.extend(self.text_problems(&answer.page));
+        let page = match self.columns {
+            Some(_) => {
+                String::from_utf8(input.run_binary(&arguments, "table", self.columns)?.stdout)?
+            }
+            None => answer.page.clone(),
+        };
+        problems.extend(self.text_problems(&page));
         for part in self.hides.iter().filter(|part| answer.errors.contains(*part)) {
             problems.push(format!("{part:?} is said in:\n{}", answer.errors));
         }

@@ -8,6 +8,7 @@ mod cases;
 mod clocks;
 #[path = "../control_plane/compare.rs"]
 mod compare;
+mod costs;
 mod each;
 #[path = "../support/fields.rs"]
 mod fields;

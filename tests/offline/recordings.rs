@@ -46,6 +46,9 @@ pub fn trials(extent: Extent) -> Vec<Trial> {
         }
         if extent.includes(name, LAWS_SAMPLE) {
             trials.push(Trial::test(format!("laws/{name}"), || laws::check(&file.load().input)));
+            trials.push(Trial::test(format!("costs/{name}"), || {
+                crate::costs::check(&file.load().input)
+            }));
         }
         if extent.includes(name, crate::invented::SAMPLE) {
             trials.push(Trial::test(format!("invented/{name}"), || {

@@ -334,21 +334,22 @@ fn evaluate<Q: ReadOnlyCommand>(
         Formats::Verdicts => serde_json::to_writer(&mut json, &document)?,
         _ => output::write(&document, flags.output, &PageOptions::default(), &mut json)?,
     }
+    let json: Value = serde_json::from_slice(&json)?;
     let (mut page, mut file_page) = (String::new(), None);
     if formats == Formats::JsonAndText {
-        page = render(&document, flags.output, &PageOptions::default())?;
+        page = render(&document, &json, flags.output, &PageOptions::default())?;
         // `values generate` has no `--with`.
         if flags.with.is_empty() {
             let generate_args = Some(vec!["-f cluster.json".to_owned()]);
             let options = PageOptions { generate_args, ..PageOptions::default() };
             if default_text(&document, &options)? != page {
-                file_page = Some(render(&document, flags.output, &options)?);
+                file_page = Some(render(&document, &json, flags.output, &options)?);
             }
         }
     }
     Ok(CommandResult {
         exit: pipeline::exit_code(command, &document, verdict).into(),
-        document: Some(serde_json::from_slice(&json)?),
+        document: Some(json),
         page,
         file_page,
         errors: String::new(),
@@ -358,6 +359,7 @@ fn evaluate<Q: ReadOnlyCommand>(
 /// Returns the default text, and checks that the other formats agree with it.
 fn render(
     document: &impl Report,
+    json: &Value,
     flags: &OutputFlags,
     options: &PageOptions,
 ) -> Result<String, Failed> {
@@ -369,6 +371,8 @@ fn render(
         others.push((name, String::from_utf8(text)?));
     }
     crate::fail_on_problems(crate::screen_laws::format_violations(&page, &others))?;
+    others.push(("table", page.clone()));
+    crate::fail_on_problems(crate::costs::violations(json, &others))?;
     Ok(page)
 }
 

@@ -118,7 +118,7 @@ pub fn format_violations(page: &str, others: &[(&str, String)]) -> Vec<String> {
 }
 
 /// Removes the tags and entities of HTML, and the escapes of GitHub and Markdown.
-fn without_markup(output: &str) -> String {
+pub fn without_markup(output: &str) -> String {
     let mut text = output.replace("%0A", " ").replace("%25", " ");
     for entity in ["&#8203;", "&#39;", "&quot;", "&amp;", "&lt;", "&gt;"] {
         text = text.replace(entity, " ");
@@ -129,7 +129,7 @@ fn without_markup(output: &str) -> String {
     text.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect()
 }
 
-fn letters(text: &str) -> String {
+pub fn letters(text: &str) -> String {
     text.to_lowercase().chars().filter(char::is_ascii_alphanumeric).collect()
 }
 
