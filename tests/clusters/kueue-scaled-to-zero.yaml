@@ -21,6 +21,14 @@ cases:
     findings: [replacement-not-created]
     shows: [kubectl scale deployment/kueue-controller-manager]
     hides: [No plan was found]
+  leases names the rejected pods, and not the former holder:
+    ask: [leases]
+    verdict: unsafe
+    exit: 0
+    findings: [lease-stale]
+    opens: [may reject new pods]
+    shows: ['kueue-controller-manager: no leader for']
+    hides: [not found, fits the holder]
   more nodes do not help:
     ask: [node-failure, --each]
     verdict: at-risk

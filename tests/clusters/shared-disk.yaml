@@ -15,7 +15,7 @@ cases:
     notAssessed: [persistentvolumeclaims]
     shows:
       - Draining n1 finishes, provided that the volumes can be used on other nodes.
-      - Even then, db has no Ready pod
+      - In the best case, db has no Ready pod
   no PDB is suggested for replicas that share a ReadWriteOnce volume:
     ask: [n2]
     verdict: at-risk

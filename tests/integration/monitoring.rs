@@ -254,7 +254,7 @@ fn each_team_gets_a_row() {
     let text = paragraphs("g1", "tests/clusters/recorded/gpu-tenants.yaml");
     let tenant = text.lines().find(|line| line.starts_with("| tenant | ")).unwrap();
     for part in [
-        "dev, llama have no Ready pod, at least until g1 is uncordoned.",
+        "dev and llama have no Ready pod, at least until g1 is uncordoned.",
         "web (about 3 s) has no Ready pod from its eviction until its replacement is Ready.",
         "Job train starts over",
     ] {

@@ -253,7 +253,7 @@ fn render_drainers() -> String {
         "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Who drains nodes\n\n\
          What `--by NAME` assumes: the defaults of each drainer, from the sources below. None without public source code was tried. \
          [How to use it](drains.md#other-drainers).\n\n\
-         \"All\" excludes DaemonSet pods and static pods. The row for `kubectl` is for `--ignore-daemonsets --delete-emptydir-data`; \
+         The column `pods` says which pods it evicts. \"All\" excludes DaemonSet pods and static pods. The row for `kubectl` is for `--ignore-daemonsets --delete-emptydir-data`; \
          your own flags change it.\n\n\
          | `--by` | what | waits | then | pods | new node | old node | leaves alone a node with |\n|---|---|---|---|---|---|---|---|\n",
     );
@@ -323,18 +323,20 @@ fn describe_pod_selection(drainer: &Drainer) -> String {
         PodSelection::All => "all",
         PodSelection::Controlled => "all that have a controller",
         PodSelection::ClusterApi => {
-            "all without the label `cluster.x-k8s.io/drain`: `skip` ends with the machine, `wait-completed` is waited for"
+            "all, unless the label `cluster.x-k8s.io/drain` says `skip`, or `wait-completed` to let the pod finish"
         }
         PodSelection::Karpenter => {
-            "those of DaemonSets, too; none with `karpenter.sh/do-not-disrupt`"
+            "all and those of DaemonSets, except pods with `karpenter.sh/do-not-disrupt`"
         }
         PodSelection::Movable => {
-            "none without a controller, with local data, or `safe-to-evict` set to `false` or `on-completion`"
+            "all that have a controller and no local data, unless `safe-to-evict` is `false` or `on-completion`"
         }
         PodSelection::Accelerated => {
-            "those with a GPU or a resource claim; one of a DaemonSet stops it"
+            "those with a GPU or a resource claim. It stops if a DaemonSet has such a pod"
         }
-        PodSelection::Awaited => "none: waits until those outside its system namespaces finish",
+        PodSelection::Awaited => {
+            "none. It waits until the pods outside its system namespaces finish"
+        }
         PodSelection::Killed => "all of them together",
     };
     let mut parts = vec![selection.to_owned()];

@@ -184,6 +184,9 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     let down = |loss: &Value| loss["lowest"] == 0 || loss["after"]["least"] == 0;
     let verb =
         match (text(&document["drain"]["outcome"]), document["drain"]["certainty"] == "certain") {
+            _ if document.get("provided").is_some() && first.contains(", unless a PDB") => {
+                "finishes"
+            }
             _ if document.get("provided").is_some() => ", provided that",
             ("unknown", _) => "Cannot tell",
             (_, false) => " may ",
