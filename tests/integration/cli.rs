@@ -1147,7 +1147,7 @@ fn the_manual_shows_what_is_printed() {
     let names = pages.map(|it| format!("docs/{}", it.unwrap().file_name().to_string_lossy()));
     let has_output =
         |path: &String| path.ends_with(".md") && read_repo_file(path).contains(OUTPUT_START_MARKER);
-    let pages = Vec::from_iter(names.filter(has_output));
+    let pages: Vec<String> = names.chain(["README.md".to_owned()]).filter(has_output).collect();
     assert!(!pages.is_empty());
     pages.iter().for_each(|path| assert_output_is_current(path));
 }

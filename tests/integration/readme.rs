@@ -1,5 +1,4 @@
-//! Checks the links of all pages, and that the picture in the README shows what its example prints.
-//! `BLESS=1` regenerates the picture.
+//! Checks the links of all pages, and the example and the figures of the README.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,26 +6,12 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::support::switches;
-
-const PICTURE: &str = "docs/answers.svg";
 const EXAMPLE: &str = "cargo run -- ";
-const COLUMNS: usize = 104;
-/// The size of a character and the margin, in pixels.
-const CHARACTER: usize = 8;
-const LINE: usize = 19;
-const MARGIN: usize = 20;
-
-const STYLE: &str = "text{font:13px ui-monospace,SFMono-Regular,Menlo,Consolas,monospace;\
-    fill:#c9d1d9;white-space:pre}.command{fill:#fff;font-weight:700}.sgr1{font-weight:700}\
-    .sgr2{fill:#8b949e}.sgr31{fill:#ff7b72}.sgr32{fill:#56d364}.sgr33{fill:#e3b341}\
-    .sgr35{fill:#d2a8ff}.sgr36{fill:#76e3ea}";
 
 fn run(arguments: &str, more: &[&str]) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(arguments.split(' '))
         .args(more)
-        .env("COLUMNS", COLUMNS.to_string())
         .env("KUBERC", "off")
         .output()
         .unwrap();
@@ -34,57 +19,9 @@ fn run(arguments: &str, more: &[&str]) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
-}
-
-/// Converts a line with ANSI colors to SVG spans.
-fn spans(line: &str) -> String {
-    let mut parts = line.split("\u{1b}[");
-    let mut svg = escaped(parts.next().unwrap());
-    let mut classes = Vec::new();
-    for part in parts {
-        let (code, text) = part.split_once('m').unwrap();
-        match code {
-            "0" | "39" => classes.clear(),
-            code => classes.push(format!("sgr{code}")),
-        }
-        svg += &match classes.is_empty() || text.is_empty() {
-            true => escaped(text),
-            false => format!("<tspan class=\"{}\">{}</tspan>", classes.join(" "), escaped(text)),
-        };
-    }
-    svg
-}
-
-/// Draws the opening, the table and the cure of each command.
-fn render_svg(commands: [&str; 2], source: &str) -> String {
-    let mut lines = Vec::new();
-    for command in commands {
-        // On a cluster, the command needs no file.
-        lines.push(format!(
-            "<tspan class=\"sgr2\">$ kubectl gpustack-ha </tspan><tspan class=\"command\">{command}</tspan>"
-        ));
-        let text = run(&format!("{command} {source}"), &["--color", "always"]);
-        lines.extend(text.lines().map(spans));
-        lines.push(String::new());
-    }
-    let (width, height) = (COLUMNS * CHARACTER + 2 * MARGIN, (lines.len() - 1) * LINE + 2 * MARGIN);
-    let texts = lines.iter().enumerate().filter(|(_, line)| !line.is_empty()).map(|(row, line)| {
-        format!("<text x=\"{MARGIN}\" y=\"{}\">{line}</text>\n", MARGIN + 14 + row * LINE)
-    });
-    format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
-            viewBox=\"0 0 {width} {height}\" xml:space=\"preserve\">\n<style>{STYLE}</style>\n\
-            <rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"#161b22\"/>\n{}</svg>\n",
-        texts.collect::<String>()
-    )
-}
-
 #[test]
-fn the_picture_shows_the_example_and_its_cure_helps() {
+fn the_first_cure_of_the_example_helps() {
     let readme = fs::read_to_string("README.md").unwrap();
-    assert!(readme.contains(&format!("]({PICTURE})")));
     let example = readme.lines().find_map(|line| line.strip_prefix(EXAMPLE)).unwrap();
     let document = |more: &[&str]| serde_json::from_str::<Value>(&run(example, more)).unwrap();
     let before = document(&["-ojson"]);
@@ -92,14 +29,6 @@ fn the_picture_shows_the_example_and_its_cure_helps() {
     let with = cure.iter().flat_map(|command| ["--with", command.as_str().unwrap()]);
     let after = document(&Vec::from_iter(with.chain(["-ojson"])));
     assert_eq!([&before["verdict"], &after["verdict"]], ["unsafe", "at-risk"]);
-    let (command, source) = example.split_once(' ').unwrap();
-    let picture = render_svg([command, "drain-preflight cp-2"], source);
-    assert!(picture.contains("rejects new pods") && picture.contains("29652"));
-    if switches::BLESS.is_on() {
-        fs::write(PICTURE, &picture).unwrap();
-    }
-    let stored = fs::read_to_string(PICTURE).unwrap();
-    assert_eq!(stored, picture, "`BLESS=1 cargo test --test integration readme` draws it again");
 }
 
 /// Returns the anchors that GitHub gives to the headings of a page.
