@@ -53,7 +53,8 @@ cases:
     verdict: unknown
     exit: 3
     notAssessed: [the leases]
-    hides: [GPUStack, related fact]
+    opens: [Could not check the leases]
+    hides: [related fact]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
