@@ -60,6 +60,8 @@ pub(crate) fn problems(
             Some(cause) => *cause,
             None => cause_of_outage(snapshot, event, problem),
         };
+    }
+    for problem in &mut problems {
         let key = workload_key(&problem.subject);
         let mut nodes = lasting::pods_of(snapshot, &key).filter_map(Pod::node);
         problem.pod_node =

@@ -234,7 +234,8 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
     let remedy = &own.unwrap_or(lead).finding.remedy;
     let is_inevitable = remedy.timing == RemedyTiming::Never;
     let mut cure = Cure { is_inevitable, ..Cure::in_words(&remedy.text) };
-    if let Some(node) = &lead.node {
+    // Of several failed nodes, only the one with the pod has to be tainted.
+    if let Some(node) = lead.pod_node.as_ref().or(lead.node.as_ref()) {
         let taint = kubectl.script(emergency::release_pods(std::slice::from_ref(node)));
         cure.add_cost(format!(
             "If {node} has died and is powered off, run `{taint}`. `node-failure {node}` has all steps"
