@@ -17,6 +17,13 @@ cases:
     exit: 1
     findings: [replica-never-ready]
     hides: [Its PDB]
+  a sealed pod needs no node from a drainer:
+    ask: [n1, --by, eks]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [replica-never-ready]
+    shows: ['To do: unseal vault-0']
   an ignored probe is not called missing:
     ask: [rollout-preflight, statefulset/vault, -n, vault]
     verdict: safe

@@ -19,6 +19,8 @@ pub(crate) fn for_drainer(drainer: &Drainer, finding: Finding) -> Finding {
     }
     match drainer.refusal_remedy {
         Some(text) if finding.code == Code::DrainRefused => finding.with_remedy(Remedy::new(text)),
+        // A sealed pod needs its step on any node.
+        _ if finding.code == Code::ReplicaNeverReady => finding,
         _ if drainer.old_node == OldNodeFate::Gone
             && finding.remedy.timing == RemedyTiming::After =>
         {
