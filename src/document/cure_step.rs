@@ -2,7 +2,7 @@
 //! costs, so a page only selects and labels them.
 
 use super::action::PlanAction;
-use super::finding::Remedy;
+use super::finding::{Remedy, RemedyTiming};
 use super::fix::{Cost, Fix, script_of};
 use super::helm_values::HelmSetting;
 use super::kubectl::CommandBuilder;
@@ -25,6 +25,8 @@ pub enum StepRole {
     /// Commands to run. Without any, the text of the cure is the step.
     #[default]
     Now,
+    /// Commands that help only after the drain, such as an uncordon.
+    AfterDrain,
     /// Helm values, and the commands that are needed along with them.
     Upgrade,
     /// An upgrade with all that `values generate` changes, which was simulated as a whole.
@@ -51,7 +53,11 @@ pub enum Generate {
 impl CureStep {
     /// Returns the commands of a remedy. Its text states their costs.
     pub(crate) fn commands_of(remedy: &Remedy) -> Self {
-        Self { script: remedy.command.clone(), undo: remedy.undo.clone(), ..Self::default() }
+        let role = match remedy.timing {
+            RemedyTiming::After => StepRole::AfterDrain,
+            _ => StepRole::Now,
+        };
+        Self { role, script: remedy.command.clone(), undo: remedy.undo.clone(), ..Self::default() }
     }
 
     pub(crate) fn from_remedy(remedy: &Remedy) -> Vec<Self> {

@@ -120,7 +120,7 @@ pub(crate) fn format_finding_subject(finding: &Finding) -> String {
 /// Words that start a clause, and are no name.
 const COMMON_WORDS: &str = "a after all an any aggregated both by could each every everything \
     evictions if in it its make no none nothing one only put replacements run set that the then \
-    there they this up what when where whether which without your";
+    there these they this up what when where whether which without your";
 
 /// Words that stand before a name, as in `webhook guard`. A workload may be named like them.
 const KINDS: [&str; 7] = ["lease", "model", "models", "pod", "pods", "webhook", "webhooks"];

@@ -463,7 +463,7 @@ impl Cure {
     /// Adds the lasting fixes to the temporary cure of a drain. They replace its own values.
     pub(crate) fn add_lasting(&mut self, fixes: &[&Fix]) {
         self.steps.retain(|step| step.values.is_empty());
-        for step in &mut self.steps {
+        for step in self.steps.iter_mut().filter(|step| step.role == StepRole::Stopgap) {
             (step.role, step.generate) = (StepRole::Now, Generate::Unrelated);
         }
 

@@ -5,6 +5,7 @@ use crate::document::codes::Code;
 use crate::document::cure_step::{CureStep, Generate, StepRole};
 use crate::document::finding::Severity;
 use crate::document::helm_values::{HelmSetting, ReleaseValues};
+use crate::document::phrasing::abbreviated_sentence_list;
 use crate::document::risk::{Cure, Risk};
 use crate::document::script::Script;
 use crate::text::split_chain;
@@ -58,6 +59,9 @@ impl<'a> Fixes<'a> {
             match &step.role {
                 _ if !self.shows(step) => {}
                 StepRole::Now => steps.extend(self.commands(step, format!("To fix {subject}"))),
+                StepRole::AfterDrain => {
+                    steps.extend(self.commands(step, "After the drain".to_owned()));
+                }
                 StepRole::Upgrade | StepRole::WholeRelease => {
                     steps.extend(self.values(step, format!("A Helm upgrade fixes {subject}")));
                 }
@@ -143,7 +147,6 @@ impl Answer<'_> {
         is_chosen: impl Fn(usize, &Risk) -> bool,
     ) -> (Vec<Step>, Option<String>) {
         let (mut fixes, mut steps, mut has_more) = (Fixes::new(self.options), Vec::new(), false);
-        let count = self.counted_risks().count();
         let risks = if self.options.wide { &[] } else { self.risks };
         for (index, risk) in risks.iter().enumerate() {
             let cure = &risk.cure;
@@ -154,15 +157,7 @@ impl Answer<'_> {
                 has_more |= risk.severity > Severity::Info && cure.can_be_pasted() && !is_covered;
                 continue;
             }
-            let subject = match risk.workloads.first() {
-                // No block states a note, so nothing says what "it" is.
-                Some(workload) if count == 0 => workload.name.clone(),
-                _ if count < 2 => "it".to_owned(),
-                _ if index == 0 => "the first risk".to_owned(),
-                Some(workload) => format!("the risk of {}", workload.name),
-                None => format!("the risk {}", risk.code().map_or("", Code::as_str)),
-            };
-            let mut own = fixes.of_cure(cure, &subject);
+            let mut own = fixes.of_cure(cure, &self.name_risk(index, risk));
             if let (Some(Code::NotAssessed), Some(first)) = (risk.code(), own.first_mut()) {
                 "To check again".clone_into(&mut first.heading);
             }
@@ -172,6 +167,26 @@ impl Answer<'_> {
         steps.extend(self.upgrade_step());
         let hint = "-o wide has the commands for each risk";
         (steps, has_more.then(|| hint.to_owned()))
+    }
+
+    /// Names a risk in the heading of its fix.
+    fn name_risk(self, index: usize, risk: &Risk) -> String {
+        let code = risk.code().map_or("", Code::as_str);
+        let first = risk.workloads.first();
+        let names: Vec<String> = risk.workloads.iter().map(|own| own.name.clone()).collect();
+        let names = abbreviated_sentence_list(&names, 1);
+        let own_risks = self
+            .counted_risks()
+            .filter(|other| other.workloads.iter().any(|own| Some(own) == first));
+        match self.counted_risks().count() {
+            // No block states a note, so nothing says what "it" is.
+            0 if let Some(first) = first => first.name.clone(),
+            0 | 1 => "it".to_owned(),
+            _ if index == 0 => "the first risk".to_owned(),
+            _ if first.is_none() => format!("the risk {code}"),
+            _ if own_risks.count() > 1 => format!("the risk {code} of {names}"),
+            _ => format!("the risk of {names}"),
+        }
     }
 
     /// Like [`Self::fix_steps`], for the first risk and the first that a change removes.

@@ -24,6 +24,12 @@ cases:
     exit: 1
     findings: [replica-never-ready]
     shows: ['To do: unseal vault-0']
+  the unsealing is no fix for now:
+    ask: [audit, statefulset/vault, -n, vault]
+    verdict: at-risk
+    exit: 1
+    findings: [replica-never-ready]
+    shows: ['After the drain: kubectl exec']
   an ignored probe is not called missing:
     ask: [rollout-preflight, statefulset/vault, -n, vault]
     verdict: safe
