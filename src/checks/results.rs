@@ -343,7 +343,9 @@ fn incomplete_capture_finding(
     let capture = "capture the missing objects, then check again";
     finding.remedy.text = match kinds_that_may_not_exist(groups) {
         Some(kinds) => {
-            format!("if the cluster has no {kinds}, add --complete. Otherwise {capture}")
+            format!(
+                "if the cluster has no {kinds}, and the files lack nothing else, add --complete. Otherwise {capture}"
+            )
         }
         None => capture.to_owned(),
     };

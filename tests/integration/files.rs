@@ -178,8 +178,9 @@ fn a_skipped_file_does_not_hide_a_proven_hang() {
 #[test]
 fn unknown_mentions_complete_only_where_it_helps() {
     let cluster = [nodes(3), list("", &pods())];
-    run_on_documents("drain-preflight n1", &cluster)
-        .assert_contains("if the cluster has no PDBs, add --complete");
+    run_on_documents("drain-preflight n1", &cluster).assert_contains(
+        "if the cluster has no PDBs, and the files lack nothing else, add --complete",
+    );
     let all = dump(&["default", "kube-node-lease", "kube-public", "kube-system", "shop"]);
     run_on_documents("drain-preflight n1", &all)
         .assert_verdict("unknown")
