@@ -57,7 +57,9 @@ impl CureStep {
             RemedyTiming::After => StepRole::AfterDrain,
             _ => StepRole::Now,
         };
-        Self { role, script: remedy.command.clone(), undo: remedy.undo.clone(), ..Self::default() }
+        let script = remedy.command.clone();
+        let undo = remedy.undo.clone().or_else(|| script.as_ref()?.uncordon());
+        Self { role, script, undo, ..Self::default() }
     }
 
     pub(crate) fn from_remedy(remedy: &Remedy) -> Vec<Self> {

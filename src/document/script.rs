@@ -43,6 +43,16 @@ impl Script {
         self.actions().all(PlanAction::is_read_only)
     }
 
+    /// Returns the command that lifts its cordon, if it starts with one.
+    pub(crate) fn uncordon(&self) -> Option<Self> {
+        let mut command = self.commands.first()?.clone();
+        // The step of an operator is no typed action.
+        let arguments = command.action.argv()?;
+        command.action =
+            PlanAction::Uncordon(arguments.strip_prefix(&["cordon".to_owned()])?.to_vec());
+        Some(command.into())
+    }
+
     /// Merges the scripts that consist of the same command for different objects.
     pub fn merge<'a>(scripts: impl IntoIterator<Item = &'a Self>) -> Vec<Self> {
         let mut merged: Vec<Vec<PlanCommand>> = Vec::new();
@@ -135,6 +145,13 @@ mod tests {
                 "kubectl scale deployment/d -n app --replicas=2 && kubectl uncordon n1",
             ]
         );
+    }
+
+    #[test]
+    fn only_a_cordon_has_an_uncordon() {
+        let cordon = CommandBuilder::default().script(PlanAction::Cordon(vec!["n1".to_owned()]));
+        assert_eq!(&*cordon.then(scale("a", 2)).uncordon().unwrap(), "kubectl uncordon n1");
+        assert_eq!(scale("a", 2).uncordon(), None);
     }
 
     #[test]

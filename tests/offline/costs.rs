@@ -62,8 +62,11 @@ impl<'a> Advice<'a> {
             let (commands, costs) = (texts("commands"), texts("costs"));
             Self { commands, undo: Vec::new(), costs, is_plan: false }
         } else {
-            let commands = object["command"].as_str()?.split(" && ").collect();
-            let undo = object["undo"].as_str().into_iter().collect();
+            let commands: Vec<&str> = object["command"].as_str()?.split(" && ").collect();
+            let mut undo: Vec<&str> = object["undo"].as_str().into_iter().collect();
+            if commands[0].starts_with("kubectl cordon ") {
+                undo.push("kubectl uncordon");
+            }
             // The sentences after the first are the costs of a fix.
             let costs = text(&object["text"]).split(". ").skip(1).collect();
             Self { commands, undo, costs, is_plan: false }
