@@ -100,6 +100,14 @@ fn side_effect(problem: &Problem) -> Option<&'static str> {
         (Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned, _) if is_drain => {
             pick("pod stays Pending", "may stay Pending")
         }
+        (Code::RolloutBreaksSpread, _) if !is_certain => Some("may lose its spread"),
+        (Code::ReplacementNotCreated, _) if !is_certain => Some("pod may not be created"),
+        (Code::ReplacementNotRunning, _) if !is_certain => Some("pod may not run"),
+        (Code::ReplacementReturns, _) if !is_certain => Some("pod may return to the node"),
+        (Code::ReplacementPreempts, _) if !is_certain => Some("may preempt other pods"),
+        (Code::HostPortCollision | Code::SurgePortCollision, _) if !is_certain => {
+            Some("host port may be in use")
+        }
         (code, _) => Some(Cause::Other(code).title()),
     }
 }
