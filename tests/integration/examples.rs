@@ -86,7 +86,8 @@ fn run_on_recording(command: &str, cluster: &str) -> String {
         objects = objects.replace(r#""timeAdded":"20"#, r#""timeAdded":"19"#);
     }
     let output = assert_cmd::Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-        .env("COLUMNS", "100")
+        // `explain` indents an example by four columns.
+        .env("COLUMNS", "76")
         .arg(command)
         .args(arguments)
         .args(["-f", "-", "--complete", "-owide"])
