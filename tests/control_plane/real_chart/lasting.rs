@@ -67,7 +67,8 @@ pub fn run(user: &User<'_>, size: usize) -> Step {
     user.succeed(&format!("kubectl rollout status deployment -n {NAMESPACE} --timeout=180s"))?;
     verify(user)?;
     drain_beside_cordons(user, &nodes)?;
-    user.succeed("kubectl delete daemonset ballast -n default").map(drop)
+    // kubectl refuses to drain a node that still has an orphaned pod of it.
+    user.succeed("kubectl delete daemonset ballast -n default --cascade=foreground").map(drop)
 }
 
 pub fn drain(node: &str) -> String {
