@@ -2,6 +2,7 @@
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{EventKind, Problem};
+use crate::document::codes::Code;
 use crate::document::drain_plan::DrainPlan;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::findings::Findings;
@@ -10,7 +11,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::risk::{Cure, Risk, Risks, describe_fixes};
 use crate::document::rollout::RolloutPreflight;
 use crate::document::statement::Statement;
-use crate::fixes::{Fix, FixContext};
+use crate::fixes::{Fix, FixContext, FixKind};
 
 use super::risks::causes::{self, EventInfo};
 use super::risks::text::{MANY_EVENTS, Occasion};
@@ -64,10 +65,19 @@ struct FirstCandidates<'a>(FixContext<'a>, &'a CommandBuilder);
 impl Prover for FirstCandidates<'_> {
     fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
         let Self(context, kubectl) = *self;
-        // The checks of a view have chosen a fix already.
+        let first_fix = |hazard: &Hazard| steps::candidates(context, hazard).into_iter().next();
         let has_advice = |hazard: &Hazard| {
+            // A looser PDB would take a working pod down, so the broken one is repaired first.
+            let lead = hazard.lead();
+            if lead.code == Code::PdbBlocksDrain
+                && lead.finding.needs_repair_first()
+                && first_fix(hazard).is_some_and(|fix| fix.kind != FixKind::Repair)
+            {
+                return true;
+            }
+            // The checks of a view have chosen a fix already.
             let mut standing = hazard.problems.iter().filter(|problem| problem.is_standing());
-            hazard.lead().is_standing() || standing.any(|problem| problem.finding.fix.is_some())
+            lead.is_standing() || standing.any(|problem| problem.finding.fix.is_some())
         };
         let (advised, group): (Vec<&Hazard>, Vec<&Hazard>) =
             group.iter().partition(|hazard| has_advice(hazard));
@@ -76,7 +86,6 @@ impl Prover for FirstCandidates<'_> {
             Part::new(advised, cure)
         });
 
-        let first_fix = |hazard: &Hazard| steps::candidates(context, hazard).into_iter().next();
         let parts = split_by(group, |hazard| first_fix(hazard).map(|fix| fix.applicability));
         let parts = parts.into_values().map(|hazards| {
             let fixes: Vec<Fix> = hazards.iter().filter_map(|hazard| first_fix(hazard)).collect();
@@ -101,6 +110,7 @@ pub(crate) fn advise_on_drains(
     findings: &mut Findings,
     kubectl: &CommandBuilder,
 ) -> Vec<Risk> {
+    super::broken_members::advise(findings, context, kubectl);
     let problems = causes::problems_by_node(context.snapshot, EventKind::Drain, findings);
     write_remedies(findings, &[], kubectl);
     risks_of_table(context, &problems, MANY_EVENTS, kubectl)
