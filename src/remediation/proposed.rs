@@ -90,7 +90,7 @@ impl Prover for FirstCandidates<'_> {
         let parts = parts.into_values().map(|hazards| {
             let fixes: Vec<Fix> = hazards.iter().filter_map(|hazard| first_fix(hazard)).collect();
             let cure = if fixes.is_empty() {
-                steps::lasting(context, &hazards, kubectl)
+                steps::lasting(context, &hazards, steps::Recovery::InNodeFailure, kubectl)
             } else {
                 let fixes: Vec<&Fix> = fixes.iter().collect();
                 let mut cure = Cure::in_words(describe_fixes(&fixes));

@@ -84,6 +84,8 @@ cases:
     verdict: unsafe
     exit: 1
     findings: [{failure-stays-down: unsafe}]
+    shows: [then taint it out-of-service]
+    hides: ["`node-failure"]
     document:
       /workloads/0/recovery: "manual"
       /workloads/0/cause: "terminating"

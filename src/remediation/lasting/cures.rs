@@ -8,6 +8,7 @@ use crate::document::risk::{Cause, ChosenFix, Cure, CureKind, Risk};
 use crate::fixes::lasting;
 use crate::fixes::{Applicability, Fix, FixContext, FixKind};
 use crate::kubernetes::node_lifecycle::zone_key;
+use crate::remediation::risks::steps::Recovery;
 use crate::remediation::risks::text::Occasion;
 use crate::remediation::risks::{self, Hazard, Part, Prover, steps};
 
@@ -32,6 +33,7 @@ struct LastingFixes<'s, 'a> {
     /// Whether a problem is wanted that shows only once a deadlock is cured.
     reveals: &'s dyn Fn(&Problem) -> bool,
     revealed: Vec<Problem>,
+    recovery: Recovery,
 }
 
 /// Returns the risks of some problems, and those of their problems that a deadlock hid.
@@ -41,7 +43,11 @@ pub(crate) fn find(
     occasion: Occasion<'_>,
     reveals: &dyn Fn(&Problem) -> bool,
 ) -> (Vec<Risk>, Vec<Problem>) {
-    let mut prover = LastingFixes { simulation, problems, reveals, revealed: Vec::new() };
+    let recovery = match occasion {
+        Occasion::One(_) => Recovery::InThisAnswer,
+        Occasion::PerProblem(_) => Recovery::InNodeFailure,
+    };
+    let mut prover = LastingFixes { simulation, problems, reveals, revealed: Vec::new(), recovery };
     let risks = risks::advise(problems.iter().copied(), occasion, &mut prover);
     (risks, prover.revealed)
 }
@@ -78,7 +84,7 @@ impl Prover for LastingFixes<'_, '_> {
         let by_step =
             risks::split_by(open, |hazard| steps::is_inevitable(context, hazard, kubectl));
         for hazards in by_step.into_values() {
-            let cure = steps::lasting(context, &hazards, kubectl);
+            let cure = steps::lasting(context, &hazards, self.recovery, kubectl);
             parts.push(Part { is_refuted, ..Part::new(hazards, cure) });
         }
         parts

@@ -21,13 +21,30 @@ use crate::remediation::remedies;
 
 use super::Hazard;
 
+/// The answer that prints the commands for the pods of a dead node.
+#[derive(Clone, Copy)]
+pub(crate) enum Recovery {
+    InThisAnswer,
+    InNodeFailure,
+}
+
+impl Recovery {
+    /// Returns the end of a sentence that says where the commands for `node` are.
+    fn describe(self, node: &str) -> String {
+        match self {
+            Self::InThisAnswer => String::new(),
+            Self::InNodeFailure => format!(", as `node-failure {node}` shows"),
+        }
+    }
+}
+
 /// Returns whether the step in words for a hazard only accepts it.
 pub(crate) fn is_inevitable(
     context: FixContext<'_>,
     hazard: &Hazard,
     kubectl: &CommandBuilder,
 ) -> bool {
-    lasting_step(context, hazard, kubectl).is_inevitable
+    lasting_step(context, hazard, Recovery::InNodeFailure, kubectl).is_inevitable
 }
 
 /// Returns the lasting fixes for a hazard, mildest first.
@@ -117,6 +134,7 @@ fn advised_step(hazard: &Hazard, kubectl: &CommandBuilder) -> Cure {
 pub(crate) fn lasting(
     context: FixContext<'_>,
     hazards: &[&Hazard],
+    recovery: Recovery,
     kubectl: &CommandBuilder,
 ) -> Cure {
     // More nodes do not help a webhook that is down already.
@@ -129,26 +147,32 @@ pub(crate) fn lasting(
         return Cure::in_words(outage.fix.map_or(outage.remedy.text, |fix| fix.describe()));
     }
     let steps: Vec<Cure> =
-        hazards.iter().map(|hazard| lasting_step(context, hazard, kubectl)).collect();
+        hazards.iter().map(|hazard| lasting_step(context, hazard, recovery, kubectl)).collect();
     let are_inevitable = steps.iter().all(|step| step.is_inevitable);
     let mut cure = first_of_steps(steps.into_iter());
     // The step for the first workload would read as if it covered all.
     let shared = match hazards.first().map(|hazard| hazard.cause) {
         _ if cure.other_steps.is_empty() || !are_inevitable => return cure,
         Some(Cause::OneReplica) => {
-            "plan for their outages, because none of them can run a second replica"
+            "plan for their outages, because none of them can run a second replica".to_owned()
         }
-        Some(Cause::NeedsFencing) => {
-            "if one of their nodes dies, make sure that it is off, then taint it out-of-service, as `node-failure NODE` shows. No setting avoids that step"
-        }
+        Some(Cause::NeedsFencing) => format!(
+            "if one of their nodes dies, make sure that it is off, then taint it out-of-service{}. No setting avoids that step",
+            recovery.describe("NODE")
+        ),
         _ => return cure,
     };
-    let first = std::mem::replace(&mut cure.text, shared.to_owned());
+    let first = std::mem::replace(&mut cure.text, shared);
     cure.other_steps.insert(0, first);
     cure
 }
 
-fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilder) -> Cure {
+fn lasting_step(
+    context: FixContext<'_>,
+    first: &Hazard,
+    recovery: Recovery,
+    kubectl: &CommandBuilder,
+) -> Cure {
     let (key, name) = (first.key(), &first.subject.name);
     let of_failure = first.problems.iter().find(|it| {
         it.event == EventKind::NodeFailure && (it.object == it.subject || it.object.kind == "Node")
@@ -160,7 +184,7 @@ fn lasting_step(context: FixContext<'_>, first: &Hazard, kubectl: &CommandBuilde
         {
             step
         }
-        Cause::NeedsFencing => return fencing_step(context, first, kubectl),
+        Cause::NeedsFencing => return fencing_step(context, first, recovery, kubectl),
         Cause::OneReplica if let Some(step) = lasting::spot_step(context.snapshot, &key) => step,
         Cause::OneReplica => match lasting::more_replicas(context, &key) {
             Ok(ref fixes)
@@ -216,7 +240,12 @@ fn step_without_fix(hazard: &Hazard, kubectl: &CommandBuilder) -> Cure {
 }
 
 /// Returns the step for a pod that waits for a dead node, with the command that releases it.
-fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuilder) -> Cure {
+fn fencing_step(
+    context: FixContext<'_>,
+    hazard: &Hazard,
+    recovery: Recovery,
+    kubectl: &CommandBuilder,
+) -> Cure {
     let (key, lead) = (hazard.key(), hazard.lead());
     let pod = lasting::pods_of(context.snapshot, &key).next();
     let operator = pod.and_then(|pod| operators::identify_operator(context.snapshot, pod));
@@ -237,12 +266,15 @@ fn fencing_step(context: FixContext<'_>, hazard: &Hazard, kubectl: &CommandBuild
     // Of several failed nodes, only the one with the pod has to be tainted.
     if let Some(node) = lead.pod_node.as_ref().or(lead.node.as_ref()) {
         let taint = kubectl.script(emergency::release_pods(std::slice::from_ref(node)));
-        cure.add_cost(format!(
-            "If {node} has died and is powered off, run `{taint}`. `node-failure {node}` has all steps"
-        ));
+        let mut note = format!("If {node} has died and is powered off, run `{taint}`");
+        if let Recovery::InNodeFailure = recovery {
+            note.push_str(&format!(". `node-failure {node}` has all steps"));
+        }
+        cure.add_cost(note);
         if is_inevitable {
             cure.text = format!(
-                "if {node} dies, make sure that it is off, then taint it out-of-service, as `node-failure {node}` shows. No setting avoids that step"
+                "if {node} dies, make sure that it is off, then taint it out-of-service{}. No setting avoids that step",
+                recovery.describe(node)
             );
         }
         let labels = context.snapshot.nodes.find("", node).map(|node| &node.metadata.labels);
