@@ -306,6 +306,11 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
     clock::has_passed(snapshot, pod.node(), deadlines.max().unwrap_or(since + patience))
 }
 
+/// Returns whether a pod tells since when it is not Ready, but the files do not tell the time.
+pub(crate) fn has_unknown_age(snapshot: &Snapshot, pod: &Pod) -> bool {
+    unready_since(pod).is_some() && clock::now(snapshot).is_none()
+}
+
 /// Returns whether only finished containers keep a pod from being Ready, as a step of a Tekton task does.
 pub(crate) fn has_finished_container(pod: &Pod) -> bool {
     crash_loops::unfinished_containers(pod).all(|status| status.ready)

@@ -25,24 +25,30 @@ const SAME_BATCH_SECONDS: i64 = 60;
 impl WorkloadPods<'_> {
     /// Returns whether a pod that has a node, and is not Ready, is expected to become Ready.
     pub(crate) fn is_starting(&self, pod: &Pod) -> bool {
+        self.will_start(pod) == Some(true)
+    }
+
+    /// Like [`Self::is_starting`], but returns `None` if only the date of the files would tell.
+    pub(crate) fn will_start(&self, pod: &Pod) -> Option<bool> {
         let snapshot = self.snapshot;
         if pod.node().is_none()
             || pod.metadata.is_terminating()
             || !snapshot.is_kubelet_responsive(pod)
         {
-            return false;
+            return Some(false);
         }
         let peer_seconds = self.peer_seconds();
         let has_time = match health::fault(snapshot, pod, peer_seconds) {
-            Some(PodFault::Unready) => is_loading_model(snapshot, pod),
-            Some(_) => false,
-            None => {
-                pod.is_creating_containers()
-                    || health::is_overdue(snapshot, pod, peer_seconds) == Some(false)
-                        && !health::has_finished_container(pod)
-            }
+            Some(PodFault::Unready) => Some(is_loading_model(snapshot, pod)),
+            Some(_) => Some(false),
+            None if pod.is_creating_containers() => Some(true),
+            None if health::has_finished_container(pod) => Some(false),
+            None if health::is_overdue(snapshot, pod, peer_seconds) == Some(false) => Some(true),
+            None if health::has_unknown_age(snapshot, pod) => None,
+            None => Some(false),
         };
-        has_time && (pod.is_creating_containers() || self.ready_leader().is_none())
+        let is_standby = || !pod.is_creating_containers() && self.ready_leader().is_some();
+        if has_time == Some(false) || is_standby() { Some(false) } else { has_time }
     }
 
     /// Returns whether a pod of a StatefulSet is stopping in time. Its successor gets its name.

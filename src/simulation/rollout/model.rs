@@ -86,8 +86,9 @@ pub(super) struct PodModel<'a> {
     pub part: usize,
     /// Whether the pod exists before the rollout.
     pub exists: bool,
-    /// Whether it exists, and is expected to become Ready on its node.
-    pub is_starting: bool,
+    /// Whether it exists, and is expected to become Ready on its node. `None` if only the best runs
+    /// assume that.
+    pub is_starting: Option<bool>,
     /// What may keep the pod's name or node taken after its deletion.
     pub termination_blocker: Option<TerminationBlocker>,
     /// The `ReadWriteOnce` claims that the pod writes to, and that no two pods share yet.
@@ -152,7 +153,9 @@ impl<'a> GroupModel<'a> {
         let workload = LazyCell::new(|| {
             WorkloadPods::new(snapshot, &plan.rollout.key(), plan.existing_pods().collect(), None)
         });
-        let is_starting = |pod: &Pod| !health::has_worked(pod) && workload.is_starting(pod);
+        let is_starting = |pod: &Pod| {
+            if health::has_worked(pod) { Some(false) } else { workload.will_start(pod) }
+        };
         for pod in &plan.old {
             let may_wait = waits_for_deletion
                 || !pod.spec.resource_claims.is_empty()
@@ -194,11 +197,12 @@ impl<'a> GroupModel<'a> {
                 ),
             };
             let model = self.pod_model(pod, Some(index), own);
+            let exists = existing.contains(&pod.key());
             self.pods.push(PodModel {
                 updated: true,
                 part,
-                exists: existing.contains(&pod.key()),
-                is_starting: existing.contains(&pod.key()) && is_starting(pod),
+                exists,
+                is_starting: if exists { is_starting(pod) } else { Some(false) },
                 exclusive_claims: written_by(pod),
                 pinned: *pinned,
                 prepared: Some(prepared),
@@ -282,7 +286,7 @@ impl<'a> GroupModel<'a> {
             updated: false,
             part: 0,
             exists: true,
-            is_starting: false,
+            is_starting: Some(false),
             termination_blocker: None,
             exclusive_claims: Vec::new(),
             pinned: None,
@@ -360,6 +364,9 @@ impl<'a> GroupModel<'a> {
         self.rollouts.iter().all(|rollout| {
             rollout.starts.iter().all(|start| start.ports.is_empty() && start.obstacles.is_empty())
                 && rollout.doubt.is_none()
+                && self.pods[rollout.old.start..rollout.new.end]
+                    .iter()
+                    .all(|pod| pod.is_starting.is_some())
                 && self.pods[rollout.old.clone()]
                     .iter()
                     .all(|pod| pod.termination_blocker.is_none())

@@ -150,7 +150,14 @@ impl<'a> GroupRun<'a> {
 
     fn new(model: &'a GroupModel<'a>, seed: usize) -> Self {
         let simulator = model.simulator;
-        let pods = Vec::from_iter(model.pods.iter().map(|pod| initial_state(model, pod)));
+        let luck = match seed % SEEDS_PER_CYCLE {
+            1 | 5 => Luck::Worst,
+            2 => Luck::Best,
+            3 => Luck::Scored(i64::from(u16::MAX)),
+            6 => Luck::Scored(10),
+            _ => Luck::Scored(0),
+        };
+        let pods = Vec::from_iter(model.pods.iter().map(|pod| initial_state(model, pod, luck)));
         let first_step = |it: &RolloutModel<'_>| {
             let ready =
                 |pods: &[PodState]| pods.iter().filter(|it| it.phase == Phase::Ready).count();
@@ -162,13 +169,7 @@ impl<'a> GroupRun<'a> {
 
         let mut run = Self {
             model,
-            luck: match seed % SEEDS_PER_CYCLE {
-                1 | 5 => Luck::Worst,
-                2 => Luck::Best,
-                3 => Luck::Scored(i64::from(u16::MAX)),
-                6 => Luck::Scored(10),
-                _ => Luck::Scored(0),
-            },
+            luck,
             placement: simulator.placement.clone(),
             transient: (0..pods.len()).filter(|pod| pods[*pod].phase.is_transient()).collect(),
             controllers: model
@@ -517,14 +518,14 @@ impl<'a> GroupRun<'a> {
     }
 }
 
-fn initial_state(model: &GroupModel<'_>, own: &PodModel<'_>) -> PodState {
+fn initial_state(model: &GroupModel<'_>, own: &PodModel<'_>, luck: Luck) -> PodState {
     let PodModel { pod, exists, is_starting, .. } = own;
     let phase = match pod.node() {
         _ if !exists => Phase::Planned,
         _ if pod.metadata.is_terminating() => Phase::Terminating,
         _ if health::is_serving(model.snapshot(), pod) => Phase::Ready,
         None => Phase::Pending,
-        Some(_) if *is_starting => Phase::Starting,
+        Some(_) if is_starting.unwrap_or(luck == Luck::Best) => Phase::Starting,
         Some(_) => Phase::Unready,
     };
     PodState {

@@ -274,6 +274,24 @@ fn stateful_sets_update_one_ordinal_at_a_time() {
 }
 
 #[test]
+fn an_unready_pod_may_still_start_if_the_files_have_no_date() {
+    let unready = "{status: {conditions: \
+        [{type: Ready, status: 'False', lastTransitionTime: '2026-01-01T00:00:00Z'}]}}";
+    let cluster =
+        Cluster::new(2).run("StatefulSet", "db", &[0, 1], PLAIN, "{}").patch("db-0", unready);
+    let heartbeat = |time: &str| {
+        format!(
+            "{{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {{name: n0, \
+                namespace: kube-node-lease}}, spec: {{renewTime: '2026-01-01T{time}:00Z'}}}}"
+        )
+    };
+    let outcome = |cluster: Cluster| outcomes(&cluster.restart());
+    assert_eq!(outcome(cluster.clone().with(&heartbeat("00:01"))), "Finishes 1");
+    assert_eq!(outcome(cluster.clone().with(&heartbeat("02:00"))), "Stalls 1");
+    assert_eq!(outcome(cluster), "Stalls? 1");
+}
+
+#[test]
 fn daemon_sets_stall_on_their_own_port_and_on_a_dead_node() {
     let set = |spec| Cluster::new(3).run("DaemonSet", "agent", &[0, 1, 2], HOST_PORT, spec);
     assert_eq!(outcomes(&set("{}").restart()), "Finishes 2");
