@@ -159,16 +159,15 @@ pub fn advised_values(user: &User<'_>, page: &str) -> Result<String, String> {
 }
 
 /// The documented spread of Kueue has no `matchLabelKeys`, so its rollout may end with two pods on
-/// one node. `verify` then prints the command that moves one.
+/// one node. `verify` then advises values that repair the spread.
 fn verify(user: &User<'_>) -> Step {
-    let page = user.run("kubectl gpustack-ha verify").page;
-    let command = find_command(&page, "kubectl delete pod kueue");
-    if let Some(command) = command {
-        user.succeed(&command)?;
-        user.wait_until_settled();
+    let Answer { exit, page } = user.run("kubectl gpustack-ha verify");
+    if exit == Some(0) {
+        return Ok(());
     }
-    user.succeed("kubectl gpustack-ha verify")?;
-    Ok(())
+    ensure(page.contains("add matchLabelKeys"), "verify fails with the documented values")?;
+    user.upgrade_as_predicted(&advised_values(user, &page)?)?;
+    user.succeed("kubectl gpustack-ha verify").map(drop)
 }
 
 /// Runs the script of `drain-plan`, and compares the outages with those that the plan names.
