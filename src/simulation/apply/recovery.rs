@@ -51,6 +51,9 @@ pub(crate) fn recover(
     }
     new.objects.pods.replace_pods(ids, started);
 
+    // A StatefulSet creates its next pod once the previous ones are Ready
+    // (`pkg/controller/statefulset/stateful_set_control.go`, processReplica).
+    shrunk.extend(keys.iter().filter(|key| key.kind == WorkloadKind::StatefulSet).cloned());
     // A pod that cannot be created or scheduled stays missing, which only understates the repair.
     for key in shrunk.iter().filter(|key| workloads::desired_replicas(old, key).is_some()) {
         let _ = super::scale(old, &mut new, key, 0);
