@@ -33,7 +33,7 @@ pub(crate) fn recover(
         .filter(|pod| !pod.is_finished() || pod.metadata.is_terminating())
         .filter_map(|pod| old.pods.id_of(&pod.metadata.namespace, &pod.metadata.name))
         .collect();
-    let (mut started, mut shrunk) = (Vec::new(), BTreeSet::new());
+    let (mut started, mut to_scale) = (Vec::new(), BTreeSet::new());
     for id in &ids {
         let pod = old.pods.at(*id);
         let owner = pod.metadata.controller().map(|owner| &owner.kind);
@@ -44,7 +44,7 @@ pub(crate) fn recover(
             successor.metadata.finalizers.clear();
             started.push((*id, make_ready(successor)));
         } else if pod.metadata.is_terminating() {
-            shrunk.extend(workloads::workload_key(old, pod));
+            to_scale.extend(workloads::workload_key(old, pod));
         } else {
             started.push((*id, make_ready(pod.clone())));
         }
@@ -53,9 +53,9 @@ pub(crate) fn recover(
 
     // A StatefulSet creates its next pod once the previous ones are Ready
     // (`pkg/controller/statefulset/stateful_set_control.go`, processReplica).
-    shrunk.extend(keys.iter().filter(|key| key.kind == WorkloadKind::StatefulSet).cloned());
+    to_scale.extend(keys.iter().filter(|key| key.kind == WorkloadKind::StatefulSet).cloned());
     // A pod that cannot be created or scheduled stays missing, which only understates the repair.
-    for key in shrunk.iter().filter(|key| workloads::desired_replicas(old, key).is_some()) {
+    for key in to_scale.iter().filter(|key| workloads::desired_replicas(old, key).is_some()) {
         let _ = super::scale(old, &mut new, key, 0);
     }
     let _ = scheduler::schedule_without_preemption(&mut new, 0);

@@ -157,7 +157,7 @@ impl<'a> GroupRun<'a> {
             6 => Luck::Scored(10),
             _ => Luck::Scored(0),
         };
-        let pods = Vec::from_iter(model.pods.iter().map(|pod| initial_state(model, pod, luck)));
+        let pods: Vec<_> = model.pods.iter().map(|pod| initial_state(model, pod, luck)).collect();
         let first_step = |it: &RolloutModel<'_>| {
             let ready =
                 |pods: &[PodState]| pods.iter().filter(|it| it.phase == Phase::Ready).count();
