@@ -119,7 +119,7 @@ pub(crate) fn format_finding_subject(finding: &Finding) -> String {
 
 /// Words that start a clause, and are no name.
 const COMMON_WORDS: &str = "a after all an any aggregated both by could each every everything \
-    evictions if in it its make no none nothing one only put replacements run set that the then \
+    evictions if in it its make no none nothing one only put replacements run set some that the then \
     there these they this up what when where whether which without your";
 
 /// Words that stand before a name, as in `webhook guard`. A workload may be named like them.
@@ -271,6 +271,7 @@ mod tests {
     fn a_name_keeps_its_case_even_if_it_is_a_common_noun() {
         assert_eq!(capitalize_clause("webhook is down"), "webhook is down");
         assert_eq!(capitalize_clause("webhook guard is down"), "Webhook guard is down");
+        assert_eq!(capitalize_clause("some nodes lack a status"), "Some nodes lack a status");
         assert_eq!(capitalize_unless_name("web is down", ["web-0"]), "web is down");
         assert_eq!(capitalize_unless_name("etcd is down", ["n1"]), "etcd is down");
         assert_eq!(
