@@ -217,6 +217,10 @@ fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
 
 /// Says when a workload has all its Ready pods again.
 pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> String {
+    // It loses no Ready pod, so its time of 0 s says nothing about the pod that it does lose.
+    if row.cause == RecoveryCause::NotReady {
+        return EMPTY_CELL.to_owned();
+    }
     let when = match (row.recovery_seconds, row.recovery, nodes) {
         // The risk states the outage, which ends with the first pod.
         (Some(all), ..)

@@ -1465,3 +1465,22 @@ fn only_predictions_can_fail_on_blocked() {
         );
     }
 }
+
+#[test]
+fn a_lost_pod_that_is_not_ready_gets_no_recovery_time() {
+    let folder = TempDir::new().unwrap();
+    let file = folder.path().join("cluster.yaml");
+    let objects = "\
+        {apiVersion: v1, kind: Node, metadata: {name: n1}}\n---\n\
+        {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: store, uid: a}}\n---\n\
+        {apiVersion: v1, kind: Pod, spec: {nodeName: n1}, status: {phase: Running}, metadata: {\
+            name: db-0, namespace: store, ownerReferences: \
+            [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: a, controller: true}]}}\n";
+    fs::write(&file, objects).unwrap();
+
+    let file = file.to_str().unwrap();
+    let page = stdout_of(&run(&["node-failure", "n1", "-f", file, "--complete", "-o", "wide"]));
+    let row = page.lines().find(|line| line.starts_with("store/db")).expect(&page);
+    assert!(row.ends_with("its pod there is not Ready"), "{page}");
+    assert!(!row.contains("0s"), "{page}");
+}
