@@ -306,6 +306,26 @@ pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> O
     clock::has_passed(snapshot, pod.node(), deadlines.max().unwrap_or(since + patience))
 }
 
+/// Returns whether a pod had used up its time for a start when its node went down. The node controller
+/// keeps the transition time of a pod that is unready already (`pkg/controller/util/node`,
+/// MarkPodsNotReady).
+pub(crate) fn was_overdue_before_its_node_failed(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let node = pod.node().and_then(|name| snapshot.nodes.find("", name));
+    let (Some(since), Some(failed_at)) = (unready_since(pod), node.and_then(down_since)) else {
+        return false;
+    };
+    since + start_patience(&pod.spec, 0) < failed_at
+}
+
+/// Returns the second at which a node went down, or else that of its last heartbeat.
+fn down_since(node: &Node) -> Option<i64> {
+    let mut conditions = node.status.conditions.iter();
+    let ready =
+        conditions.find(|condition| condition.kind == "Ready" && condition.status != "True")?;
+    let time = ready.last_transition_time.get().or(ready.last_heartbeat_time.get())?;
+    Some(time.as_second())
+}
+
 /// Returns whether a pod tells since when it is not Ready, but the files do not tell the time.
 pub(crate) fn has_unknown_age(snapshot: &Snapshot, pod: &Pod) -> bool {
     unready_since(pod).is_some() && clock::now(snapshot).is_none()
@@ -443,6 +463,34 @@ mod tests {
         assert_eq!(fault_in(&unready_for(11, "", ""), 900), None);
         assert_eq!(fault_in(&unready_for(29, probe, ""), 0), None);
         assert_eq!(fault_in(&unready_for(31, probe, ""), 0), Some(PodFault::Unready));
+    }
+
+    #[test]
+    fn the_age_of_an_unready_pod_is_unknown_only_without_a_date() {
+        let mut cluster = unready_for(9, "", "");
+        assert!(!has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
+
+        cluster.observed_at = None;
+        assert!(has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
+    }
+
+    #[test]
+    fn a_failed_node_does_not_explain_a_pod_that_was_overdue_before() {
+        for (status, minute, expected) in
+            [("Unknown", 11, true), ("Unknown", 9, false), ("True", 11, false)]
+        {
+            let cluster = snapshot(&format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: a}}, status: {{conditions: \
+                    [{{type: Ready, status: '{status}', lastTransitionTime: '2026-01-01T00:{minute:02}:00Z'}}]}}}}"
+            ));
+            let with_pod = unready_for(30, "", "");
+            let pod = with_pod.pods.find("n", "p").unwrap();
+            assert_eq!(
+                was_overdue_before_its_node_failed(&cluster, pod),
+                expected,
+                "{status} {minute}"
+            );
+        }
     }
 
     /// Formats a finished run between two minutes of the first hour.

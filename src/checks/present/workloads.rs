@@ -224,8 +224,14 @@ fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding
 
 fn outage_severity(state: &WorkloadState<'_, '_>, cause: &RootCause) -> Severity {
     // The pods of a dead node may be replaced soon. The node's finding is unsafe if they are not.
-    let may_recover =
-        cause.fault == Fault::NodeDown && state.pods.iter().all(|pod| pod.node().is_some());
+    // But its node does not explain an outage that began long before.
+    let was_down_before = state
+        .pods
+        .iter()
+        .all(|pod| health::was_overdue_before_its_node_failed(state.snapshot, pod));
+    let may_recover = cause.fault == Fault::NodeDown
+        && !was_down_before
+        && state.pods.iter().all(|pod| pod.node().is_some());
     match state.role().loss {
         LossImpact::ApiRequests if !may_recover => Severity::Unsafe,
         LossImpact::ApiRequests | LossImpact::FeatureLabels | LossImpact::Storage => {
