@@ -16,6 +16,7 @@ use typed_arena::Arena;
 
 use crate::checks::drain::adapted_remedies;
 use crate::checks::object_ref;
+use crate::checks::present::starting;
 use crate::checks::results::build_header;
 use crate::cluster::objects::HasUid;
 use crate::cluster::objects::WorkloadKind;
@@ -153,6 +154,7 @@ pub(crate) fn assess(
     DrainPlan {
         header: Header {
             provided,
+            still_starting: starting::on_nodes(snapshot, &request.nodes),
             ..build_header("DrainPlan", snapshot, planner.installations.single())
         },
         verdict,

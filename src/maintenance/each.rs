@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::checks::present::starting;
 use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::each::{NodePreflight, PerNodePreflights, findings_for_summary};
@@ -49,7 +50,11 @@ pub fn assess(
         combine_verdicts(nodes.iter().map(|row| (row.verdict, row.provided.as_ref())));
     PerNodePreflights {
         risks: Vec::new(),
-        header: Header { provided, ..results::build_header("DrainPreflights", snapshot, install) },
+        header: Header {
+            provided,
+            still_starting: starting::on_nodes(snapshot, &request.nodes),
+            ..results::build_header("DrainPreflights", snapshot, install)
+        },
         flags: request.flag_args.clone(),
         verdict,
         nodes,

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::failure::{self, FailureOptions};
+use crate::checks::present::starting;
 use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::EventKind;
@@ -92,10 +93,12 @@ pub(crate) fn assess(
         Reverse((row.verdict, harm, lasting, down))
     });
     let findings = Findings::new(findings, &request.options.accept);
+    let nodes: Vec<String> = domains.iter().flat_map(|domain| domain.nodes.clone()).collect();
     NodeFailures {
         risks: Vec::new(),
         header: Header {
             provided,
+            still_starting: starting::on_nodes(snapshot, &nodes),
             ..results::build_header("NodeFailures", snapshot, request.install)
         },
         verdict,

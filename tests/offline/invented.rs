@@ -9,7 +9,7 @@ use libtest_mimic::Failed;
 use serde_json::Value;
 
 use crate::fail_on_problems;
-use crate::fields::{list, text};
+use crate::fields::{identify, list, text};
 use crate::laws::{ask, for_each_install, rank, unread_workload_kinds};
 use crate::runner::{Formats, Input, kind_of};
 use crate::unread::{ADMISSION_KINDS, asks_for_room};
@@ -53,15 +53,23 @@ fn check_install(cluster: &Input) -> Result<(), Failed> {
     let without = |kinds: &[Kind]| cluster.without_kinds(&[kinds, &unread].concat());
     let whole = without(&[]);
     // The audit omits some true findings, such as those that a worse one covers.
-    let mut full = Vec::new();
-    for line in ["audit", "placement -A", "leases -A", "pdb -A", "node-failure --each"] {
+    let full_audit = ask(&whole, "audit")?;
+    let mut full = list(&full_audit["findings"]).to_vec();
+    for line in ["placement -A", "leases -A", "pdb -A", "node-failure --each"] {
         full.extend_from_slice(list(&ask(&whole, line)?["findings"]));
     }
+
+    // The full answer says that it does not count these workloads. Without a date, they are down.
+    let starting = list(&full_audit["stillStarting"]);
+    let is_counted = |finding: &&Value| {
+        let [_, namespace, name] = identify(&finding["object"]);
+        !starting.contains(&format!("{namespace}/{name}").into())
+    };
 
     let mut problems = Vec::new();
     for kinds in present.iter().map(std::slice::from_ref).chain([&OWNERS[..]]) {
         let audit = ask(&without(kinds), "audit")?;
-        let invented = new_findings(&full, &audit).filter(|finding| {
+        let invented = new_findings(&full, &audit).filter(is_counted).filter(|finding| {
             !kinds.iter().any(|kind| follows_from_assumption(&audit, *kind, finding))
         });
         problems
@@ -70,6 +78,7 @@ fn check_install(cluster: &Input) -> Result<(), Failed> {
     for kind in STATUS_KINDS.into_iter().filter(|kind| present.contains(kind)) {
         let audit = ask(&without_status(&whole, kind), "audit")?;
         let invented = new_findings(&full, &audit)
+            .filter(is_counted)
             .filter(|finding| !follows_from_assumption(&audit, kind, finding));
         problems.extend(
             invented.map(|finding| format!("without the status of {kind}: {}", describe(finding))),

@@ -165,6 +165,7 @@ fn document(outcome: DrainOutcome, why: &str) -> DrainPreflight {
         risks: Default::default(),
         header: Header {
             broken_now: Vec::new(),
+            still_starting: Vec::new(),
             api_version: API_VERSION,
             kind: "DrainPreflight",
             tool_version: "0.1.0",

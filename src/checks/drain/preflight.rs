@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::checks::impact::conclusion::{Alternatives, Conclusion};
+use crate::checks::present::starting;
 use crate::checks::results::ViewOptions;
 use crate::checks::results::build_header;
 use crate::checks::{control_plane, object_ref};
@@ -180,6 +181,7 @@ pub(crate) fn evaluate_drain(
         let cordoned = request.cordoned_nodes(snapshot);
         let mut header = build_header("DrainPreflight", snapshot, context.install);
         header.assumed.extend(context.trace.model.assumed_replicas());
+        header.still_starting = starting::on_nodes(snapshot, &request.nodes);
         let mut document = DrainPreflight {
             avoided_traps: Vec::new(),
             ready_counts: super::losses::ready_counts(context.trace),

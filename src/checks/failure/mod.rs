@@ -219,6 +219,7 @@ fn build_document(
     let FailureModel { timers, detection, .. } = context.failure;
     let mut header = build_header("NodeFailure", context.snapshot, request.install);
     header.assumed.extend(context.model.assumed_replicas());
+    header.still_starting = present::starting::on_nodes(context.snapshot, context.nodes);
     NodeFailure {
         header: Header { provided, ..header },
         nodes: context.nodes.to_vec(),

@@ -3,6 +3,7 @@
 //!
 //! `simulation::health` says whether a workload is stuck, and `diagnosis` follows that to its root cause.
 //! `cause`, `pending`, `missing` and `outdated` word the causes and their repairs.
+//! `starting` names the workloads that have no fault, but are not Ready yet.
 //! The other modules are standing checks that report one kind of symptom each. Their findings carry
 //! an [`Origin`](crate::document::origin::Origin), by which `remediation` groups them.
 
@@ -18,6 +19,7 @@ pub(super) mod nodes;
 mod outdated;
 mod pending;
 pub(super) mod restarts;
+pub(crate) mod starting;
 pub(super) mod survivors;
 pub(crate) mod workloads;
 

@@ -183,6 +183,8 @@ pub(crate) fn assess(
     let (unavoidable, remaining) =
         open.cloned().partition(|problem| problem.cause == Cause::WorkerRollout);
     let mut header = results::build_header("Audit", snapshot, evaluator.install);
+    header.still_starting =
+        present::starting::matching(snapshot, nodes, |key| scope.contains(&workload_ref(key)));
     if scope.namespace.is_some() || !scope.workloads.is_empty() {
         let outages =
             present::outages(snapshot, evaluator.install, &evaluator.options.kubectl).into_iter();

@@ -28,6 +28,7 @@ use crate::catalog::drainers::{
 };
 use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
 use crate::checks::drain::sequence::{DrainSequence, Successors};
+use crate::checks::present::starting;
 use crate::checks::results::build_header;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -141,12 +142,11 @@ pub(crate) fn assess_each_node(
     let findings = Findings::new(findings, &options.request.accept);
     let configured =
         drainers::with_configured_timeout(options.drainer, snapshot, &options.request.nodes);
+    let mut header = build_header("DrainPreflights", snapshot, installations.single());
+    header.still_starting = starting::on_nodes(snapshot, &options.request.nodes);
     PerNodePreflights {
         risks: Vec::new(),
-        header: summary::header_with_drainer_assumptions(
-            &configured,
-            build_header("DrainPreflights", snapshot, installations.single()),
-        ),
+        header: summary::header_with_drainer_assumptions(&configured, header),
         flags: Vec::new(),
         verdict: rows.iter().map(|row| row.verdict).max().unwrap_or(Verdict::Safe),
         nodes: rows,

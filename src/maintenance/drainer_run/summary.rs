@@ -10,6 +10,7 @@ use crate::catalog::drainers::{
 use crate::checks::budgets::format_threshold;
 use crate::checks::drain::adapted_remedies;
 use crate::checks::drain::sequence::FindingCollector;
+use crate::checks::present::starting;
 use crate::checks::results::build_header;
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
@@ -139,6 +140,7 @@ pub(super) fn build_run_document(
         risks: Vec::new(),
         header: Header {
             provided: collector.conditional_result(verdict),
+            still_starting: starting::on_nodes(end.snapshot, &request.nodes),
             ..header_with_drainer_assumptions(
                 drainer,
                 build_header("DrainerRun", end.snapshot, end.installations.single()),
