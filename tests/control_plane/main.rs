@@ -161,7 +161,7 @@ fn main() {
     });
     let checks = selftest::trials()
         .into_iter()
-        .chain([random::selftest(), outcome::selftest()])
+        .chain([random::selftest(), outcome::selftest(), settling::selftest()])
         .chain(writes::real_gpustack::trial())
         .chain(real_chart::trials())
         .chain(gitops::trials())

@@ -1,8 +1,10 @@
 //! Waits for a cluster to settle.
 
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
+use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{Api, has_condition, namespace, str_at};
@@ -19,6 +21,9 @@ const WATCHED_PATHS: [&str; 7] = [
     "/apis/batch/v1/jobs",
 ];
 
+/// The time in which the controllers react to a change.
+const MIN_QUIET_PERIOD: Duration = Duration::from_secs(2);
+
 /// Returns when any watched object last changed.
 pub fn last_changed(api: &Api) -> Instant {
     api.last_changed(&WATCHED_PATHS)
@@ -31,11 +36,37 @@ pub fn settle(api: &Api, quiet_period: Duration, deadline: Duration, done: impl 
     while start.elapsed() < deadline {
         std::thread::sleep(Duration::from_millis(500));
         // An action just before this call may not have had an effect yet.
-        let still = last_changed(api).max(start).elapsed();
-        if still > quiet_period || (still > Duration::from_secs(2) && done()) {
+        let quiet_for = || last_changed(api).max(start).elapsed();
+        if is_settled(quiet_period, quiet_for, &done) {
             return;
         }
     }
+}
+
+fn is_settled(
+    quiet_period: Duration,
+    quiet_for: impl Fn() -> Duration,
+    done: impl Fn() -> bool,
+) -> bool {
+    if quiet_for() > quiet_period {
+        return true;
+    }
+    // A pod may become Ready while `done` runs. Its endpoint then lags, so the time is read again.
+    quiet_for() > MIN_QUIET_PERIOD && done() && quiet_for() > MIN_QUIET_PERIOD
+}
+
+pub fn selftest() -> Trial {
+    Trial::test("selftest::a change during the last check delays settling", || {
+        let (quiet_period, quiet_for) = (MIN_QUIET_PERIOD * 5, Cell::new(MIN_QUIET_PERIOD * 2));
+        assert!(is_settled(quiet_period, || quiet_for.get(), || true));
+
+        let done_just_now = || {
+            quiet_for.set(Duration::ZERO);
+            true
+        };
+        assert!(!is_settled(quiet_period, || quiet_for.get(), done_just_now));
+        Ok(())
+    })
 }
 
 /// Like [`settle`], but does not mistake a controller's backoff for a settled cluster.
