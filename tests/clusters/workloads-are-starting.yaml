@@ -21,3 +21,11 @@ cases:
   an audit names it: {ask: [audit, -n, store], verdict: safe, exit: 0, shows: [store/db is still starting]}
   another node is not concerned: {ask: [node-failure, n3], verdict: safe, exit: 0, hides: [still starting]}
   a stuck pod is not starting: {ask: [node-failure, n2], verdict: safe, exit: 0, hides: [still starting]}
+  the note about its replacement advises waiting:
+    ask: [n1]
+    verdict: safe
+    outcome: finishes
+    exit: 0
+    document:
+      /findings/0/message: db is still starting, so it is not known yet whether its replacement becomes Ready
+      /findings/0/remedy/text: wait until it is Ready

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use super::causes::describe_unproven_template;
 use super::{CheckContext, DrainCheck, operators};
 use crate::catalog::operators as operator_catalog;
 use crate::checks::budgets::{self, budget_finding, format_threshold};
@@ -361,9 +362,9 @@ fn why_budget_stays_exhausted(
             {
                 why.push(match &trace.model.controllers[replacement.controller].never_ready {
                     Some(why) => format!("no replacement of {key} becomes Ready: {}", why.reason),
-                    None => format!(
-                        "no pod of {} is Ready now, so its replacement is not expected to be",
-                        trace.model.revision(replacement.controller).unwrap_or(&key.to_string())
+                    None => describe_unproven_template(
+                        trace.model.revision(replacement.controller).unwrap_or(&key.to_string()),
+                        WorkloadPods::find(context.snapshot, key).is_on_its_way(),
                     ),
                 })
             }

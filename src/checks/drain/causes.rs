@@ -18,6 +18,7 @@ use crate::simulation::eviction::state::Preempted;
 use crate::simulation::eviction::state::{ReplacementStage, RunState, SimulatedPod};
 use crate::simulation::eviction::trace::Trace;
 use crate::simulation::frequency::Frequency;
+use crate::simulation::health::WorkloadPods;
 
 use super::issue::WorkloadIssue;
 use super::leaders::DrainedLeader;
@@ -429,6 +430,7 @@ fn never_ready_issue(
         return None;
     }
     let key = &entry.key;
+    let is_starting = WorkloadPods::find(context.snapshot, key).is_on_its_way();
     Some(WorkloadIssue {
         statement: None,
         code: Code::ReplicaNeverReady,
@@ -440,21 +442,28 @@ fn never_ready_issue(
                 let unready = format!("does not become Ready, as {}", why.reason);
                 describe_loss(context.trace, index, entry, Frequency::Always, &unready)
             }
-            None => {
-                format!(
-                    "no pod of {} is Ready now, so its replacement is not expected to be",
-                    revision.unwrap_or(&key.name)
-                )
-            }
+            None => describe_unproven_template(revision.unwrap_or(&key.name), is_starting),
         },
         evidence: vec![format!("{} of {} pods Ready", entry.ready_before, entry.pods_before)],
         remedy: match why {
             Some(why) => context.repair_remedy(why).into(),
+            None if is_starting => Remedy::new("wait until it is Ready").into(),
             None => Remedy::new("find out why it is not Ready")
                 .with_command(get_pods_command(context, key))
                 .into(),
         },
     })
+}
+
+/// Says what to expect of a replacement if no pod of its template is Ready.
+pub(super) fn describe_unproven_template(name: &str, is_starting: bool) -> String {
+    if is_starting {
+        format!(
+            "{name} is still starting, so it is not known yet whether its replacement becomes Ready"
+        )
+    } else {
+        format!("no pod of {name} is Ready now, so its replacement is not expected to be")
+    }
 }
 
 /// Advises narrower tolerations, in the custom resource if one owns the Deployment.
