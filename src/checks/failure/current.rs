@@ -1,5 +1,6 @@
 //! Reports what waits for a node that has already failed, and what releases it.
 
+use crate::checks::impact::workload::Role;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Node;
@@ -7,17 +8,21 @@ use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
-use crate::document::phrasing::{pluralize, singular_or_plural};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_sentence_list, distinct_names, pluralize, singular_or_plural,
+};
 use crate::document::stuck::{FailedNode, WaitingPod};
 use crate::fixes;
+use crate::gpustack::components::LossImpact;
 use crate::kubernetes::node_lifecycle::{TaintTiming, UNREACHABLE_TAINTS};
 use crate::kubernetes::workloads::ReplacementTiming;
 use crate::simulation::eviction::assumptions::Assumptions;
 use crate::simulation::eviction::baseline::Baseline;
-use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::model::{DeletionBlocker, FailureModel, Model, PodTemplates};
+use crate::simulation::eviction::state::ReplacementStage;
 
-use super::emergency;
+use super::{FailureContext, emergency};
 
 /// Returns whether the node controller has marked the node as unreachable.
 pub(crate) fn has_failed(node: &Node) -> bool {
@@ -50,11 +55,7 @@ pub(crate) fn failed_node(
 }
 
 /// Returns the pods of a failed node whose replacements are not Ready yet because of them.
-pub(super) fn waiting_pods(
-    model: &Model<'_>,
-    failure: &FailureModel<'_>,
-    node: NodeId,
-) -> Vec<WaitingPod> {
+fn waiting_pods(model: &Model<'_>, failure: &FailureModel<'_>, node: NodeId) -> Vec<WaitingPod> {
     let pods = model.candidates.ids_where(|it| it.node == node && model.is_removal_requested(it));
     let mut waiting =
         Vec::from_iter(pods.into_iter().filter_map(|id| waiting_pod(model, failure, id)));
@@ -114,7 +115,7 @@ fn waiting_pod(
 }
 
 /// Returns a finding if any of the pods is not replaced without help.
-pub(crate) fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Finding> {
+fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Finding> {
     let blocked = waiting.iter().filter(|pod| pod.needs_action);
     let count = blocked.clone().count();
     if count == 0 {
@@ -130,13 +131,59 @@ pub(crate) fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option
     Some(not_responding(node, Severity::Unsafe, message, blocked).with_remedy(remedy))
 }
 
-/// Like [`blocked_pods_finding`], but also reports pods that are replaced without help.
+/// Reports the pods that wait for a failed node, whether or not they are replaced without help.
 pub(crate) fn failed_node_finding(failed: &FailedNode) -> Finding {
     let FailedNode { node, waiting, .. } = failed;
-    if let Some(blocked) = blocked_pods_finding(node, waiting) {
-        return blocked;
+    blocked_pods_finding(node, waiting).unwrap_or_else(|| unreplaced_pods_finding(node, waiting))
+}
+
+/// Reports a node of the simulated failure that has failed already, if a workload waits for it.
+/// Its pods are not Ready, so the simulation counts no loss.
+pub(super) fn finding(context: &FailureContext<'_>, id: NodeId) -> Option<Finding> {
+    let node = context.model.placement.node(id);
+    if !has_failed(node.node()) {
+        return None;
     }
 
+    let (name, waiting) = (node.name(), waiting_pods(context.model, context.failure, id));
+    blocked_pods_finding(name, &waiting)
+        .or_else(|| stranded_workloads_finding(context, id))
+        .or_else(|| (!waiting.is_empty()).then(|| unreplaced_pods_finding(name, &waiting)))
+}
+
+/// Returns a finding if a workload is down with the node, and its replacement finds no other one.
+fn stranded_workloads_finding(context: &FailureContext<'_>, id: NodeId) -> Option<Finding> {
+    let model = context.model;
+    let stranded = model.workloads.ids().filter(|workload| is_stranded(context, *workload, id));
+    let names = distinct_names(stranded.map(|workload| &model.workloads[workload].key));
+    if names.is_empty() {
+        return None;
+    }
+
+    let node = model.placement.node(id).name();
+    let list = abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
+    let is = singular_or_plural(names.len(), "is", "are");
+    let message = format!("{node} does not respond, and {list} {is} down");
+    let finding = not_responding(node, Severity::Unsafe, message, std::iter::empty())
+        .with_fact(format!("no other node can run a new pod of {list}"))
+        .with_remedy(Remedy::new(format!("bring {node} back, or add a node that can run {list}")));
+    Some(finding)
+}
+
+fn is_stranded(context: &FailureContext<'_>, id: WorkloadId, node: NodeId) -> bool {
+    let (model, workload) = (context.model, &context.model.workloads[id]);
+    let has_pod_there = workload.members.iter().any(|pod| model.candidates[*pod].node == node);
+    let is_down = workload.fully_read && workload.ready_before == 0 && workload.staying.is_empty();
+    has_pod_there
+        && is_down
+        && Role::in_model(model, context.install, workload).loss == LossImpact::ApiRequests
+        && context.trace.final_states.iter().all(|end| {
+            let mut new = end.replacements.of_workload(id).peekable();
+            new.peek().is_some() && new.all(|(_, pod)| pod.progress == ReplacementStage::Pending)
+        })
+}
+
+fn unreplaced_pods_finding(node: &str, waiting: &[WaitingPod]) -> Finding {
     let message = format!(
         "{node} does not respond, and {} there {} not replaced yet",
         pluralize(waiting.len(), "pod"),

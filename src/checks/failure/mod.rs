@@ -118,13 +118,7 @@ impl<'a> FailureContext<'a> {
         gaps.extend(
             rows.iter().filter_map(|row| severity::unread_budgets_gap(self, row, &facts, accept)),
         );
-        for id in self.failure.nodes.iter() {
-            let node = self.model.placement.node(id);
-            if current::has_failed(node.node()) {
-                let waiting = current::waiting_pods(self.model, self.failure, id);
-                findings.extend(current::blocked_pods_finding(node.name(), &waiting));
-            }
-        }
+        findings.extend(self.failure.nodes.iter().filter_map(|id| current::finding(self, id)));
         (rows.into_iter().map(|row| row.recovery).collect(), findings)
     }
 }
