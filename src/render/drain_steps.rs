@@ -36,7 +36,7 @@ pub(super) fn steps(doc: &DrainPreflight, answer: Answer<'_>) -> (Vec<Step>, Vec
     };
 
     if let Some(command) = &plan.delete_node {
-        let heading = "If the machine is lost, delete its node instead of draining it";
+        let heading = "If the machine is lost, make sure that it is off, or two pods may write to one disk. Then delete its node instead of draining it";
         steps.push(Step::new(heading, [command.clone()]));
     }
     match plans::only_uncordon(plan) {

@@ -35,3 +35,5 @@ cases:
     shows: [bring n1 back]
   pods that are still to be replaced count as in stuck:
     {ask: [node-failure, n2], verdict: at-risk, exit: 1, findings: [node-not-responding: at-risk], shows: [To release the pods of n2]}
+  the node is deleted only if it is off:
+    {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [node-not-responding], shows: [make sure that it is off]}

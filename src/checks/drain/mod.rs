@@ -186,7 +186,7 @@ impl CheckContext<'_> {
 
     /// Returns the remedy for a node whose kubelet is unresponsive.
     fn unresponsive_node_remedy(&self, node: &str) -> Remedy {
-        Remedy::new("restart its kubelet. If the machine is lost, delete the node instead")
+        Remedy::new("restart its kubelet. If the machine is lost and off, delete the node instead")
             .with_command(self.kubectl.script(repair::delete_node(node)))
     }
 
