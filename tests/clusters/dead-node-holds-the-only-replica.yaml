@@ -37,3 +37,5 @@ cases:
     {ask: [node-failure, n2], verdict: at-risk, exit: 1, findings: [node-not-responding: at-risk], shows: [To release the pods of n2]}
   the node is deleted only if it is off:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [node-not-responding], shows: [make sure that it is off]}
+  the claim needs no repair:
+    {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [volume-pinned], hides: [repair its PersistentVolumeClaims]}

@@ -10,6 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::fixes::repair;
+use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{self, Occupant};
 use crate::kubernetes::selectors;
 use crate::simulation::eviction::ids::CandidateId;
@@ -117,6 +118,14 @@ pub(crate) fn volume_remedy(
         return Remedy::new(format!(
             "give {name} a claim of its own, or stop {other}. Both use claim {claim}, which is \
                 ReadWriteOncePod"
+        ));
+    }
+    let mut nodes =
+        entry.members.iter().map(|pod| model.placement.node(model.candidates[*pod].node));
+    if let Some(node) = nodes.find(|node| health::is_down(node.node())) {
+        let (node, name) = (node.name(), &entry.key.name);
+        return Remedy::new(format!(
+            "bring {node} back, or add a node that can use the volume of {name}"
         ));
     }
     Remedy::new("repair its PersistentVolumeClaims, which no node can use. Then check again")
