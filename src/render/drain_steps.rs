@@ -101,6 +101,11 @@ pub(super) fn describe(doc: &DrainPreflight) -> Option<String> {
 /// Says when to run a plan, and what still goes down.
 fn heading(doc: &DrainPreflight, plan: &Plan) -> String {
     let down = names_of_outages(&plan.downtime);
+    let quorums = names_where(&plan.downtime, |down| down.kind == OutageKind::MayLoseQuorum);
+    if let Some(quorums) = quorums {
+        let outages = down.map(|names| format!(" take {names} down,")).unwrap_or_default();
+        return format!("To drain anyway,{outages} and put the quorum of {quorums} at risk");
+    }
     if plan.is_unchanged_drain {
         return match down {
             Some(names) => format!("To drain anyway, and take {names} down"),
@@ -128,8 +133,11 @@ fn is_outage_of_workload(down: &Downtime) -> bool {
 }
 
 fn names_of_outages(all: &[Downtime]) -> Option<String> {
-    let outages =
-        downtime::sorted_by_harm(all).into_iter().filter(|down| is_outage_of_workload(down));
+    names_where(all, is_outage_of_workload)
+}
+
+fn names_where(all: &[Downtime], is_named: impl Fn(&Downtime) -> bool) -> Option<String> {
+    let outages = downtime::sorted_by_harm(all).into_iter().filter(|down| is_named(down));
     let names: Vec<String> = outages.map(|down| down.subject.name_among(all)).collect();
     (!names.is_empty()).then(|| abbreviated_sentence_list(&names, MAX_LISTED_NAMES))
 }
