@@ -49,7 +49,12 @@ pub(super) fn advise(
     }
     let left = cures::problems(snapshot, &after);
     let mut hazards = risks::group(&cures::problems(snapshot, document)).concat();
-    hazards.retain(|hazard| hazard.is_cured(&left) && hazard.lead().code != Code::NotAssessed);
+    hazards.retain(|hazard| {
+        // A milder risk may remain, such as a Pending pod instead of an outage.
+        let lead = hazard.lead();
+        let as_severe = left.iter().filter(|other| other.finding.severity >= lead.finding.severity);
+        lead.code != Code::NotAssessed && hazard.is_cured(as_severe)
+    });
     let problems = hazards.iter().flat_map(|hazard| &hazard.problems);
     let ended: BTreeSet<_> = problems.map(|problem| problem.finding.key()).collect();
     document.findings.set_advice(|finding| {

@@ -22,5 +22,7 @@ run:
     each: [*lost]
   data/cache: {on: [n3], kind: StatefulSet}
 cases:
+  the to-do names the dead node, although its return leaves a smaller risk:
+    {ask: [n2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending], shows: [bring n1 back]}
   the heading of a plan names the quorum:
     {ask: [n3], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain], shows: [put the quorum of db at risk], hides: [with only cache]}
