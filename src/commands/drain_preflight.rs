@@ -269,6 +269,13 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         self.downtime.max_downtime
     }
 
+    fn event_nodes(output: &PreflightOutput) -> Vec<String> {
+        match output {
+            PreflightOutput::Drain(document) => document.nodes.clone(),
+            _ => Vec::new(),
+        }
+    }
+
     fn prediction_header(output: &mut PreflightOutput) -> Option<&mut Header> {
         Some(match output {
             PreflightOutput::Drain(document) | PreflightOutput::Namespaces(document) => {

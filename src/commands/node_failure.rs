@@ -201,6 +201,13 @@ impl ReadOnlyCommand for NodeFailureArgs {
         })
     }
 
+    fn event_nodes(output: &FailureOutput) -> Vec<String> {
+        match output {
+            FailureOutput::One(document) => document.nodes.clone(),
+            FailureOutput::Each(_) => Vec::new(),
+        }
+    }
+
     fn permissions(&self) -> Permissions {
         reading::all_kinds::permissions()
     }

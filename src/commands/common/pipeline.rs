@@ -127,6 +127,11 @@ pub trait ReadOnlyCommand {
         None
     }
 
+    /// Returns the nodes of a prediction that is about one drain or one failure.
+    fn event_nodes(_document: &Self::Document) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Validates the arguments before the snapshot is read.
     fn validate(&self, _connection: &ConnectionFlags) -> impl Future<Output = Result<(), Failure>> {
         async { Ok(()) }
@@ -479,12 +484,14 @@ fn assess_install<C: ReadOnlyCommand>(
     let _progress = ProgressLine::new("checking the cluster", Instant::now());
     let (mut document, verdict) =
         command.assess_in_context(snapshot, &installations, &request, connection)?;
+    // An answer with a risk has blocks and rows for the workloads of its nodes.
+    let nodes = if verdict == Verdict::Safe { C::event_nodes(&document) } else { Vec::new() };
     if let Some(header) = C::prediction_header(&mut document) {
         if !C::USES_INSTALL {
             installations = install::find(snapshot, None, None);
         }
-        let outages = present::outages(snapshot, installations.single(), &request.kubectl);
-        header.broken_now = outages.into_iter().map(|outage| outage.message).collect();
+        header.broken_now =
+            present::describe_outages(snapshot, installations.single(), &request.kubectl, &nodes);
     }
     Ok((document, verdict))
 }
