@@ -159,16 +159,22 @@ fn describe_no_outage(doc: &NodeFailure) -> String {
     let (automatic, lasting): (Vec<_>, Vec<_>) =
         affected.partition(|row| row.recovery == Recovery::Automatic);
     let longest = automatic.iter().filter_map(|row| row.recovery_seconds).max();
+    let has_unready = doc.workloads.iter().any(|row| row.before == 0);
+    let stays_up = if has_unready {
+        "no workload loses its last Ready pod"
+    } else {
+        "every workload keeps a Ready pod"
+    };
     match (name_or_count(&lasting, true), longest) {
         (Some(subject), _) => {
             let runs = singular_or_plural(lasting.len(), "runs", "run");
-            format!("every workload keeps a Ready pod, but {subject} then {runs} fewer replicas")
+            format!("{stays_up}, but {subject} then {runs} fewer replicas")
+        }
+        (None, Some(longest)) if has_unready => {
+            format!("{stays_up}, and the Ready pods are replaced after {}", longest.format_long())
         }
         (None, Some(longest)) => {
-            format!(
-                "every workload keeps a Ready pod, and replaces its lost pods after {}",
-                longest.format_long()
-            )
+            format!("{stays_up}, and replaces its lost pods after {}", longest.format_long())
         }
         (None, None) => "no workload loses a Ready pod, except DaemonSets".to_owned(),
     }

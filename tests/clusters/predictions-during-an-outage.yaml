@@ -12,3 +12,9 @@ cases:
     {ask: [rollout-preflight, deployment/web, -n, app], verdict: safe, exit: 0, shows: [coredns is down]}
   a safe drain names a workload on its node:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, document: {/brokenNow: [coredns is down, model is down]}}
+  a safe failure does not say that it keeps a Ready pod:
+    ask: [node-failure, n1]
+    verdict: safe
+    exit: 0
+    document: {/brokenNow: [coredns is down, model is down]}
+    opens: [no workload loses its last Ready pod]
