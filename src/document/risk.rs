@@ -117,6 +117,7 @@ const fn title_of_code(code: Code) -> &'static str {
         Code::LeaderWithoutStandby => "has no leader",
         Code::SingleReplica | Code::FailureOutage => "goes down",
         Code::FailureStaysDown => "stays down",
+        Code::WorkloadDown => "is down now",
         Code::FailureFewerReplicas => "loses replicas",
         Code::QuorumLost => "may lose quorum",
         Code::UnmanagedPod | Code::OrphanedPod => "is not recreated",

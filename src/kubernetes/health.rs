@@ -318,7 +318,7 @@ pub(crate) fn was_overdue_before_its_node_failed(snapshot: &Snapshot, pod: &Pod)
 }
 
 /// Returns the second at which a node went down, or else that of its last heartbeat.
-fn down_since(node: &Node) -> Option<i64> {
+pub(crate) fn down_since(node: &Node) -> Option<i64> {
     let mut conditions = node.status.conditions.iter();
     let ready =
         conditions.find(|condition| condition.kind == "Ready" && condition.status != "True")?;

@@ -39,3 +39,7 @@ cases:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [node-not-responding], shows: [make sure that it is off]}
   the claim needs no repair:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [volume-pinned], hides: [repair its PersistentVolumeClaims]}
+  the audit says what is down:
+    {ask: [audit], verdict: unsafe, exit: 1, findings: [node-not-ready], shows: ['As a result, pinned is down', has not responded for 4 min], hides: [workload-down]}
+  a workload that has been replaced is named last:
+    {ask: [audit], verdict: unsafe, exit: 1, findings: [node-not-ready], shows: [affects api and admin]}

@@ -9,10 +9,11 @@ use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
-use crate::document::phrasing::distinct_names;
-use crate::kubernetes::health;
+use crate::document::phrasing::{distinct_names, format_age};
 use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::kubernetes::{clock, health};
 use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::health::WorkloadPods;
 
 use super::cause::{RootCause, inspect, quote};
 
@@ -64,8 +65,16 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         }
         if let Some(message) = health::reported_fault(node) {
             finding = finding.because(format!("its kubelet reports \"{message}\""));
+        } else if current::has_failed(node)
+            && let Some((now, since)) = clock::now(snapshot).zip(health::down_since(node))
+        {
+            let age = format_age(now.as_second() - since);
+            finding = finding.because(format!("its kubelet has not responded for {age}"));
         }
-        findings.push(RootCause::node_down(facts, name).link(finding, keys));
+        // The block names only the first workloads.
+        let mut affected = keys.to_vec();
+        affected.sort_by_cached_key(|key| WorkloadPods::find(snapshot, key).is_complete());
+        findings.push(RootCause::node_down(facts, name).link(finding, &affected));
     }
     findings
 }

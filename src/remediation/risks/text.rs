@@ -152,9 +152,19 @@ fn describe_faults(fault: Fault, first: &Hazard, others: &[&Hazard]) -> Statemen
     let present = first.problems.iter().filter(|problem| problem.finding.is_present());
     let origins = present.clone().filter_map(|problem| problem.finding.origin.as_ref());
     let affected = origins.flat_map(|origin| &origin.workloads);
-    let affected = names_of(affected.filter(|workload| **workload != lead.subject));
+    let is_down = |workload: &&ObjectRef| {
+        let mut problems = first.problems.iter();
+        problems.any(|problem| problem.code == Code::WorkloadDown && problem.object == **workload)
+    };
+    let (down, affected): (Vec<_>, Vec<_>) =
+        affected.filter(|workload| **workload != lead.subject).partition(is_down);
+    let (down, affected) = (names_of(down.into_iter()), names_of(affected.into_iter()));
+    if !down.is_empty() {
+        let is = singular_or_plural(down.len(), "is", "are");
+        sentences.push(format!("As a result, {} {is} down", list(&down)));
+    }
     if !affected.is_empty() {
-        let also = if lead.subject.is_workload() { "also " } else { "" };
+        let also = if lead.subject.is_workload() || !down.is_empty() { "also " } else { "" };
         sentences.push(format!("That {also}affects {}", list(&affected)));
     }
 
