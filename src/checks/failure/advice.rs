@@ -8,7 +8,10 @@ use crate::document::risk;
 use crate::fixes::node_label;
 use crate::fixes::{FixContext, recommended, spread};
 use crate::gpustack::models::{self, MODEL_KIND};
+use crate::kubernetes::health;
 use crate::kubernetes::node_lifecycle::lost_zone;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::health::WorkloadPods;
 
 use super::FailureContext;
 
@@ -20,11 +23,28 @@ pub(super) fn waits_by_design(context: &FailureContext<'_>, row: &WorkloadRecove
         && recommended::waits_by_design(fixes, &super::severity::key_of(row))
 }
 
+/// Advises waiting, if a pod that is starting on another node would keep the workload up.
+pub(super) fn wait_for_peers(context: &FailureContext<'_>, key: &WorkloadKey) -> Option<Remedy> {
+    let workload = WorkloadPods::find(context.snapshot, key);
+    let mut elsewhere = workload
+        .pods
+        .iter()
+        .filter(|pod| !context.nodes.iter().any(|node| pod.node() == Some(node.as_str())));
+    let has_peer = elsewhere.any(|pod| !health::has_worked(pod) && workload.is_starting(pod));
+    let step = format!("wait until the starting pods of {} are Ready, then check again", key.name);
+    has_peer.then(|| Remedy::new(step))
+}
+
 pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Remedy {
     let name = &row.name;
     Remedy::new(match row.cause {
         _ if row.kind.as_str() == MODEL_KIND => {
             return models::replica_advice(name, row.role.as_deref());
+        }
+        _ if row.lowest == 0
+            && let Some(wait) = wait_for_peers(context, &super::severity::key_of(row)) =>
+        {
+            return wait;
         }
         _ if waits_by_design(context, row) => {
             format!(

@@ -187,6 +187,9 @@ fn caller_finding(
     let outage = facts.adjust_backend(context.model, caller.backend, outage);
     let message = describe_outage(&caller.title, outage.stays_down, downtime);
     let new_node = facts.new_node_for_backend(context.model, caller.backend);
+    let mut controllers = context.model.backends[caller.backend].controllers.iter();
+    let wait = controllers
+        .find_map(|id| super::advice::wait_for_peers(context, &context.model.workload_of(*id).key));
     let finding = caller
         .criticality
         .grade(&outage)?
@@ -199,9 +202,11 @@ fn caller_finding(
                 "the requests that need it fail until then"
             }
         })
-        .with_remedy(Remedy::new(format!(
-            "run the pods behind {service} on more nodes, if they support that"
-        )));
+        .with_remedy(wait.unwrap_or_else(|| {
+            Remedy::new(format!(
+                "run the pods behind {service} on more nodes, if they support that"
+            ))
+        }));
     let period = match outage.stays_down {
         Frequency::Always => "until you act".to_owned(),
         Frequency::Sometimes => "for minutes, or at worst until you act".to_owned(),
