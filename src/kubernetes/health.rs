@@ -58,6 +58,17 @@ pub(crate) fn reported_fault(node: &Node) -> Option<&str> {
     (ready.status == "False" && !ready.message.is_empty()).then_some(ready.message.as_str())
 }
 
+/// Returns the fault of a kubelet that responds, but may not stop pods. While its runtime is down or
+/// unhealthy, it skips all changes to pods (`pkg/kubelet/kubelet.go`, syncLoop). Only a missing pod
+/// network is known to be harmless.
+pub(crate) fn fault_that_holds_pods<'n>(snapshot: &Snapshot, node: &'n Node) -> Option<&'n str> {
+    let message = reported_fault(node)?;
+    // The kubelet puts several errors in brackets (`pkg/kubelet/nodestatus/setters.go`).
+    let lacks_only_network =
+        message.contains("runtime network not ready") && !message.starts_with('[');
+    (!lacks_only_network && !is_joining(snapshot, node)).then_some(message)
+}
+
 /// Returns whether a PDB counts the pod as healthy (`pkg/controller/disruption/disruption.go`,
 /// countHealthyPods).
 pub(crate) fn counts_for_budget(pod: &Pod) -> bool {
@@ -472,6 +483,23 @@ mod tests {
 
         cluster.observed_at = None;
         assert!(has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
+    }
+
+    #[test]
+    fn only_a_missing_network_lets_a_faulty_kubelet_stop_pods() {
+        for (message, holds_pods) in [
+            ("container runtime network not ready: NetworkReady=false", false),
+            ("[container runtime is down, container runtime network not ready]", true),
+            ("PLEG is not healthy", true),
+            ("", false),
+        ] {
+            let cluster = snapshot(&format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: a}}, status: {{conditions: \
+                    [{{type: Ready, status: 'False', message: '{message}'}}]}}}}"
+            ));
+            let fault = fault_that_holds_pods(&cluster, cluster.nodes.find("", "a").unwrap());
+            assert_eq!(fault.is_some(), holds_pods, "{message}");
+        }
     }
 
     #[test]

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::catalog::operators;
-use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref, present};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::phrasing::capitalize_clause;
-use crate::kubernetes::clock;
+use crate::document::phrasing::{capitalize_clause, singular_or_plural};
 use crate::kubernetes::node_plugins::PluginOutage;
+use crate::kubernetes::{clock, health};
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, DeletionBlocker};
 use crate::simulation::eviction::state::PodFate;
@@ -24,7 +24,7 @@ pub(super) const CHECKS: &[DrainCheck] = &[check_terminating_pods];
 fn check_terminating_pods(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut findings: Vec<Finding> = Vec::new();
-    let mut on_unreachable_nodes: BTreeMap<usize, Vec<String>> = BTreeMap::new();
+    let mut on_broken_nodes: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         if !trace.model.is_removal_requested(candidate) || candidate.deletion_blockers.is_empty() {
             continue;
@@ -34,17 +34,17 @@ fn check_terminating_pods(context: &CheckContext<'_>) -> Vec<Finding> {
             findings.extend(delayed_finalizer_finding(context, index, candidate));
             continue;
         };
-        if candidate.deletion_blockers.contains(&DeletionBlocker::UnreachableNode) {
-            on_unreachable_nodes
-                .entry(candidate.drain_position)
-                .or_default()
-                .push(pod_name(candidate));
+        let is_held_by_node = candidate.deletion_blockers.iter().any(|blocker| {
+            matches!(blocker, DeletionBlocker::UnreachableNode | DeletionBlocker::FaultyKubelet)
+        });
+        if is_held_by_node {
+            on_broken_nodes.entry(candidate.drain_position).or_default().push(pod_name(candidate));
             continue;
         }
         findings.extend(stuck_pod_finding(context, index, candidate, graded));
     }
     findings.extend(
-        on_unreachable_nodes
+        on_broken_nodes
             .iter()
             .map(|(position, pods)| unresponsive_node_finding(context, *position, pods)),
     );
@@ -233,7 +233,7 @@ fn explain_blocker(
         DeletionBlocker::NodePlugin(outage) => {
             (Code::NodePluginDown, outage.to_string(), repair_plugin_remedy(context, outage))
         }
-        DeletionBlocker::UnreachableNode => return None,
+        DeletionBlocker::UnreachableNode | DeletionBlocker::FaultyKubelet => return None,
     })
 }
 
@@ -250,36 +250,49 @@ fn repair_plugin_remedy(context: &CheckContext<'_>, outage: &PluginOutage) -> Re
     }
 }
 
-/// Builds the finding for a node whose unresponsive kubelet cannot stop `pods`.
+/// Builds the finding for a node whose kubelet is unresponsive or faulty, and cannot stop `pods`.
 fn unresponsive_node_finding(
     context: &CheckContext<'_>,
     position: usize,
     pods: &[String],
 ) -> Finding {
     let node = context.trace.model.node_name(position);
-    new_finding(
-        Code::NodeNotResponding,
-        Severity::Unsafe,
-        Certainty::Certain,
-        object_ref("Node", "", node),
-        format!(
-            "{} Terminating, as {node} is NotReady",
-            match pods {
-                [pod] => format!("pod {pod} stays"),
-                _ => format!("{} pods stay", pods.len()),
-            }
+    let fault = context.snapshot.nodes.find("", node).and_then(health::reported_fault);
+    let subject = match pods {
+        [pod] => format!("pod {pod}"),
+        _ => format!("{} pods", pods.len()),
+    };
+    let (severity, certainty, stay, fact, remedy) = match fault {
+        // A kubelet may recover by itself, for example once its runtime has restarted.
+        Some(message) => (
+            Severity::AtRisk,
+            Certainty::Possible,
+            "may stay",
+            format!("its kubelet reports \"{}\"", present::quote(message)),
+            Remedy::repair(format!("repair what the kubelet of {node} reports"))
+                .with_command(context.kubectl.read_only_script(["describe", "node", node])),
         ),
-    )
-    .on_node(node)
-    .with_evidence(vec![
-        "the node's Ready condition is Unknown".to_owned(),
-        format!("on the node: {}", join_names(pods)),
-    ])
-    .with_consequence(format!(
-        "evictions are accepted, and {} waits for pods that no kubelet stops",
-        context.drained_by.name()
-    ))
-    .with_remedy(context.unresponsive_node_remedy(node))
+        None => (
+            Severity::Unsafe,
+            Certainty::Certain,
+            singular_or_plural(pods.len(), "stays", "stay"),
+            "the node's Ready condition is Unknown".to_owned(),
+            context.unresponsive_node_remedy(node),
+        ),
+    };
+
+    let mut message = format!("{subject} {stay} Terminating, as {node} is NotReady");
+    if fault.is_some() {
+        message.push_str(&format!(": {fact}"));
+    }
+    new_finding(Code::NodeNotResponding, severity, certainty, object_ref("Node", "", node), message)
+        .on_node(node)
+        .with_evidence(vec![fact, format!("on the node: {}", join_names(pods))])
+        .with_consequence(format!(
+            "evictions are accepted, and {} waits for pods that no kubelet stops",
+            context.drained_by.name()
+        ))
+        .with_remedy(remedy)
 }
 
 /// Reports a finalizer whose removal is delayed by a temporary webhook outage.

@@ -43,7 +43,7 @@ pub(super) fn inspect(facts: &ClusterFacts<'_>, text: impl Into<String>, args: &
 }
 
 /// Shortens a message of Kubernetes to one line.
-pub(super) fn quote(message: &str) -> String {
+pub(crate) fn quote(message: &str) -> String {
     let line = message.lines().next().unwrap_or_default().trim().trim_end_matches('.');
     match line.char_indices().nth(MAX_QUOTED_CHARACTERS) {
         Some((end, _)) => format!("{}...", &line[..end]),

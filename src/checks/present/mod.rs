@@ -23,13 +23,12 @@ pub(crate) mod starting;
 pub(super) mod survivors;
 pub(crate) mod workloads;
 
+pub(crate) use cause::quote;
+
 use std::collections::BTreeSet;
 
-use crate::catalog::providers::Provider;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::standing::{self, Topic};
-use crate::checks::workload_ref;
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};

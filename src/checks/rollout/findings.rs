@@ -186,6 +186,7 @@ Stall::Webhook(name, _) => {
         Stall::Finalizer { finalizer, .. } => {
             format!("check that the controller of finalizer {finalizer} runs")
         }
+        Stall::FaultyKubelet { node, .. } => format!("first repair what the kubelet of {node} reports"),
         Stall::NodePlugin { pod, .. } => format!("first repair the plugin on the node of {pod}"),
         Stall::UnreadyPod(pod) => {
             format!("repair {pod} first, or delete it once the template has changed")

@@ -88,6 +88,8 @@ pub(crate) fn check_new_pods(
 pub(crate) enum TerminationBlocker {
     /// No kubelet confirms that it has stopped.
     DeadNode,
+    /// Its kubelet reports a fault, and may stop no pod until that ends.
+    FaultyKubelet,
     /// A finalizer whose controller is unknown, and may well remove it.
     UnknownFinalizer(String),
     /// A finalizer that cannot be removed now, and the reason.
@@ -101,6 +103,10 @@ pub(crate) enum TerminationBlocker {
 pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<TerminationBlocker> {
     if pod.node().is_some() && !snapshot.is_kubelet_responsive(pod) {
         return Some(TerminationBlocker::DeadNode);
+    }
+    let node = pod.node().and_then(|name| snapshot.nodes.find("", name));
+    if node.is_some_and(|node| health::fault_that_holds_pods(snapshot, node).is_some()) {
+        return Some(TerminationBlocker::FaultyKubelet);
     }
     if let Some(outage) = node_plugins::blocking_plugin(snapshot, pod) {
         return Some(TerminationBlocker::NodePlugin(outage));
@@ -140,7 +146,7 @@ pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<Term
 pub(crate) fn check_termination(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     Err(match termination_blocker(snapshot, pod) {
         None => return Ok(()),
-        Some(TerminationBlocker::DeadNode) => {
+        Some(TerminationBlocker::DeadNode | TerminationBlocker::FaultyKubelet) => {
             "the kubelet of its node cannot stop its pods".to_owned()
         }
         Some(TerminationBlocker::UnknownFinalizer(name)) => {

@@ -159,14 +159,15 @@ impl<'a> GroupModel<'a> {
         for pod in &plan.old {
             let may_wait = waits_for_deletion
                 || !pod.spec.resource_claims.is_empty()
-                || pod.metadata.is_terminating();
+                || pod.metadata.is_terminating()
+                || !health::has_worked(pod);
             let blocker = (may_wait && !self.simulator.room_only)
                 .then(|| termination_blocker(self.snapshot(), pod));
             let blocker = blocker.flatten().filter(|blocker| match blocker {
                 TerminationBlocker::DeadNode => false,
                 // A Deployment waits for a pod that has not reached a final phase.
                 TerminationBlocker::NodePlugin(outage) => waits_for_deletion || outage.holds_room(),
-                TerminationBlocker::Overdue => true,
+                TerminationBlocker::Overdue | TerminationBlocker::FaultyKubelet => true,
                 _ => waits_for_deletion,
             });
             let target = daemon_set::target_node(pod).filter(|_| is_daemon_set);

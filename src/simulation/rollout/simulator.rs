@@ -17,6 +17,7 @@ use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{self, IncomingPod, NodeConstraints, Placement};
 use crate::kubernetes::webhook_failures::{self, CallFailure};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
+use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 
 use super::daemon_set;
 use super::plan::{Rollout, Workload};
@@ -180,6 +181,7 @@ fn is_leaving(snapshot: &Snapshot, pod: &Pod) -> bool {
     pod.metadata.is_terminating()
         && pod.metadata.finalizers.is_empty()
         && snapshot.is_kubelet_responsive(pod)
+        && termination_blocker(snapshot, pod) != Some(TerminationBlocker::FaultyKubelet)
         && !stays_terminating(snapshot, pod)
 }
 

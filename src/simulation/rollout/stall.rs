@@ -81,6 +81,11 @@ pub(crate) enum Stall {
     },
     /// This old pod is long past its grace period, and nothing shows why.
     Terminating(String),
+    /// The kubelet of an old pod reports a fault, and may not stop it.
+    FaultyKubelet {
+        pod: String,
+        node: String,
+    },
     /// A CSI or DRA plugin that is down keeps an old pod Terminating.
     NodePlugin {
         pod: String,
@@ -164,6 +169,9 @@ impl fmt::Display for Stall {
             }
             Self::Finalizer { pod, finalizer, why: None } => {
                 write!(out, "{pod} stays Terminating unless its finalizer {finalizer} is removed")
+            }
+            Self::FaultyKubelet { pod, node } => {
+                write!(out, "{pod} may stay Terminating, as {node} is NotReady")
             }
             Self::NodePlugin { pod, outage } => {
                 write!(out, "{pod} stays Terminating while {outage}")
@@ -267,6 +275,10 @@ impl GroupRun<'_> {
             }
             TerminationBlocker::NodePlugin(outage) => {
                 (is_worst || !outage.may_end()).then_some(Stall::NodePlugin { pod, outage })
+            }
+            TerminationBlocker::FaultyKubelet => {
+                let node = model.pod.node_name.to_string();
+                is_worst.then_some(Stall::FaultyKubelet { pod, node })
             }
             TerminationBlocker::Overdue => Some(Stall::Terminating(pod)),
             TerminationBlocker::DeadNode => None,

@@ -39,6 +39,8 @@ pub enum DeletionBlocker {
     OverdueFinalizer(String),
     /// An unreachable kubelet on the pod's node.
     UnreachableNode,
+    /// A kubelet that reports a fault, and may stop no pod until that ends.
+    FaultyKubelet,
     /// A CSI or DRA plugin that is down on the pod's node.
     NodePlugin(PluginOutage),
     /// An unknown cause: the pod was already Terminating for longer than its grace period.
@@ -52,6 +54,7 @@ impl DeletionBlocker {
             Self::UnknownFinalizer(_)
             | Self::PodGroup(_)
             | Self::OverdueFinalizer(_)
+            | Self::FaultyKubelet
             | Self::Overdue => true,
             Self::NodePlugin(outage) => outage.may_end(),
             Self::JobTracking
@@ -130,6 +133,8 @@ impl DeletionBlockerPass {
                 self.gaps.insert(Gap::unread(what, &missing).decisive());
             } else if !node.is_reachable() {
                 deletion_blockers.push(DeletionBlocker::UnreachableNode);
+            } else if health::fault_that_holds_pods(scope.snapshot, node).is_some() {
+                deletion_blockers.push(DeletionBlocker::FaultyKubelet);
             }
         }
         if node.is_reachable() && !out_of_service && !at_once {
@@ -152,7 +157,7 @@ impl DeletionBlockerPass {
         if let Some(finalizer) = health::overdue_finalizer(scope.snapshot, pod) {
             deletion_blockers.push(DeletionBlocker::OverdueFinalizer(finalizer.to_owned()));
         }
-        if scope.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.is_ready() {
+        if scope.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.is_reachable() {
             deletion_blockers.push(DeletionBlocker::Overdue);
         }
 

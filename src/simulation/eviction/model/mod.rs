@@ -597,6 +597,7 @@ impl<'a> Model<'a> {
             | DeletionBlocker::PodGroup(_)
             | DeletionBlocker::OverdueFinalizer(_)
             | DeletionBlocker::UnreachableNode
+            | DeletionBlocker::FaultyKubelet
             | DeletionBlocker::NodePlugin(_)
             | DeletionBlocker::Overdue => false,
         })

@@ -29,6 +29,7 @@ impl<'a> RunState<'a> {
             DeletionBlocker::Deletion
             | DeletionBlocker::NodePlugin(_)
             | DeletionBlocker::Overdue
+            | DeletionBlocker::FaultyKubelet
             | DeletionBlocker::UnreachableNode => self.blocker_clears(model, candidate, blocker),
         })
     }
