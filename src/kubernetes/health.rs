@@ -10,7 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::crash_loops;
 
 use super::host_ports::{self, BoundPort};
-use super::{clock, probes, scheduling, startup};
+use super::{clock, probes, scheduling, startup, taints};
 
 /// The time that any pod may take to start or to stop. It is the default `progressDeadlineSeconds`.
 pub(crate) const MIN_PATIENCE_SECONDS: u32 = 600;
@@ -445,6 +445,13 @@ pub(crate) fn is_joining(snapshot: &Snapshot, node: &Node) -> bool {
     pods.all(|pod| pod.status.phase == "Pending" || is_reporting && pod.spec.host_network)
 }
 
+/// Returns whether a node that is being removed has just gone down. Its object is deleted next.
+pub(crate) fn is_leaving(snapshot: &Snapshot, node: &Node) -> bool {
+    let times = down_since(node).zip(clock::now(snapshot));
+    taints::is_being_removed(node)
+        && times.is_some_and(|(since, now)| now.as_second() - since < MIN_PATIENCE_SECONDS.into())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -477,15 +484,6 @@ mod tests {
     }
 
     #[test]
-    fn the_age_of_an_unready_pod_is_unknown_only_without_a_date() {
-        let mut cluster = unready_for(9, "", "");
-        assert!(!has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
-
-        cluster.observed_at = None;
-        assert!(has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
-    }
-
-    #[test]
     fn only_a_missing_network_lets_a_faulty_kubelet_stop_pods() {
         for (message, holds_pods) in [
             ("container runtime network not ready: NetworkReady=false", false),
@@ -500,6 +498,15 @@ mod tests {
             let fault = fault_that_holds_pods(&cluster, cluster.nodes.find("", "a").unwrap());
             assert_eq!(fault.is_some(), holds_pods, "{message}");
         }
+    }
+
+    #[test]
+    fn the_age_of_an_unready_pod_is_unknown_only_without_a_date() {
+        let mut cluster = unready_for(9, "", "");
+        assert!(!has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
+
+        cluster.observed_at = None;
+        assert!(has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
     }
 
     #[test]

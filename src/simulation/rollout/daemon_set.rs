@@ -5,6 +5,7 @@ use crate::cluster::objects::{
     DaemonSet, Node, NodeSelector, NodeSelectorTerm, Pod, PodSpec, SelectorOperator,
     SelectorRequirement, Toleration,
 };
+use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::selectors;
@@ -24,16 +25,24 @@ pub(crate) fn selects(set: &DaemonSet, node: &Node) -> bool {
     selectors::selects_node(&set.spec.template.spec, node)
 }
 
-/// Returns whether the controller creates a pod on a node. A joining node delays a rollout only briefly.
+/// Returns whether the controller creates a pod on a node. A node that is joining or leaving delays a
+/// rollout only briefly.
 pub(crate) fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Node) -> bool {
     let mut taints = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
     selects(set, node)
         && !health::is_joining(placement.snapshot(), node)
+        && !health::is_leaving(placement.snapshot(), node)
         && taints.all(|taint| {
             placement
                 .first_matching_toleration(&tolerations(&set.spec.template.spec), taint)
                 .is_some()
         })
+}
+
+/// Returns whether a pod's node is about to be deleted, so that no rollout waits for the pod.
+pub(super) fn leaves_with_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let node = target_node(pod).and_then(|name| snapshot.nodes.find("", name));
+    node.is_some_and(|node| health::is_leaving(snapshot, node))
 }
 
 /// Returns a template's tolerations with those that the controller adds.

@@ -331,7 +331,14 @@ pub(super) struct Plan<'a> {
 }
 
 impl<'a> Plan<'a> {
-    pub(super) fn new(placement: &Placement<'_>, rollout: &'a Rollout, old: Vec<&'a Pod>) -> Self {
+    pub(super) fn new(
+        placement: &Placement<'_>,
+        rollout: &'a Rollout,
+        mut old: Vec<&'a Pod>,
+    ) -> Self {
+        if matches!(rollout.workload, Workload::DaemonSet(_)) {
+            old.retain(|pod| !daemon_set::leaves_with_its_node(placement.snapshot(), pod));
+        }
         let template = template_pod(placement.snapshot(), rollout, &old);
         let owner = template.metadata.controller().map_or("", |owner| &owner.name);
         let mut new: Vec<_> = match &rollout.workload {
