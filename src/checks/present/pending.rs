@@ -6,7 +6,8 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::objects::{
-    Node, PersistentVolume, PersistentVolumeClaim, Pod, ResourceList, Toleration,
+    Node, PersistentVolume, PersistentVolumeClaim, Pod, ResourceList, SelectorRequirement,
+    Toleration,
 };
 use crate::document::origin::Fault;
 use crate::document::phrasing::abbreviated_sentence_list;
@@ -141,6 +142,15 @@ fn is_closed(node: &Node) -> bool {
     node.spec.unschedulable || health::is_down(node) || health::pressure(node).is_some()
 }
 
+fn requirements_of(volume: &PersistentVolume) -> impl Iterator<Item = &SelectorRequirement> {
+    let terms = volume.spec.node_affinity.required.iter().flat_map(|all| &all.node_selector_terms);
+    terms.flat_map(|term| &term.match_expressions)
+}
+
+fn zone_of(volume: &PersistentVolume) -> Option<&String> {
+    requirements_of(volume).find(|requirement| requirement.key.ends_with("zone"))?.values.first()
+}
+
 struct PendingPod<'s, 'f, 'a> {
     state: &'s WorkloadState<'f, 'a>,
     pod: &'s Pod,
@@ -186,7 +196,9 @@ impl<'a> PendingPod<'_, '_, 'a> {
         let specific = || match &constraint {
             Constraint::Taints => self.taints(&nodes),
             Constraint::HostPort => self.taken_port(&nodes),
-            Constraint::Resources(names) => self.full_node_of_daemon(names),
+            Constraint::Resources(names) => {
+                self.full_node_of_daemon(names).or_else(|| self.full_zone_of_disk(names))
+            }
             Constraint::AntiAffinity => Some(Reason {
                 why: constraint.describe("no node"),
                 step: format!("add a node, or make the anti-affinity of {} preferred", self.name()),
@@ -278,12 +290,9 @@ impl<'a> PendingPod<'_, '_, 'a> {
     }
 
     fn unreachable_volume(&self, claim: &str, volume: &PersistentVolume) -> Reason {
-        let terms =
-            volume.spec.node_affinity.required.iter().flat_map(|all| &all.node_selector_terms);
-        let mut expressions = terms.flat_map(|term| &term.match_expressions);
-        let zone = expressions.clone().find(|expression| expression.key.ends_with("zone"));
+        let zone = zone_of(volume);
         let is_zonal = zone.is_some();
-        let place = zone.or_else(|| expressions.next()).and_then(|found| found.values.first());
+        let place = zone.or_else(|| requirements_of(volume).next()?.values.first());
         match place {
             Some(zone) if is_zonal => Reason {
                 why: format!("the disk of claim {claim} is in {zone}, which has no node for it"),
@@ -451,6 +460,15 @@ impl<'a> PendingPod<'_, '_, 'a> {
             step: format!(
                 "free room on {node}, lower the requests of {name}, or give it a higher PriorityClass"
             ),
+        })
+    }
+
+    /// Only a node in the zone of its disk helps.
+    fn full_zone_of_disk(&self, resources: &str) -> Option<Reason> {
+        let zone = self.bound_volumes().find_map(|(_, volume)| zone_of(volume))?;
+        Some(Reason {
+            why: format!("its disk is in {zone}, where no node has enough free {resources}"),
+            step: format!("free or add a node with enough {resources} in {zone}"),
         })
     }
 
