@@ -45,6 +45,9 @@ impl Effect {
             | Code::WebhookUnserved
             | Code::ConversionWebhookUnserved
             | Code::ApiServiceUnserved => Self::GoesDown,
+            Code::NodeNotResponding if problem.event == EventKind::NodeFailure => {
+                Self::Other(problem.code)
+            }
             code if BLOCKING_CODES.contains(&code) || code == Code::PdbNeverAllows => {
                 Self::BlocksDrain
             }
