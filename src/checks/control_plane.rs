@@ -333,6 +333,14 @@ fn reboot_findings(
     {
         let (node, left, voters) = (&first.node.metadata.name, staying.len(), plane.voters.len());
         if left < quorum {
+            let down = plane.voters.iter().find(|voter| !voter.healthy);
+            let remedy = match down {
+                _ if voters <= 2 => {
+                    "reboot it when an outage of the API is acceptable, or run three members first".to_owned()
+                }
+                Some(voter) => format!("bring the etcd member on {} back before you reboot", voter.node.metadata.name),
+                None => "reboot one control-plane node at a time, and only while all other etcd members are up".to_owned(),
+            };
             push_reboot_finding(
                 &mut findings,
                 Code::EtcdQuorumLost,
@@ -343,16 +351,7 @@ fn reboot_findings(
                         {quorum}"
                 ),
                 "the API does not answer until the node is back",
-                match voters {
-                    1 | 2 => {
-                        "reboot it when an outage of the API is acceptable, or run three \
-                            members first"
-                    }
-                    _ => {
-                        "reboot one control-plane node at a time, and only while all other \
-                            etcd members are up"
-                    }
-                },
+                &remedy,
             );
         } else if left == quorum {
             push_reboot_finding(

@@ -113,7 +113,11 @@ fn build_document(
             .map(WorkloadFacts::kubectl_ref)
             .collect(),
     };
-    let header = build_header("LeaseStatus", snapshot, install);
+    let mut header = build_header("LeaseStatus", snapshot, install);
+    // No standby takes over without etcd.
+    if is_alone {
+        header.broken_now.extend(present::summary::degraded_etcd(snapshot));
+    }
     build_view(
         header,
         rows,

@@ -58,8 +58,8 @@ pub struct Header {
     pub install: Option<InstallInfo>,
     /// Assumptions made about data that was not read.
     pub assumed: Vec<Assumption>,
-    /// For a prediction: the present outages of GPUStack's components and of webhooks on pods, which
-    /// its verdict does not grade. Absent if there are none.
+    /// The present faults that matter to the answer, but that its verdict does not grade, such as an
+    /// outage of DNS, of GPUStack's components or of a webhook on pods. Absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub broken_now: Vec<String>,
     /// For a prediction: the workloads, as `namespace/name`, that wait for a starting pod on its

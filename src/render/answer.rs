@@ -144,7 +144,10 @@ impl<'a> Answer<'a> {
         let (first, others) = self.header.broken_now.split_first()?;
         let mut text = format!("Something is broken now: {first}.");
         if !others.is_empty() {
-            text.push_str(&format!(" `audit` shows {}.", pluralize(others.len(), "more outage")));
+            text.push_str(&format!(
+                " `audit` shows at least {}.",
+                pluralize(others.len(), "more outage")
+            ));
         }
         Some(text)
     }

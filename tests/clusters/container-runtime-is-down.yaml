@@ -26,3 +26,5 @@ cases:
     {ask: [rollout-preflight, daemonset/agent, -n, logs], verdict: at-risk, exit: 1, findings: [rollout-stalls], shows: [repair what the kubelet of n1 reports]}
   a rollout with Recreate may stall:
     {ask: [rollout-preflight, deployment/solo, -n, app], verdict: at-risk, exit: 1, findings: [rollout-stalls]}
+  its failure says that it is NotReady:
+    {ask: [node-failure, n1], verdict: safe, exit: 0, document: {/brokenNow: [n1 is NotReady, solo is down]}}

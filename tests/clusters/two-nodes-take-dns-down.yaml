@@ -11,5 +11,6 @@ run:
   data/db: {on: [n1, n2], kind: StatefulSet, unready: true}
   kube-system/coredns: {on: [n1, n2], labels: {k8s-app: kube-dns}, unready: true}
 cases:
+  the audit names DNS first: {ask: [audit], verdict: unsafe, exit: 1, findings: [node-not-ready], shows: ['As a result, coredns, api']}
   a failure does not speak of a drain:
     {ask: [node-failure, n1, n2], verdict: unsafe, exit: 1, findings: [node-not-responding], hides: [blocks a drain]}

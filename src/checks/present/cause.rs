@@ -2,7 +2,8 @@
 
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{object_ref, workload_ref};
-use crate::cluster::objects::{Node, Pod};
+use crate::cluster::objects::{Node, Pod, WorkloadKind};
+use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::{Advice, Finding, ObjectRef, Remedy};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::{Fault, Origin};
@@ -11,7 +12,8 @@ use crate::document::risk::Cause;
 use crate::fixes::{lasting, repair, scale};
 use crate::kubernetes::crash_loops;
 use crate::kubernetes::health::{self, PodFault, StartStep};
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::simulation::health::WorkloadPods;
 
 use super::diagnosis::WorkloadState;
 
@@ -96,10 +98,7 @@ impl RootCause {
                 format!("is NotReady ({message})"),
                 format!("repair what the kubelet of {node} reports"),
             ),
-            None => (
-                "is NotReady".to_owned(),
-                format!("bring {node} back. If it is lost, `node-failure {node}` has the steps"),
-            ),
+            None => ("is NotReady".to_owned(), describe_return(facts.snapshot, node)),
         };
         let remedy = inspect(facts, text, &["describe", "node", node]);
         Self::new(Fault::NodeDown, object_ref("Node", "", node), predicate, remedy)
@@ -371,6 +370,30 @@ pub(super) fn crash_remedy(
         container,
         "--previous",
     ]))
+}
+
+/// Says how to bring a silent node back, and what to do if it is lost.
+fn describe_return(snapshot: &Snapshot, node: &str) -> String {
+    let is_cordoned = snapshot
+        .nodes
+        .find("", node)
+        .is_some_and(|found| found.spec.unschedulable && repair::can_return(snapshot, found));
+    let uncordon = if is_cordoned { ", and uncordon it when the work on it is done" } else { "" };
+
+    let pods = snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_mirror());
+    let keys = pods.filter_map(|pod| workloads::workload_key(snapshot, pod));
+    let mut movable = keys.filter(|key| key.kind != WorkloadKind::DaemonSet).peekable();
+    let has_moved = movable.peek().is_some()
+        && movable.all(|key| WorkloadPods::find(snapshot, &key).is_complete());
+    let if_lost = match (super::nodes::has_etcd_member(snapshot, node), has_moved) {
+        (true, true) => "remove its etcd member, and replace the node".to_owned(),
+        (true, false) => {
+            format!("remove its etcd member. `node-failure {node}` has the other steps")
+        }
+        (false, true) => "make sure that it is off, and delete the Node".to_owned(),
+        (false, false) => format!("`node-failure {node}` has the steps"),
+    };
+    format!("bring {node} back{uncordon}. If it is lost, {if_lost}")
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 //!
 //! `simulation::health` says whether a workload is stuck, and `diagnosis` follows that to its root cause.
 //! `cause`, `pending`, `missing` and `outdated` word the causes and their repairs.
+//! `summary` lists the outages that open a prediction.
 //! `starting` names the workloads that have no fault, but are not Ready yet.
 //! The other modules are standing checks that report one kind of symptom each. Their findings carry
 //! an [`Origin`](crate::document::origin::Origin), by which `remediation` groups them.
@@ -20,6 +21,7 @@ mod outdated;
 mod pending;
 pub(super) mod restarts;
 pub(crate) mod starting;
+pub(crate) mod summary;
 pub(super) mod survivors;
 pub(crate) mod workloads;
 
@@ -34,9 +36,6 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::gpustack::install::Install;
-use crate::kubernetes::health;
-use crate::kubernetes::workloads::{WorkloadKey, workload_key};
-use crate::simulation::health::WorkloadPods;
 
 /// Returns what is broken in the whole cluster. Pods that are only starting do not count.
 pub(crate) fn findings(
@@ -72,46 +71,4 @@ pub(crate) fn outages(
         }
     }
     outages
-}
-
-/// Describes what a prediction names but does not grade: the [`outages`], that of the cluster's
-/// DNS, and those of the workloads with a pod on `nodes`.
-pub(crate) fn describe_outages(
-    snapshot: &Snapshot,
-    install: Option<&Install<'_>>,
-    kubectl: &CommandBuilder,
-    nodes: &[String],
-) -> Vec<String> {
-    let known = outages(snapshot, install, kubectl);
-    let origins = known.iter().filter_map(|outage| outage.origin.as_ref());
-    let named: Vec<_> = origins.flat_map(|origin| &origin.workloads).collect();
-    let mut others = down_workloads(snapshot, nodes);
-    others.retain(|key| !named.contains(&&workload_ref(key)));
-
-    let others = others.iter().map(|key| format!("{} is down", key.name));
-    known.iter().map(|outage| outage.message.clone()).chain(others).collect()
-}
-
-fn down_workloads(snapshot: &Snapshot, nodes: &[String]) -> Vec<WorkloadKey> {
-    let system_pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
-    let dns = system_pods.filter(|pod| Provider::of(pod) == Some(Provider::Dns));
-    let local = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
-    let unready =
-        dns.chain(local).filter(|pod| !health::is_serving(snapshot, pod) && !pod.is_finished());
-
-    let mut seen = BTreeSet::new();
-    unready
-        .filter_map(|pod| workload_key(snapshot, pod))
-        .filter(|key| seen.insert(key.clone()) && is_down(snapshot, key))
-        .collect()
-}
-
-fn is_down(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
-    let has_all_pods =
-        snapshot.has_whole_lists() && snapshot.pods.in_namespace(&key.namespace).is_ok();
-    if key.kind == WorkloadKind::Job || !has_all_pods {
-        return false;
-    }
-    let workload = WorkloadPods::find(snapshot, key);
-    workload.ready == 0 && workload.has_stuck_member()
 }

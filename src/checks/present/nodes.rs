@@ -3,19 +3,24 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
+use crate::catalog::providers::Provider;
 use crate::checks::failure::current;
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{join_names, new_finding, object_ref};
+use crate::cluster::objects::Node;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
 use crate::document::phrasing::{distinct_names, format_age};
+use crate::kubernetes::control_plane::{self, ControlPlane};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::kubernetes::{clock, health};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::health::WorkloadPods;
 
 use super::cause::{RootCause, inspect, quote};
+use super::summary;
 
 /// The conditions that are faults when they are true. Others, such as `EtcdIsVoter`, are healthy.
 /// node-problem-detector leaves the last two set after their fault has gone (its issue 474).
@@ -63,20 +68,38 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 }
             }
         }
-        if let Some(message) = health::reported_fault(node) {
-            finding = finding.because(format!("its kubelet reports \"{message}\""));
-        } else if current::has_failed(node)
-            && let Some((now, since)) = clock::now(snapshot).zip(health::down_since(node))
+        if has_etcd_member(snapshot, name)
+            && let Some(etcd) = summary::degraded_etcd(snapshot)
         {
-            let age = format_age(now.as_second() - since);
-            finding = finding.because(format!("its kubelet has not responded for {age}"));
+            finding.message.push_str(&format!(". Now {etcd}"));
+        }
+        if let Some(why) = explain(snapshot, node) {
+            finding = finding.because(why);
         }
         // The block names only the first workloads.
         let mut affected = keys.to_vec();
-        affected.sort_by_cached_key(|key| WorkloadPods::find(snapshot, key).is_complete());
+        affected.sort_by_cached_key(|key| {
+            let workload = WorkloadPods::find(snapshot, key);
+            let is_dns = workload.pods.iter().any(|pod| Provider::of(pod) == Some(Provider::Dns));
+            (workload.is_complete(), !is_dns)
+        });
         findings.push(RootCause::node_down(facts, name).link(finding, &affected));
     }
     findings
+}
+
+/// Says what is known about a node that is down.
+fn explain(snapshot: &Snapshot, node: &Node) -> Option<String> {
+    if !current::has_failed(node) {
+        return Some(format!("its kubelet reports \"{}\"", health::reported_fault(node)?));
+    }
+    let seconds = clock::now(snapshot)?.as_second() - health::down_since(node)?;
+    Some(format!("its kubelet has not responded for {}", format_age(seconds)))
+}
+
+pub(super) fn has_etcd_member(snapshot: &Snapshot, node: &str) -> bool {
+    control_plane::looks_like_control_plane(snapshot, node)
+        && ControlPlane::find(snapshot).is_ok_and(|plane| plane.voter_on(node).is_some())
 }
 
 /// Reports the Ready nodes that have no network, and notes their other faults.

@@ -490,8 +490,12 @@ fn assess_install<C: ReadOnlyCommand>(
         if !C::USES_INSTALL {
             installations = install::find(snapshot, None, None);
         }
-        header.broken_now =
-            present::describe_outages(snapshot, installations.single(), &request.kubectl, &nodes);
+        header.broken_now = present::summary::for_prediction(
+            snapshot,
+            installations.single(),
+            &request.kubectl,
+            &nodes,
+        );
     }
     Ok((document, verdict))
 }

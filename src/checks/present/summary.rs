@@ -1,0 +1,78 @@
+//! Lists the present faults that an answer names, although its verdict does not grade them.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::providers::Provider;
+use crate::checks::workload_ref;
+use crate::cluster::objects::{Pod, WorkloadKind};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::ObjectRef;
+use crate::document::kubectl::CommandBuilder;
+use crate::gpustack::install::Install;
+use crate::kubernetes::control_plane::ControlPlane;
+use crate::kubernetes::health;
+use crate::kubernetes::workloads::{WorkloadKey, workload_key};
+use crate::simulation::health::WorkloadPods;
+
+/// Describes what is broken for a prediction: those of `nodes` that are down, DNS, the
+/// [`super::outages`], etcd, and the workloads on `nodes`.
+pub(crate) fn for_prediction(
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    kubectl: &CommandBuilder,
+    nodes: &[String],
+) -> Vec<String> {
+    let outages = super::outages(snapshot, install, kubectl);
+    let origins = outages.iter().filter_map(|outage| outage.origin.as_ref());
+    let mut named: BTreeSet<_> = origins.flat_map(|origin| origin.workloads.clone()).collect();
+
+    let down =
+        nodes.iter().filter(|name| snapshot.nodes.find("", name).is_some_and(health::is_down));
+    let mut lines: Vec<String> = down.map(|name| format!("{name} is NotReady")).collect();
+
+    let system_pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
+    let dns = system_pods.filter(|pod| Provider::of(pod) == Some(Provider::Dns));
+    lines.extend(describe_down_workloads(snapshot, dns, &mut named));
+    lines.extend(outages.into_iter().map(|outage| outage.message));
+    lines.extend(degraded_etcd(snapshot));
+
+    let local = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
+    lines.extend(describe_down_workloads(snapshot, local, &mut named));
+    lines
+}
+
+/// Describes an etcd that has lost a member with its node, and can lose no other.
+pub(crate) fn degraded_etcd(snapshot: &Snapshot) -> Option<String> {
+    if !snapshot.nodes.loaded().iter().any(health::is_down) {
+        return None;
+    }
+    let plane = ControlPlane::find(snapshot).ok()?;
+    let (left, all) = (plane.healthy_voters(), plane.voters.len());
+    let has_lost_node =
+        plane.voters.iter().any(|voter| !voter.healthy && health::is_down(voter.node));
+    (has_lost_node && left == plane.quorum())
+        .then(|| format!("etcd has {left} of {all} members, and stops if it loses another"))
+}
+
+/// Describes the workloads of `pods` that are down, unless they are `named` already.
+fn describe_down_workloads<'a>(
+    snapshot: &Snapshot,
+    pods: impl Iterator<Item = &'a Pod>,
+    named: &mut BTreeSet<ObjectRef>,
+) -> Vec<String> {
+    pods.filter(|pod| !health::is_serving(snapshot, pod) && !pod.is_finished() && !pod.is_mirror())
+        .filter_map(|pod| workload_key(snapshot, pod))
+        .filter(|key| named.insert(workload_ref(key)) && is_down(snapshot, key))
+        .map(|key| format!("{} is down", key.name))
+        .collect()
+}
+
+fn is_down(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+    let has_all_pods =
+        snapshot.has_whole_lists() && snapshot.pods.in_namespace(&key.namespace).is_ok();
+    if key.kind == WorkloadKind::Job || !has_all_pods {
+        return false;
+    }
+    let workload = WorkloadPods::find(snapshot, key);
+    workload.ready == 0 && workload.has_stuck_member()
+}
