@@ -89,6 +89,10 @@ impl Faults {
             let names: Vec<String> = cordoned.map(|node| node.metadata.name.clone()).collect();
             set_cordoned(&mut open, &names, false);
         }
+        // The repair of a dead node includes its uncordon.
+        let dead = self.origins().filter(|origin| origin.fault == Fault::NodeDown);
+        let dead: Vec<String> = dead.map(|origin| origin.object.name.clone()).collect();
+        set_cordoned(&mut open, &dead, false);
         let recovered = recovery::recover(&open, &nodes, &keys);
         Some(fixes.values().fold(recovered, |cluster, fix| apply(&cluster, fix).unwrap_or(cluster)))
     }
