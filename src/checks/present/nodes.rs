@@ -94,7 +94,8 @@ fn explain(snapshot: &Snapshot, node: &Node) -> Option<String> {
         return Some(format!("its kubelet reports \"{}\"", health::reported_fault(node)?));
     }
     let seconds = clock::now(snapshot)?.as_second() - health::down_since(node)?;
-    Some(format!("its kubelet has not responded for {}", format_age(seconds)))
+    // The date of a file may come from this very node, and then shows no age.
+    (seconds >= 60).then(|| format!("its kubelet has not responded for {}", format_age(seconds)))
 }
 
 pub(super) fn has_etcd_member(snapshot: &Snapshot, node: &str) -> bool {
