@@ -336,10 +336,17 @@ fn reboot_findings(
             let down = plane.voters.iter().find(|voter| !voter.healthy);
             let remedy = match down {
                 _ if voters <= 2 => {
-                    "reboot it when an outage of the API is acceptable, or run three members first".to_owned()
+                    "reboot it when an outage of the API is acceptable, or run three \
+                        members first"
+                        .to_owned()
                 }
-                Some(voter) => format!("bring the etcd member on {} back before you reboot", voter.node.metadata.name),
-                None => "reboot one control-plane node at a time, and only while all other etcd members are up".to_owned(),
+                Some(voter) => format!(
+                    "bring the etcd member on {} back before you reboot",
+                    voter.node.metadata.name
+                ),
+                None => "reboot one control-plane node at a time, and only while all other \
+                    etcd members are up"
+                    .to_owned(),
             };
             push_reboot_finding(
                 &mut findings,

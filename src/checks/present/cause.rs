@@ -382,16 +382,17 @@ fn describe_return(snapshot: &Snapshot, node: &str) -> String {
 
     let pods = snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_mirror());
     let keys = pods.filter_map(|pod| workloads::workload_key(snapshot, pod));
-    let mut movable = keys.filter(|key| key.kind != WorkloadKind::DaemonSet).peekable();
-    let has_moved = movable.peek().is_some()
-        && movable.all(|key| WorkloadPods::find(snapshot, &key).is_complete());
-    let if_lost = match (super::nodes::has_etcd_member(snapshot, node), has_moved) {
-        (true, true) => "remove its etcd member, and replace the node".to_owned(),
-        (true, false) => {
-            format!("remove its etcd member. `node-failure {node}` has the other steps")
-        }
-        (false, true) => "make sure that it is off, and delete the Node".to_owned(),
-        (false, false) => format!("`node-failure {node}` has the steps"),
+    let movable: Vec<_> = keys.filter(|key| key.kind != WorkloadKind::DaemonSet).collect();
+    let is_awaited = movable.iter().any(|key| !WorkloadPods::find(snapshot, key).is_complete());
+    let has_etcd_member = super::nodes::has_etcd_member(snapshot, node);
+    let if_lost = if has_etcd_member && is_awaited {
+        format!("remove its etcd member. `node-failure {node}` has the other steps")
+    } else if has_etcd_member {
+        "remove its etcd member, and replace the node".to_owned()
+    } else if is_awaited || movable.is_empty() {
+        format!("`node-failure {node}` has the steps")
+    } else {
+        "make sure that it is off, and delete the Node".to_owned()
     };
     format!("bring {node} back{uncordon}. If it is lost, {if_lost}")
 }
