@@ -21,7 +21,7 @@ cases:
     exit: 1
     findings: [node-not-responding: at-risk]
     shows: [container runtime is down, repair what the kubelet of n1 reports]
-  a kubelet without a network stops pods: {ask: [n2], verdict: safe, outcome: finishes, exit: 0}
+  a kubelet without a network stops pods: {ask: [n2], verdict: safe, outcome: finishes, exit: 0, absent: [node-not-responding]}
   the rollout of a DaemonSet may stall:
     {ask: [rollout-preflight, daemonset/agent, -n, logs], verdict: at-risk, exit: 1, findings: [rollout-stalls], shows: [repair what the kubelet of n1 reports]}
   a rollout with Recreate may stall:
